@@ -1,8 +1,9 @@
 package io.balsa.client;
 
 import io.balsa.client.connection.ClusterIdentity;
-import io.balsa.client.connection.NodeConnection;
+import io.balsa.client.connection.LeaderSearch;
 import io.balsa.client.request.RequestEncoder;
+import io.balsa.codec.BufferAccess;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -21,13 +22,20 @@ record ClientWiring(
         Selector selector,
         ClusterIdentity cluster,
         RequestEncoder encoder,
+        ClientScratch scratch,
         @Nullable HostConnections hosts,
         Runnable wakeUp) {
     private static final Consumer<SelectionKey> NO_ACTION = key -> {};
 
     static ClientWiring of(final ClientConfig config, final Selector selector) {
+        BufferAccess.check();
         return new ClientWiring(
-                selector, new ClusterIdentity(config.clusterId()), new RequestEncoder(), null, selector::wakeup);
+                selector,
+                new ClusterIdentity(config.clusterId()),
+                new RequestEncoder(),
+                new ClientScratch(),
+                null,
+                selector::wakeup);
     }
 
     static ClientWiring open(final ClientConfig config, final SelectorProvider provider) {
@@ -42,8 +50,15 @@ record ClientWiring(
         return hosts != null;
     }
 
-    NodeConnection newConnection(final int bufferBytes) {
-        return hosts == null ? new NodeConnection(selector, bufferBytes) : new ClientChannel(selector, hosts, wakeUp);
+    /** Returns the wiring for one group of a {@link GroupClient}. */
+    ClientWiring forGroup(final HostConnections shared, final Runnable stepGroup) {
+        return new ClientWiring(selector, cluster, encoder, scratch, shared, stepGroup);
+    }
+
+    NodeLine newLine(final ClientConfig config, final LeaderSearch search, final NodeLine.Receiver receiver) {
+        return hosts == null
+                ? new SocketLine(config, this, search, receiver)
+                : new ClientChannel(config, this, hosts, receiver);
     }
 
     /** Waits for the network or a wakeup. The time is above 0, and is rounded up to whole milliseconds. */

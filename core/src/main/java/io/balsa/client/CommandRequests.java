@@ -32,11 +32,11 @@ final class CommandRequests {
 
     private final ClientConfig config;
     private final ReplyHandler handler;
-    private final MemberConnection leader;
+    private final LeaderConnection leader;
     private final OutstandingRequests requests;
     private final RequestEncoder encoder;
     private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
-    private final CommandReplyDecoder reply = new CommandReplyDecoder();
+    private final CommandReplyDecoder reply;
 
     private long sessionId = NO_SESSION;
     private long sessionCount;
@@ -63,17 +63,15 @@ final class CommandRequests {
     private long nowNs;
 
     CommandRequests(
-            final ClientConfig config, final ReplyHandler handler, final MemberConnection leader, final long nowNs) {
+            final ClientConfig config, final ReplyHandler handler, final LeaderConnection leader, final long nowNs) {
         this.config = config;
         this.handler = handler;
         this.leader = leader;
-        encoder = leader.wiring().encoder();
+        encoder = leader.wiring.encoder();
+        reply = leader.wiring.scratch().commandReply;
         this.nowNs = nowNs;
-        requests = new OutstandingRequests(
-                config.maxOutstanding(),
-                config.retainedBytes(),
-                1,
-                leader.wiring().isShared());
+        requests =
+                new OutstandingRequests(config.maxOutstanding(), config.retainedBytes(), 1, leader.wiring.isShared());
     }
 
     /** Returns the number of unanswered commands. */
@@ -92,11 +90,6 @@ final class CommandRequests {
     /** Returns the id of the current session, 0 if there is none. */
     long sessionId() {
         return sessionId;
-    }
-
-    /** Called when the node reports that it is no longer the leader, in its answer to a request other than a command. */
-    void onNotLeader() {
-        leader.onNotLeader(nowNs);
     }
 
     /**
@@ -133,7 +126,7 @@ final class CommandRequests {
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
-        leader.sendBuffer().reserve(frameLength);
+        leader.line.reserve(frameLength);
         final long sequence = requests.next() - sessionBase;
         final long ackedSequence = requests.oldest() - 1 - sessionBase;
         encoder.command(requests.buffer(), at, sessionId, sequence, ackedSequence, buffer, offset, length);
@@ -196,7 +189,7 @@ final class CommandRequests {
                 final long ackedSequence = requests.oldest() - 1 - sessionBase;
                 requests.putLong(requests.oldest(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence);
             }
-            requests.pump(leader.sendBuffer(), sendLimit());
+            requests.pump(leader.line, sendLimit());
         }
     }
 
@@ -227,7 +220,7 @@ final class CommandRequests {
             // The session was opened before the log got its origin (a random id), for example before an upgrade.
             sessionOrigin = logOrigin;
         }
-        requests.rewind(leader.sendBuffer());
+        requests.rewind(leader.line);
         isLeaderNew = true;
         isSessionAsked = false;
         askAtNs = nowNs;
@@ -271,9 +264,9 @@ final class CommandRequests {
             // The client stays connected, because this leader still answers queries.
             isDiskFull = true;
             isSessionAsked = false;
-            askAtNs = nowNs + ASK_AGAIN_NS;
+            askAtNs = leader.nowNs() + ASK_AGAIN_NS;
         } else {
-            leader.onNotLeader(nowNs);
+            leader.onNotLeader();
         }
         return true;
     }
@@ -291,9 +284,9 @@ final class CommandRequests {
         switch (status) {
             case NOT_LEADER, SHUTTING_DOWN -> {
                 requests.onRefused(sequence);
-                leader.onNotLeader(nowNs);
+                leader.onNotLeader();
             }
-            case LEADER_LOST -> leader.onNotLeader(nowNs);
+            case LEADER_LOST -> leader.onNotLeader();
             case SESSION_UNKNOWN -> onSessionLost(sequence);
             case TOO_LARGE, WINDOW_EXCEEDED, DISK_FULL -> {
                 // Do not send the command again: a node of an older release may already have accepted a later command,

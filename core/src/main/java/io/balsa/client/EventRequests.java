@@ -5,7 +5,6 @@ import io.balsa.codec.EventBatch;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the leader for the events of the session. The leader answers as soon as there are new events. The client asks again only after it
@@ -25,8 +24,8 @@ final class EventRequests {
 
     private static final long NO_SESSION = 0;
 
-    private final @Nullable EventHandler handler;
-    private final MemberConnection leader;
+    private final EventHandler handler;
+    private final LeaderConnection leader;
     private final CommandRequests commands;
     private final RequestEncoder encoder;
     private final ReplyDecoder reply = new ReplyDecoder();
@@ -43,10 +42,10 @@ final class EventRequests {
 
     private boolean isClosed;
 
-    EventRequests(final @Nullable EventHandler handler, final MemberConnection leader, final CommandRequests commands) {
+    EventRequests(final EventHandler handler, final LeaderConnection leader, final CommandRequests commands) {
         this.handler = handler;
         this.leader = leader;
-        encoder = leader.wiring().encoder();
+        encoder = leader.wiring.encoder();
         this.commands = commands;
     }
 
@@ -62,7 +61,7 @@ final class EventRequests {
 
     /** Asks for events, unless there is no session or the client has already asked. */
     void pump() {
-        if (handler == null || isClosed || !commands.isConnected() || leader.isFirstRelease()) {
+        if (isClosed || !commands.isConnected() || leader.isFirstRelease()) {
             return;
         }
         if (commands.sessionCount() != session) {
@@ -87,7 +86,7 @@ final class EventRequests {
      */
     boolean onReply(final DirectBuffer buffer, final int offset, final int length, final MessageHeaderDecoder header) {
         reply.wrap(buffer, offset, header.blockLength(), header.version());
-        if (handler == null || reply.correlationId() > correlationId) {
+        if (reply.correlationId() > correlationId) {
             return false;
         }
         if (!isAsked || reply.correlationId() != correlationId) {
@@ -103,7 +102,7 @@ final class EventRequests {
             hasEnded = true;
             handler.onSessionLost();
         } else {
-            commands.onNotLeader();
+            leader.onNotLeader();
         }
         return true;
     }

@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -29,6 +29,9 @@ final class GroupPumps implements Runnable {
 
     /** Number of steps after which the requests are sent, so that the hosts can work while the other groups are stepped. */
     private static final int STEPS_PER_FLUSH = 256;
+
+    private static final AtomicIntegerFieldUpdater<Seat> IS_READY =
+            AtomicIntegerFieldUpdater.newUpdater(Seat.class, "isReady");
 
     private final NanoClock clock;
     private final ClientWiring wiring;
@@ -180,7 +183,9 @@ final class GroupPumps implements Runnable {
 
     /** The place of one group in the schedule. */
     private final class Seat implements Runnable {
-        private final AtomicBoolean isReady = new AtomicBoolean();
+        /** 1 while the seat is in the list of ready seats. */
+        volatile int isReady;
+
         private final RequestPump pump;
         private final Consumer<RequestPump> onUnused;
         private @Nullable Seat next;
@@ -189,17 +194,13 @@ final class GroupPumps implements Runnable {
 
         Seat(final ClientConfig config, final Consumer<RequestPump> onUnused) {
             this.onUnused = onUnused;
-            pump = new RequestPump(
-                    config,
-                    false,
-                    clock,
-                    new ClientWiring(wiring.selector(), wiring.cluster(), wiring.encoder(), hosts, this));
+            pump = new RequestPump(config, false, clock, wiring.forGroup(hosts, this));
         }
 
         /** Requests a step. Any thread may call this. */
         @Override
         public void run() {
-            if (!isReady.get() && isReady.compareAndSet(false, true)) {
+            if (isReady == 0 && IS_READY.compareAndSet(this, 0, 1)) {
                 Seat newest;
                 do {
                     newest = ready.get();
@@ -213,8 +214,8 @@ final class GroupPumps implements Runnable {
 
         void step() {
             next = null;
-            isReady.set(false);
-            if (pump.ended().isDone() || !pump.step()) {
+            isReady = 0;
+            if (pump.hasEnded() || !pump.step()) {
                 synchronized (seats) {
                     seats.remove(this);
                 }

@@ -1,7 +1,6 @@
 package io.balsa.client;
 
 import io.balsa.client.request.RequestEncoder;
-import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ChannelSwitchDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.link.MemberAddress;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayQueue;
@@ -21,43 +21,44 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the thread of the client.
  */
-final class HostConnection implements MemberConnection.Listener {
+final class HostConnection extends MemberConnection {
     private static final long ROOT = 0;
 
     /** Time after which a connection without channels is closed. */
     private static final long UNUSED_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final MemberConnection connection;
     private final RequestEncoder encoder;
-    private final Runnable onHostsChanged;
+    private final Consumer<HostConnection> onChanged;
     private final Long2ObjectHashMap<ClientChannel> channels = new Long2ObjectHashMap<>();
     private final LongArrayQueue waiting = new LongArrayQueue();
     private final ChannelSwitchDecoder channelSwitch = new ChannelSwitchDecoder();
     private Collection<MemberAddress> otherHosts = List.of();
     private long lastNumber = ROOT;
     private long readNumber = ROOT;
+    /** The channel with {@link #readNumber}, if it is open. */
+    private @Nullable ClientChannel reading;
+
     private long writeNumber = ROOT;
     private long usedNs;
-    private long nowNs;
 
     /** Why the last attempt failed. Until an attempt succeeds, new channels fail at once, so that no group waits for a dead host. */
     private @Nullable IOException failure;
 
+    /** @param onChanged is called when the host has accepted the connection, or has reported other hosts */
     HostConnection(
             final ClientConfig config,
             final MemberAddress address,
             final ClientWiring wiring,
-            final Runnable onHostsChanged,
+            final Consumer<HostConnection> onChanged,
             final long nowNs) {
-        this.onHostsChanged = onHostsChanged;
-        this.nowNs = nowNs;
+        super(config, List.of(address), wiring, nowNs);
+        this.onChanged = onChanged;
         encoder = wiring.encoder();
-        connection = MemberConnection.toReader(config, List.of(address), wiring, this, nowNs);
     }
 
     /** Adds a channel, and returns its number. */
     long add(final ClientChannel channel) throws IOException {
-        usedNs = nowNs;
+        usedNs = nowNs();
         if (failure != null) {
             throw failure;
         }
@@ -66,10 +67,11 @@ final class HostConnection implements MemberConnection.Listener {
     }
 
     void remove(final long number) {
-        usedNs = nowNs;
+        usedNs = nowNs();
         channels.remove(number);
-        if (connection.isUp()) {
-            encoder.channelClose(connection.sendBuffer(), number);
+        reading = number == readNumber ? null : reading;
+        if (isUp()) {
+            encoder.channelClose(sendBuffer(), number);
             writeNumber = number;
         }
     }
@@ -83,33 +85,40 @@ final class HostConnection implements MemberConnection.Listener {
         return isSent;
     }
 
+    /** Takes one frame of a channel, unless the frame would have to wait. */
+    boolean trySend(final long number, final DirectBuffer frame, final int offset, final int length) {
+        return waiting.isEmpty() && trySwitch(number) && line.append(frame, offset, length);
+    }
+
     private boolean tryMove(final long number, final SendBuffer frames) {
-        if (!connection.isUp() || (number != writeNumber && !encoder.channelSwitch(connection.sendBuffer(), number))) {
+        return trySwitch(number) && frames.moveTo(sendBuffer());
+    }
+
+    private boolean trySwitch(final long number) {
+        if (!isUp() || (number != writeNumber && !encoder.channelSwitch(sendBuffer(), number))) {
             return false;
         }
         writeNumber = number;
-        return frames.moveTo(connection.sendBuffer());
+        return true;
     }
 
     /** Connects, or passes the received messages to their channels. */
+    @Override
     void poll(final long currentNs) {
-        nowNs = currentNs;
-        connection.poll(nowNs);
-        if (connection.isPausing() && failure == null) {
+        super.poll(currentNs);
+        if (isPausing() && failure == null) {
             onLost();
         }
     }
 
     /** Writes until the socket is full or no channel has frames left. */
-    void flush() {
+    void flushChannels() {
         do {
             while (!waiting.isEmpty() && sendWaiting(waiting.peekLong())) {
                 waiting.pollLong();
             }
-            connection.flush(nowNs);
-        } while (!waiting.isEmpty()
-                && connection.isUp()
-                && connection.sendBuffer().isEmpty());
+            flush(nowNs());
+        } while (!waiting.isEmpty() && isUp() && line.isFlushed());
     }
 
     private boolean sendWaiting(final long number) {
@@ -123,64 +132,79 @@ final class HostConnection implements MemberConnection.Listener {
 
     /** Prepares the selector for a wait. Returns the time of the next poll. */
     long prepareWait() {
-        connection.updateInterest();
-        return connection.nextDeadlineNs();
+        line.updateInterest();
+        return nextDeadlineNs();
     }
 
     boolean isUnused() {
-        return channels.isEmpty() && nowNs - usedNs >= UNUSED_NS;
+        return channels.isEmpty() && nowNs() - usedNs >= UNUSED_NS;
     }
 
     Collection<MemberAddress> otherHosts() {
         return otherHosts;
     }
 
-    void close() {
-        connection.close();
+    /** Returns whether the last attempt to reach the host has failed. */
+    boolean isDown() {
+        return failure != null;
+    }
+
+    /** Tells all channels that a host can be reached. */
+    void onHostUp(final MemberAddress host) {
+        for (final ClientChannel channel : channels.values()) {
+            channel.onHostBack(host, nowNs());
+        }
     }
 
     @Override
-    public void onFound() {
+    void onFound(final List<MemberAddress> hosts) {
         failure = null;
+        onMembersChanged(hosts);
     }
 
     @Override
-    public void onLost() {
-        final String reason = connection.problems().lastReason();
-        failure = new IOException(reason);
-        usedNs = nowNs;
+    void onMembersChanged(final List<MemberAddress> hosts) {
+        otherHosts = hosts;
+        onChanged.accept(this);
+    }
+
+    @Override
+    void onLost() {
+        final IOException reason = new IOException(problems().lastReason());
+        failure = reason;
+        usedNs = nowNs();
         channels.values().forEach(channel -> channel.onHostLost(reason));
         channels.clear();
         waiting.clear();
+        reading = null;
         readNumber = ROOT;
         writeNumber = ROOT;
     }
 
     @Override
-    public void onHosts(final Collection<MemberAddress> hosts) {
-        otherHosts = hosts;
-        onHostsChanged.run();
-    }
-
-    @Override
-    public boolean takeForChannel(
-            final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
-        if (header.templateId() == ChannelSwitchDecoder.TEMPLATE_ID && connection.isUp()) {
+    public boolean onMessage(
+            final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
+            throws IOException {
+        if (header.templateId() == ChannelSwitchDecoder.TEMPLATE_ID && isUp()) {
             readNumber = channelSwitch
                     .wrap(buffer, offset, header.blockLength(), header.version())
                     .channel();
+            reading = channels.get(readNumber);
             return true;
         }
-        final ClientChannel channel = channels.get(readNumber);
-        if (channel != null) {
-            channel.onFrame(buffer, offset - ClientFrame.HEAD_LENGTH, length + ClientFrame.HEAD_LENGTH);
+        if (reading != null) {
+            reading.onMessage(header, buffer, offset, length, nowNs());
         }
-        return readNumber != ROOT;
+        return readNumber != ROOT || super.onMessage(header, buffer, offset, length);
     }
 
     @Override
-    public boolean onMessage(
-            final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
+    boolean onAnswer(final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
         return false;
+    }
+
+    @Override
+    long pauseNs(final long usualNs, final boolean hasListened) {
+        return usualNs;
     }
 }

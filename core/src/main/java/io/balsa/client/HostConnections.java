@@ -18,6 +18,7 @@ final class HostConnections {
     private final Map<MemberAddress, HostConnection> byAddress = new HashMap<>();
     private final List<HostConnection> all = new ArrayList<>();
     private List<MemberAddress> known = List.of();
+    private int listenerCount;
     private long nowNs;
 
     HostConnections(final ClientConfig config, final ClientWiring wiring) {
@@ -28,7 +29,7 @@ final class HostConnections {
     HostConnection to(final MemberAddress address) {
         HostConnection host = byAddress.get(address);
         if (host == null) {
-            host = new HostConnection(config, address, wiring, this::collectHosts, nowNs);
+            host = new HostConnection(config, address, wiring, this::onChanged, nowNs);
             byAddress.put(address, host);
             all.add(host);
         }
@@ -40,7 +41,21 @@ final class HostConnections {
         return known;
     }
 
-    private void collectHosts() {
+    boolean isDown(final MemberAddress address) {
+        final HostConnection host = byAddress.get(address);
+        return host != null && host.isDown();
+    }
+
+    /** Changes the number of channels that wait for an election, and returns it. */
+    int countListeners(final int change) {
+        listenerCount += change;
+        return listenerCount;
+    }
+
+    private void onChanged(final HostConnection changed) {
+        if (listenerCount > 0) {
+            all.forEach(host -> host.onHostUp(changed.node()));
+        }
         known = all.stream()
                 .flatMap(host -> host.otherHosts().stream())
                 .distinct()
@@ -62,7 +77,7 @@ final class HostConnections {
 
     void flush() {
         for (int i = 0; i < all.size(); i++) {
-            all.get(i).flush();
+            all.get(i).flushChannels();
         }
     }
 

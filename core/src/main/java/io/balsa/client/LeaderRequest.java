@@ -49,7 +49,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     private final Question<T> question;
     private final Selector selector;
     private final NanoClock clock;
-    private final MemberConnection leader;
+    private final LeaderConnection leader;
     private final RequestEncoder encoder = new RequestEncoder();
     private final ReplyDecoder reply = new ReplyDecoder();
     private final long deadlineNs;
@@ -75,7 +75,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
         encoder.credentials(config.credentials());
         nowNs = clock.nanoTime();
         deadlineNs = nowNs + config.requestTimeoutNs();
-        leader = MemberConnection.toLeader(config, ClientWiring.of(config, selector), this, nowNs);
+        leader = new LeaderConnection(config, ClientWiring.of(config, selector), this, nowNs);
     }
 
     /**
@@ -125,7 +125,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
         leader.poll(nowNs);
         leader.flush(nowNs);
         if (answer == null) {
-            leader.updateInterest();
+            leader.line.updateInterest();
             final long waitNs = Math.min(deadlineNs - nowNs, leader.nextDeadlineNs() - nowNs);
             selector.select(NO_ACTION, Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNs)));
         }
@@ -203,7 +203,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
             throw refusal(reason);
         }
         lastRefusal = status + " " + reason;
-        leader.onNotLeader(nowNs);
+        leader.onNotLeader();
         return true;
     }
 }

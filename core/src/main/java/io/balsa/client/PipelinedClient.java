@@ -10,6 +10,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client that never blocks. It keeps many requests outstanding and delivers answers by callback. It allocates nothing while the leader
@@ -46,10 +47,10 @@ public final class PipelinedClient implements AutoCloseable {
     private final Outcomes outcomes;
     private final NanoClock clock;
     private final ClientWiring wiring;
-    private final MemberConnection leader;
+    private final LeaderConnection leader;
     private final CommandRequests commands;
     private final QueryRoutes queries;
-    private final EventRequests events;
+    private final @Nullable EventRequests events;
     private final ReplyDecoder reply = new ReplyDecoder();
 
     private long nowNs;
@@ -81,10 +82,11 @@ public final class PipelinedClient implements AutoCloseable {
         outcomes = new Outcomes(handler);
         this.wiring = wiring;
         nowNs = clock.nanoTime();
-        leader = MemberConnection.toLeader(config, wiring, new Events(), nowNs);
+        leader = new LeaderConnection(config, wiring, new Events(), nowNs);
         commands = new CommandRequests(config, outcomes, leader, nowNs);
         queries = new QueryRoutes(config, outcomes, leader, wiring, nowNs);
-        events = new EventRequests(config.eventHandler(), leader, commands);
+        final EventHandler eventHandler = config.eventHandler();
+        events = eventHandler == null ? null : new EventRequests(eventHandler, leader, commands);
     }
 
     /**
@@ -230,7 +232,9 @@ public final class PipelinedClient implements AutoCloseable {
     public void close() {
         if (!closed) {
             closed = true;
-            events.close();
+            if (events != null) {
+                events.close();
+            }
             if (!polling) {
                 disconnect();
             }
@@ -262,12 +266,12 @@ public final class PipelinedClient implements AutoCloseable {
 
     /** Releases the memory that a burst of requests has taken. */
     void trim() {
-        leader.trim();
+        leader.line.trim();
         commands.trim();
         queries.trim();
     }
 
-    /** See {@link MemberConnection#unknownSinceNs}. */
+    /** See {@link LeaderConnection#unknownSinceNs}. */
     long unknownSinceNs() {
         return leader.unknownSinceNs();
     }
@@ -367,7 +371,9 @@ public final class PipelinedClient implements AutoCloseable {
         leader.poll(nowNs);
         queries.poll(nowNs);
         commands.poll(nowNs);
-        events.pump();
+        if (events != null) {
+            events.pump();
+        }
         flush();
     }
 
@@ -376,7 +382,7 @@ public final class PipelinedClient implements AutoCloseable {
             commands.pump(nowNs);
             queries.flush(nowNs);
             leader.flush(nowNs);
-        } while (leader.sendBuffer().isEmpty() && commands.unsentBytes() > 0);
+        } while (leader.line.isFlushed() && commands.unsentBytes() > 0);
     }
 
     private long untilDueNs(final long mostNs) {
@@ -386,7 +392,7 @@ public final class PipelinedClient implements AutoCloseable {
     private void await(final long timeoutNs) {
         final long waitNs = untilDueNs(timeoutNs);
         if (waitNs > 0) {
-            leader.updateInterest();
+            leader.line.updateInterest();
             queries.updateInterest();
             wiring.await(waitNs);
         }
@@ -396,7 +402,7 @@ public final class PipelinedClient implements AutoCloseable {
             final DirectBuffer buffer, final int offset, final int length, final MessageHeaderDecoder header) {
         reply.wrap(buffer, offset, header.blockLength(), header.version());
         return commands.onSessionRefused(reply.correlationId(), ResponseStatus.find(reply.status()))
-                || events.onReply(buffer, offset, length, header)
+                || (events != null && events.onReply(buffer, offset, length, header))
                 || queries.onLeaderReply(reply.correlationId(), buffer, offset, length, header);
     }
 
@@ -405,7 +411,9 @@ public final class PipelinedClient implements AutoCloseable {
         @Override
         public void onFound() {
             commands.onLeaderFound();
-            events.onLeaderFound();
+            if (events != null) {
+                events.onLeaderFound();
+            }
         }
 
         @Override

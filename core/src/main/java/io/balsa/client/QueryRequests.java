@@ -29,7 +29,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     private final ClientConfig config;
     private final ReplyHandler handler;
-    private final MemberConnection leader;
+    private final LeaderConnection leader;
     private final @Nullable MemberConnection reader;
     private final OutstandingRequests requests;
     private final QueryWindow window = new QueryWindow();
@@ -57,7 +57,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     QueryRequests(
             final ClientConfig config,
             final ReplyHandler handler,
-            final MemberConnection leader,
+            final LeaderConnection leader,
             final ClientWiring wiring,
             final long nowNs) {
         this(config, handler, leader, wiring, nowNs, config.readers(), 1);
@@ -72,7 +72,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     QueryRequests(
             final ClientConfig config,
             final ReplyHandler handler,
-            final MemberConnection leader,
+            final LeaderConnection leader,
             final ClientWiring wiring,
             final long nowNs,
             final List<MemberAddress> readers,
@@ -80,8 +80,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         this.config = config;
         this.handler = handler;
         this.leader = leader;
-        encoder = leader.wiring().encoder();
-        reader = readers.isEmpty() ? null : MemberConnection.toReader(config, readers, wiring, this, nowNs);
+        encoder = leader.wiring.encoder();
+        reader = readers.isEmpty() ? null : new ReaderConnection(config, readers, wiring, this, nowNs);
         requests = new OutstandingRequests(
                 config.maxOutstanding(), config.retainedBytes(), firstSequence, wiring.isShared());
     }
@@ -115,7 +115,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
-        way.sendBuffer().reserve(frameLength);
+        way.line.reserve(frameLength);
         if (isPlain) {
             encoder.query(requests.buffer(), at, requests.next(), buffer, offset, length);
         } else {
@@ -127,7 +127,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     void trim() {
         requests.trim();
         if (reader != null) {
-            reader.trim();
+            reader.line.trim();
         }
     }
 
@@ -167,14 +167,14 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         }
         final int mostSent = Math.min(window.size(), way.sendLimit());
         do {
-            final int count = requests.pump(way.sendBuffer(), mostSent);
+            final int count = requests.pump(way.line, mostSent);
             if (way == reader) {
                 owedSinceNs = owed == 0 ? nowNs : owedSinceNs;
                 owed += count;
             }
             way.flush(nowNs);
             isHeldBack = requests.sentCount() >= mostSent;
-        } while (way.isUp() && way.sendBuffer().isEmpty() && requests.unsentBytes() > 0 && !isHeldBack);
+        } while (way.isUp() && way.line.isFlushed() && requests.unsentBytes() > 0 && !isHeldBack);
     }
 
     /** Returns how long the client may wait before it must call {@link #poll} again. The result is at most {@code mostNs}. */
@@ -195,7 +195,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     /** Updates the events that the selector waits for on the connection to the chosen node. */
     void updateInterest() {
         if (reader != null) {
-            reader.updateInterest();
+            reader.line.updateInterest();
         }
     }
 
@@ -231,7 +231,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     private void askAgain(final @Nullable MemberConnection lost) {
         if (lost != null) {
-            requests.rewind(lost.sendBuffer());
+            requests.rewind(lost.line);
             isWayNew = true;
         }
     }
@@ -336,7 +336,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
             return false;
         }
         if (from == reader) {
-            owedSinceNs = nowNs;
+            owedSinceNs = from.nowNs();
         }
         final long sequence = reply.correlationId();
         if (!requests.isUnanswered(sequence)) {
@@ -347,10 +347,10 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         switch (status) {
             case NOT_LEADER, SHUTTING_DOWN, LEADER_LOST -> {
                 if (from == leader) {
-                    leader.onNotLeader(nowNs);
+                    leader.onNotLeader();
                 } else {
                     final String text = buffer.getStringWithoutLengthUtf8(bodyOffset, bodyLength);
-                    from.fail(text.isEmpty() ? reasonOf(status) : text, nowNs);
+                    from.fail(text.isEmpty() ? reasonOf(status) : text, from.nowNs());
                 }
             }
             default -> {
@@ -373,7 +373,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
      */
     private boolean moveToLeader(final long sequence) {
         final boolean isMoved =
-                leader.isUp() && prepareFor(leader, sequence) == null && requests.move(sequence, leader.sendBuffer());
+                leader.isUp() && prepareFor(leader, sequence) == null && requests.move(sequence, leader.line);
         owed -= isMoved ? 1 : 0;
         return isMoved;
     }
@@ -384,7 +384,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        final boolean isOwed = reader != null && requests.isSentOn(reader.sendBuffer(), sequence);
+        final boolean isOwed = reader != null && requests.isSentOn(reader.line, sequence);
         if (requests.onAnswered(sequence)) {
             owed -= isOwed ? 1 : 0;
             handler.onQueryReply(sequence, status, buffer, offset, length);

@@ -18,22 +18,26 @@ final class QueryRoutes implements AutoCloseable {
 
     private final ClientConfig config;
     private final ReplyHandler handler;
-    private final MemberConnection leader;
+    private final LeaderConnection leader;
     private final ClientWiring wiring;
-    private final QueryRequests current;
+    /** In a {@link GroupClient} without nodes for reads, null until the first query. */
+    private @Nullable QueryRequests current;
+
     private @Nullable QueryRequests local;
 
     QueryRoutes(
             final ClientConfig config,
             final ReplyHandler handler,
-            final MemberConnection leader,
+            final LeaderConnection leader,
             final ClientWiring wiring,
             final long nowNs) {
         this.config = config;
         this.handler = handler;
         this.leader = leader;
         this.wiring = wiring;
-        current = new QueryRequests(config, handler, leader, wiring, nowNs);
+        if (!wiring.isShared() || !config.readers().isEmpty()) {
+            current(nowNs);
+        }
     }
 
     /**
@@ -47,7 +51,14 @@ final class QueryRoutes implements AutoCloseable {
             final ReadMode mode,
             final long deadlineNs,
             final long nowNs) {
-        return (mode.isLocal() ? local(nowNs) : current).offer(buffer, offset, length, mode, deadlineNs);
+        return (mode.isLocal() ? local(nowNs) : current(nowNs)).offer(buffer, offset, length, mode, deadlineNs);
+    }
+
+    private QueryRequests current(final long nowNs) {
+        if (current == null) {
+            current = new QueryRequests(config, handler, leader, wiring, nowNs);
+        }
+        return current;
     }
 
     private QueryRequests local(final long nowNs) {
@@ -61,12 +72,12 @@ final class QueryRoutes implements AutoCloseable {
 
     /** Returns the number of unanswered queries. */
     int size() {
-        return current.size() + (local == null ? 0 : local.size());
+        return (current == null ? 0 : current.size()) + (local == null ? 0 : local.size());
     }
 
     /** Returns the largest number of unsent bytes on any one connection. */
     int unsentBytes() {
-        return Math.max(current.unsentBytes(), local == null ? 0 : local.unsentBytes());
+        return Math.max(current == null ? 0 : current.unsentBytes(), local == null ? 0 : local.unsentBytes());
     }
 
     /**
@@ -74,37 +85,45 @@ final class QueryRoutes implements AutoCloseable {
      * never happened.
      */
     String problem() {
-        return current.problem();
+        return current == null ? "" : current.problem();
     }
 
     void poll(final long nowNs) {
-        current.poll(nowNs);
+        if (current != null) {
+            current.poll(nowNs);
+        }
         if (local != null) {
             local.poll(nowNs);
         }
     }
 
     void flush(final long nowNs) {
-        current.flush(nowNs);
+        if (current != null) {
+            current.flush(nowNs);
+        }
         if (local != null) {
             local.flush(nowNs);
         }
     }
 
     long untilDueNs(final long mostNs) {
-        final long dueNs = current.untilDueNs(mostNs);
+        final long dueNs = current == null ? mostNs : current.untilDueNs(mostNs);
         return local == null ? dueNs : local.untilDueNs(dueNs);
     }
 
     void trim() {
-        current.trim();
+        if (current != null) {
+            current.trim();
+        }
         if (local != null) {
             local.trim();
         }
     }
 
     void updateInterest() {
-        current.updateInterest();
+        if (current != null) {
+            current.updateInterest();
+        }
         if (local != null) {
             local.updateInterest();
         }
@@ -117,12 +136,14 @@ final class QueryRoutes implements AutoCloseable {
             final int offset,
             final int length,
             final MessageHeaderDecoder header) {
-        final QueryRequests requests = sequence < FIRST_LOCAL || local == null ? current : local;
+        final QueryRequests requests = sequence < FIRST_LOCAL || local == null ? current(leader.nowNs()) : local;
         return requests.onLeaderReply(buffer, offset, length, header);
     }
 
     void onLeaderLost() {
-        current.onLeaderLost();
+        if (current != null) {
+            current.onLeaderLost();
+        }
         if (local != null) {
             local.onLeaderLost();
         }
@@ -130,7 +151,9 @@ final class QueryRoutes implements AutoCloseable {
 
     @Override
     public void close() {
-        current.close();
+        if (current != null) {
+            current.close();
+        }
         if (local != null) {
             local.close();
         }

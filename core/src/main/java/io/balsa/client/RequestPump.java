@@ -7,9 +7,9 @@ import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -48,7 +48,13 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     private final SessionHolders holders = new SessionHolders();
     /** Completes after the next step. Null if no thread waits for that. */
-    private final AtomicReference<@Nullable CompletableFuture<Boolean>> nextStep = new AtomicReference<>();
+    private volatile @Nullable CompletableFuture<Boolean> nextStep;
+
+    // With many groups, each object costs a cache miss. These flags let a step skip the objects that its group has
+    // never used.
+    private boolean isStarted;
+    private boolean hasLostSession;
+    private volatile boolean hasQueries;
 
     private long dueNs;
     /**
@@ -97,7 +103,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         this.config = config;
         this.clock = clock;
         client = new PipelinedClient(GuardedEvents.in(config), this, clock, wiring);
-        bytes = new UnsafeBuffer(new byte[0]);
+        bytes = wiring.scratch().request;
         commands = new Long2ObjectHashMap<>(isShared ? 0 : 2 * config.maxOutstanding(), MAP_LOAD);
         queries = new Long2ObjectHashMap<>(isShared ? 0 : 4 * config.maxOutstanding(), MAP_LOAD);
         newCommands = new RequestQueue(config.maxOutstanding());
@@ -105,6 +111,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         newLocalQueries = new RequestQueue(config.maxOutstanding());
         connectDeadlineNs = clock.nanoTime() + config.requestTimeoutNs();
         if (!endsWithoutLeader) {
+            isStarted = true;
             connected.complete(true);
         }
     }
@@ -153,6 +160,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         return ended;
     }
 
+    boolean hasEnded() {
+        return end != null;
+    }
+
     boolean isConnected() {
         return client.isConnected();
     }
@@ -178,11 +189,22 @@ final class RequestPump implements Runnable, ReplyHandler {
      * must continue for now.
      */
     CompletableFuture<?> release() {
-        final CompletableFuture<Boolean> decided = holders.tryRelease()
-                ? nextStep.updateAndGet(known -> known == null ? new CompletableFuture<>() : known)
-                : CompletableFuture.completedFuture(true);
+        final CompletableFuture<Boolean> decided =
+                holders.tryRelease() ? awaitStep() : CompletableFuture.completedFuture(true);
         client.wakeup();
         return CompletableFuture.anyOf(decided, ended);
+    }
+
+    private synchronized CompletableFuture<Boolean> awaitStep() {
+        final CompletableFuture<Boolean> step = Objects.requireNonNullElseGet(nextStep, CompletableFuture::new);
+        nextStep = step;
+        return step;
+    }
+
+    private synchronized @Nullable CompletableFuture<Boolean> takeAwaitedStep() {
+        final CompletableFuture<Boolean> step = nextStep;
+        nextStep = null;
+        return step;
     }
 
     /** Returns the time of the next step on a shared thread, if no request or message arrives. */
@@ -200,11 +222,9 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     private boolean hasNoRequests() {
         return commands.isEmpty()
-                && queries.isEmpty()
-                && again.isEmpty()
                 && newCommands.peek() == null
-                && newQueries.peek() == null
-                && newLocalQueries.peek() == null;
+                && (!hasLostSession || (again.isEmpty() && returned.isEmpty()))
+                && (!hasQueries || (queries.isEmpty() && newQueries.peek() == null && newLocalQueries.peek() == null));
     }
 
     /** Releases the memory that a burst of requests has taken. */
@@ -239,7 +259,7 @@ final class RequestPump implements Runnable, ReplyHandler {
     boolean step() {
         try {
             if (!closed) {
-                final CompletableFuture<Boolean> awaited = nextStep.get() == null ? null : nextStep.getAndSet(null);
+                final CompletableFuture<Boolean> awaited = nextStep == null ? null : takeAwaitedStep();
                 work();
                 if (!holders.isReleased() || !hasNoRequests() || !holders.tryEnd(this::hasNoRequests)) {
                     if (awaited != null) {
@@ -267,13 +287,13 @@ final class RequestPump implements Runnable, ReplyHandler {
                 client.poll(Math.max(0, nextDeadlineNs() - clock.nanoTime()));
             }
         } catch (final UnknownGroupException e) {
-            if (!connected.isDone()) {
+            if (!isStarted) {
                 throw e;
             }
             List.of(newCommands, newQueries, newLocalQueries).forEach(queue -> failForUnknownGroup(queue, e));
             holders.onGroupUnknown();
         } catch (final ConnectionRefusedException e) {
-            if (!connected.isDone()) {
+            if (!isStarted) {
                 throw e;
             }
             // Ignore the rejection, because another node may still accept the client. If no node does so in time, the
@@ -286,8 +306,9 @@ final class RequestPump implements Runnable, ReplyHandler {
         // Clear the interrupt flag: a callback of a future may have set it. While the flag is set, the selector never
         // waits.
         Thread.interrupted();
-        if (!connected.isDone()) {
+        if (!isStarted) {
             if (client.isConnected() || client.isDiskFull()) {
+                isStarted = true;
                 connected.complete(true);
             } else if (clock.nanoTime() - connectDeadlineNs >= 0) {
                 throw new NoLeaderException(client.whyNotSent());
@@ -318,7 +339,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         final Request request = commands.get(sequence);
         switch (status) {
             case OK -> request.answer(buffer, offset, length);
-            case SESSION_UNKNOWN -> returned.add(request);
+            case SESSION_UNKNOWN -> {
+                hasLostSession = true;
+                returned.add(request);
+            }
             case NOT_LEADER -> request.fail(status, new NoLeaderException(client.whyNotSent()));
             case TOO_LARGE ->
                 request.fail(status, new CommandTooLargeException(request.length(), client.maxCommandBytes()));
@@ -394,6 +418,9 @@ final class RequestPump implements Runnable, ReplyHandler {
         if (mode == null) {
             return newCommands;
         }
+        if (!hasQueries) {
+            hasQueries = true;
+        }
         return mode.isLocal() ? newLocalQueries : newQueries;
     }
 
@@ -412,11 +439,12 @@ final class RequestPump implements Runnable, ReplyHandler {
      */
     private long nextDeadlineNs() {
         long nextNs = clock.nanoTime() + MAX_WAIT_NS;
-        if (!connected.isDone()) {
+        if (!isStarted) {
             nextNs = earlier(nextNs, connectDeadlineNs);
         }
-        final Request command = again.isEmpty() ? newCommands.peek() : again.peek();
-        return earlier(earlier(earlier(nextNs, command), newQueries.peek()), newLocalQueries.peek());
+        final Request command = hasLostSession && !again.isEmpty() ? again.peek() : newCommands.peek();
+        nextNs = earlier(nextNs, command);
+        return hasQueries ? earlier(earlier(nextNs, newQueries.peek()), newLocalQueries.peek()) : nextNs;
     }
 
     private static long earlier(final long ns, final @Nullable Request request) {
@@ -428,17 +456,24 @@ final class RequestPump implements Runnable, ReplyHandler {
     }
 
     private void offerAll() {
+        if (!hasLostSession || offerAgain()) {
+            offerAll(newCommands);
+        }
+        if (hasQueries) {
+            offerAll(newQueries);
+            offerAll(newLocalQueries);
+        }
+    }
+
+    /** Offers the commands of lost sessions. Returns whether none is left. */
+    private boolean offerAgain() {
         while (!returned.isEmpty()) {
             again.addFirst(returned.removeLast());
         }
         while (!again.isEmpty() && offer(again.element())) {
             again.remove();
         }
-        if (again.isEmpty()) {
-            offerAll(newCommands);
-        }
-        offerAll(newQueries);
-        offerAll(newLocalQueries);
+        return again.isEmpty();
     }
 
     /**

@@ -1,13 +1,14 @@
 package io.balsa.client;
 
 import io.balsa.client.connection.MemberList;
+import io.balsa.client.connection.MessageReader;
 import io.balsa.client.connection.NodeConnection;
+import io.balsa.client.connection.Welcome;
 import io.balsa.client.connection.WrongPort;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.ClientFrame;
-import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ClientRefusedDecoder;
 import io.balsa.codec.sbe.client.ClientWelcomeDecoder;
 import io.balsa.codec.sbe.client.LeaderChangeDecoder;
@@ -18,7 +19,6 @@ import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.codec.sbe.client.StatusReplyDecoder;
 import io.balsa.link.MemberAddress;
 import io.balsa.link.MemberLookup;
-import io.balsa.link.ReceiveBuffer;
 import io.balsa.link.Settings;
 import io.balsa.monitoring.TimeDistribution;
 import io.balsa.tls.TlsConfig;
@@ -64,7 +64,7 @@ public final class StatusProbe implements AutoCloseable {
     private final NodeConnection connection;
     private final MemberLookup lookup;
     private final RequestEncoder encoder = new RequestEncoder();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final MessageReader messages;
     private int groupId = ClientFrame.NO_GROUP;
     private long foundClusterId;
     private boolean hasGroups;
@@ -83,6 +83,8 @@ public final class StatusProbe implements AutoCloseable {
         this.clusterId = clusterId;
         this.selector = selector;
         connection = new NodeConnection(selector, BUFFER_BYTES);
+        messages = new MessageReader(connection.receiveBuffer(), this::onMessage);
+        messages.largestFrame(MOST_BYTES);
         lookup = new MemberLookup(MemberAddress::resolve, selector::wakeup);
     }
 
@@ -328,24 +330,13 @@ public final class StatusProbe implements AutoCloseable {
         if (wrongPort != null) {
             throw new IOException(wrongPort.text());
         }
-        final ReceiveBuffer received = connection.receiveBuffer();
-        int length = received.next();
-        while (length > 0) {
-            onFrame(received.buffer(), received.offset(), length);
-            received.consume(length);
-            length = received.next();
-        }
-        if (length == ReceiveBuffer.OVERSIZED && received.capacity() < MOST_BYTES) {
-            received.reserve(MOST_BYTES);
-        } else if (length != ReceiveBuffer.INCOMPLETE) {
-            throw new IOException("damaged frame");
-        }
+        messages.read();
     }
 
-    private void onFrame(final DirectBuffer buffer, final int frameOffset, final int frameLength) throws IOException {
+    private boolean onMessage(
+            final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
+            throws IOException {
         heard = true;
-        header.wrap(buffer, frameOffset + WireFrame.HEADER_LENGTH);
-        final int offset = frameOffset + ClientFrame.HEAD_LENGTH;
         switch (header.templateId()) {
             case ClientRefusedDecoder.TEMPLATE_ID -> {
                 final ClientRefusedDecoder refused =
@@ -360,23 +351,23 @@ public final class StatusProbe implements AutoCloseable {
                 connection.checkCertificate(received.clusterId(), received.nodeId());
                 report = received;
             }
-            case ReplyDecoder.TEMPLATE_ID -> onReply(buffer, offset, frameLength - ClientFrame.HEAD_LENGTH);
+            case ReplyDecoder.TEMPLATE_ID -> onReply(header, buffer, offset, length);
             case ClientWelcomeDecoder.TEMPLATE_ID -> {
-                final ClientWelcomeDecoder welcome =
-                        new ClientWelcomeDecoder().wrap(buffer, offset, header.blockLength(), header.version());
+                final Welcome welcome = Welcome.read(header, buffer, offset, length);
                 connection.checkCertificate(welcome.clusterId(), welcome.nodeId());
                 foundClusterId = welcome.clusterId();
-                hasGroups = header.blockLength() > ClientWelcomeDecoder.hasGroupsEncodingOffset()
-                        && welcome.hasGroups() != 0;
-                welcome.skipLeaderAddress();
-                memberList = MemberList.text(welcome, frameOffset + frameLength);
+                hasGroups = welcome.hasGroups();
+                memberList = welcome.members();
             }
             case LeaderChangeDecoder.TEMPLATE_ID, PongDecoder.TEMPLATE_ID -> {}
             default -> throw new IOException("unexpected message: templateId=" + header.templateId());
         }
+        return true;
     }
 
-    private void onReply(final DirectBuffer buffer, final int offset, final int length) throws IOException {
+    private void onReply(
+            final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
+            throws IOException {
         final int status = new ReplyDecoder()
                 .wrap(buffer, offset, header.blockLength(), header.version())
                 .status();

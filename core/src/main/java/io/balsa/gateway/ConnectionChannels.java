@@ -17,11 +17,15 @@ final class ConnectionChannels {
     private final ArrayList<GatewayChannel> all = new ArrayList<>();
     private int hand;
     private long readNumber = GatewayChannel.ROOT;
+    /** The channel with {@link #readNumber}, if it is open. */
+    private @Nullable GatewayChannel reading;
+
     private long writeNumber = GatewayChannel.ROOT;
     private boolean hasEnded;
 
     ConnectionChannels(final GatewayChannel root) {
         this.root = root;
+        reading = root;
     }
 
     GatewayChannel root() {
@@ -41,6 +45,7 @@ final class ConnectionChannels {
 
     void readFrom(final long number) {
         readNumber = number;
+        reading = number == GatewayChannel.ROOT ? root : byNumber.get(number);
     }
 
     long readNumber() {
@@ -50,7 +55,7 @@ final class ConnectionChannels {
     /** Returns the channel of the next request; null if that channel is not open. */
     @Nullable
     GatewayChannel reading() {
-        return readNumber == GatewayChannel.ROOT ? root : byNumber.get(readNumber);
+        return reading;
     }
 
     /** Sets the channel of the next answer. Returns whether the client must be told. */
@@ -74,6 +79,7 @@ final class ConnectionChannels {
         byId.put(channel.id(), channel);
         channel.indexInConnection = all.size();
         all.add(channel);
+        readFrom(readNumber);
     }
 
     /** Returns false if the channel was already removed. */
@@ -83,6 +89,7 @@ final class ConnectionChannels {
             return false;
         }
         byNumber.remove(channel.number());
+        readFrom(readNumber);
         all.get(all.size() - 1).indexInConnection = channel.indexInConnection;
         ArrayListUtil.fastUnorderedRemove(all, channel.indexInConnection);
         return true;
@@ -103,5 +110,6 @@ final class ConnectionChannels {
         byId.compact();
         byNumber.clear();
         byNumber.compact();
+        readFrom(readNumber);
     }
 }

@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class GatewayGroup {
     private final List<GatewayChannel> channels = new ArrayList<>(0);
+    private final IngressRing ingress;
+    /** One channel with a session. It is not in the map, so a group with one client needs no map. */
+    private @Nullable GatewayChannel firstAttached;
+
     private @Nullable Long2ObjectHashMap<GatewayChannel> channelBySession;
     private ServedGroup served;
     private int leaderId;
@@ -28,6 +32,7 @@ final class GatewayGroup {
 
     GatewayGroup(final ServedGroup served) {
         this.served = served;
+        ingress = served.ingress();
     }
 
     ServedGroup served() {
@@ -35,7 +40,7 @@ final class GatewayGroup {
     }
 
     IngressRing ingress() {
-        return served.ingress();
+        return ingress;
     }
 
     boolean isOnOtherLoop() {
@@ -107,23 +112,32 @@ final class GatewayGroup {
             detach(current);
         }
         detach(channel);
+        channel.sessionId = sessionId;
+        if (firstAttached == null) {
+            firstAttached = channel;
+            return current;
+        }
         if (channelBySession == null) {
             channelBySession = new Long2ObjectHashMap<>();
         }
-        channel.sessionId = sessionId;
         channelBySession.put(sessionId, channel);
         return current;
     }
 
     @Nullable
     GatewayChannel find(final long sessionId) {
+        if (firstAttached != null && firstAttached.sessionId == sessionId) {
+            return firstAttached;
+        }
         return channelBySession == null ? null : channelBySession.get(sessionId);
     }
 
     private void detach(final GatewayChannel channel) {
-        if (channelBySession != null) {
+        if (firstAttached == channel) {
+            firstAttached = null;
+        } else if (channelBySession != null) {
             channelBySession.remove(channel.sessionId);
-            channel.sessionId = GatewayChannel.NO_SESSION;
         }
+        channel.sessionId = GatewayChannel.NO_SESSION;
     }
 }

@@ -13,7 +13,7 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>Threading: one owner. Ownership: appended frames are copied.
  */
-public final class SendBuffer extends SocketBuffer {
+public final class SendBuffer extends SocketBuffer implements FrameSink {
     /** Return value that means there is no room for the frame. */
     public static final int FULL = -1;
 
@@ -65,7 +65,7 @@ public final class SendBuffer extends SocketBuffer {
         tail += length;
     }
 
-    /** Adds a copy of a frame, with its length and checksum; returns false if there is no room. */
+    @Override
     public boolean append(final DirectBuffer source, final int offset, final int length) {
         final int at = claim(length);
         if (at == FULL) {

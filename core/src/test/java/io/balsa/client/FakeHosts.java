@@ -3,6 +3,7 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.CommandFrame;
+import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.gateway.ClientGateway;
 import io.balsa.testing.Ports;
 import java.io.IOException;
@@ -36,6 +37,9 @@ final class FakeHosts implements AutoCloseable {
 
     /** Time between two steps of the hosts. */
     Duration cycle = Duration.ZERO;
+
+    /** Number of handshakes of all groups. */
+    int welcomes;
 
     final GroupClient client;
 
@@ -142,7 +146,7 @@ final class FakeHosts implements AutoCloseable {
     }
 
     /** A gateway, and a handler in place of the replicas. */
-    final class FakeHost implements IngressRouter, IngressHandler {
+    final class FakeHost implements IngressRouter, IngressHandler, StatusSource {
         private final int id;
         private final IngressRing ingress = new IngressRing(1 << 18);
         private final EgressRing egress = new EgressRing(1 << 18);
@@ -178,12 +182,7 @@ final class FakeHosts implements AutoCloseable {
             if (!replies.containsKey(group.id)) {
                 replies.put(group.id, egress.forGroup(group.id));
                 gateway.addGroup(new ServedGroup(
-                        group.id,
-                        ingress.forGroup(group.id),
-                        reply -> {},
-                        group,
-                        host -> group.members.contains(host),
-                        null));
+                        group.id, ingress.forGroup(group.id), this, group, host -> group.members.contains(host), null));
             }
             replies.get(group.id).leaderChanged(group.leaderId, group.leaderId == id);
         }
@@ -202,6 +201,15 @@ final class FakeHosts implements AutoCloseable {
 
         private void close() {
             CloseHelper.closeAll(gateway, selector);
+        }
+
+        @Override
+        public void fill(final StatusReplyEncoder reply) {}
+
+        @Override
+        public long logOrigin() {
+            welcomes++;
+            return 0;
         }
 
         @Override

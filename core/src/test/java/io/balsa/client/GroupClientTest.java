@@ -153,6 +153,44 @@ class GroupClientTest {
     }
 
     @Test
+    void shouldAskRarelyAndFollowAtOnceWhenManyGroupsLoseTheirLeader() {
+        final CompletableFuture<?> answered = killLeaderOfGroups(1000);
+
+        hosts.runFor(Duration.ofSeconds(2));
+        assertThat(hosts.welcomes).as("handshakes of 1000 groups").isLessThan(5000);
+
+        IntStream.range(0, 1000).forEach(id -> hosts.place(id, 2 + id % 2, 1, 2, 3));
+        hosts.runFor(Duration.ofMillis(150));
+        assertThat(answered).isCompleted();
+    }
+
+    @Test
+    void shouldReturnToALeaderAsSoonAsItsHostIsReachable() {
+        final CompletableFuture<?> answered = killLeaderOfGroups(1000);
+        hosts.runFor(Duration.ofMillis(1200));
+
+        hosts.start(1);
+        hosts.runFor(Duration.ofMillis(500));
+
+        assertThat(answered).isCompleted();
+    }
+
+    /** Returns the answers to one command for each group. The other hosts still report host 1 as the leader. */
+    private CompletableFuture<?> killLeaderOfGroups(final int count) {
+        IntStream.range(0, count).forEach(id -> hosts.place(id, 1, 1, 2, 3));
+        hosts.await(commandToEach(count));
+        hosts.kill(1);
+        hosts.welcomes = 0;
+        return commandToEach(count);
+    }
+
+    private CompletableFuture<?> commandToEach(final int count) {
+        return CompletableFuture.allOf(IntStream.range(0, count)
+                .mapToObj(id -> hosts.client.group(id).commandAsync(new byte[1]))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    @Test
     void shouldServeOtherGroupsWhileSomeAreStuck() {
         hosts.place(1, 0, 1, 2, 3);
         final FakeHosts.Group undecided = hosts.place(2, 1, 1);

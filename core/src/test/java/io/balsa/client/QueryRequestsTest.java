@@ -360,13 +360,13 @@ class QueryRequestsTest {
     private static final class LoneQueries implements MemberConnection.Listener, ReplyHandler, AutoCloseable {
         private final Replies replies = new Replies();
         private final ManualClock clock = new ManualClock();
-        private final MemberConnection leader;
+        private final LeaderConnection leader;
         private final QueryRequests queries;
         private Runnable onTold = () -> {};
 
         private LoneQueries(final ClientConfig config, final Selector selector) {
             final ClientWiring wiring = ClientWiring.of(config, selector);
-            leader = MemberConnection.toLeader(config, wiring, this, clock.nanoTime());
+            leader = new LeaderConnection(config, wiring, this, clock.nanoTime());
             queries = new QueryRequests(config, this, leader, wiring, clock.nanoTime());
         }
 

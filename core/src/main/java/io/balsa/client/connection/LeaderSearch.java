@@ -1,12 +1,13 @@
 package io.balsa.client.connection;
 
 import io.balsa.link.MemberAddress;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,24 +59,31 @@ public final class LeaderSearch {
 
     /** Records the address of a leader, and the members that it has reported. */
     public void onMembers(final MemberAddress leader, final Collection<MemberAddress> others) {
-        members = Stream.of(configured, others, List.of(leader))
-                .flatMap(Collection::stream)
-                .distinct()
-                .toList();
+        members = union(union(configured, others), List.of(leader));
         nextMember %= members.size();
     }
 
     /** Puts the members of a group before the other hosts, which may be many. */
     public void preferMembers(final Collection<MemberAddress> groupMembers) {
-        members = members.stream()
-                .sorted(Comparator.comparing(member -> !groupMembers.contains(member)))
-                .toList();
+        final List<MemberAddress> preferred = new ArrayList<>(members);
+        preferred.retainAll(groupMembers);
+        members = union(preferred, members);
         nextMember = 0;
     }
 
     /** Adds hosts that may have the group. */
     public void onHosts(final Collection<MemberAddress> hosts) {
-        members = Stream.concat(members.stream(), hosts.stream()).distinct().toList();
+        members = union(members, hosts);
+    }
+
+    /** Returns the first list itself if it lacks nothing. That is the usual case when thousands of groups lose a host. */
+    private static List<MemberAddress> union(final List<MemberAddress> first, final Collection<MemberAddress> second) {
+        if (first.containsAll(second)) {
+            return first;
+        }
+        final Set<MemberAddress> all = new LinkedHashSet<>(first);
+        all.addAll(second);
+        return List.copyOf(all);
     }
 
     /**
@@ -164,8 +172,8 @@ public final class LeaderSearch {
         return firstNs > (Long.MAX_VALUE >> MOST_DOUBLINGS) ? firstNs : firstNs << doublings;
     }
 
-    /** Called when a node has answered, but knows no leader that can be reached. */
-    public void onFruitless() {
+    /** Called when the hints so far are outdated: the client has waited for a better one, or a node has seen a change of the leader. */
+    public void forgetHints() {
         hintsFollowed = 0;
     }
 

@@ -12,17 +12,12 @@ public final class MemberList {
     private MemberList() {}
 
     /**
-     * Returns the client addresses by node id. Skips invalid addresses. The map is empty if the node runs an older release.
+     * Returns the member addresses in a welcome message as text. The text is empty for a node of an older release.
      *
      * @param welcome the message; the caller has already read the leader's address from it
      * @param end offset of the end of the message
      */
-    public static SortedMap<Integer, MemberAddress> of(final ClientWelcomeDecoder welcome, final int end) {
-        return of(text(welcome, end));
-    }
-
-    /** Returns the member addresses in a welcome message as text. The text is empty for a node of an older release. */
-    public static String text(final ClientWelcomeDecoder welcome, final int end) {
+    static String text(final ClientWelcomeDecoder welcome, final int end) {
         final int textOffset = welcome.limit() + ClientWelcomeDecoder.memberAddressesHeaderLength();
         final boolean hasList = textOffset < end && textOffset + welcome.memberAddressesLength() <= end;
         return hasList ? welcome.memberAddresses() : "";

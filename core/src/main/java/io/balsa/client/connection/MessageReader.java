@@ -11,7 +11,7 @@ import java.io.IOException;
 import org.agrona.DirectBuffer;
 
 /**
- * Splits the received bytes of a {@code MemberConnection} into messages. Makes room for answers that are longer than the buffer.
+ * Splits the received bytes of a {@link NodeConnection} into messages. Makes room for answers that are longer than the buffer.
  *
  * <p>Threading: one owner. Ownership: messages are borrowed until the handler returns.
  */
@@ -99,8 +99,13 @@ public final class MessageReader {
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
                 || length < header.blockLength()
                 || !handler.onMessage(header, received.buffer(), offset, length)) {
-            throw new IOException("invalid message: templateId=" + header.templateId() + ", schemaId="
-                    + header.schemaId() + ", version=" + header.version());
+            throw invalid(header);
         }
+    }
+
+    /** Returns the exception for a message that a handler has rejected. */
+    public static IOException invalid(final MessageHeaderDecoder header) {
+        return new IOException("invalid message: templateId=" + header.templateId() + ", schemaId=" + header.schemaId()
+                + ", version=" + header.version());
     }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one owner.
  */
-public class NodeConnection implements AutoCloseable {
+public final class NodeConnection implements AutoCloseable {
     /** Reason to report if the other side closes a new connection without a message. */
     public static final String NO_GREETING =
             "closed without any message; this may be the peer port of a node of an older release";
@@ -46,12 +46,12 @@ public class NodeConnection implements AutoCloseable {
 
     private @Nullable Link link;
 
-    /** @param bufferBytes size of each buffer; 0 if a subclass provides the memory */
+    /** @param bufferBytes size of each buffer */
     public NodeConnection(final Selector selector, final int bufferBytes) {
         BufferAccess.check();
         this.selector = selector;
-        receiveBuffer = bufferBytes == 0 ? new ReceiveBuffer() : new ReceiveBuffer(bufferBytes);
-        sendBuffer = bufferBytes == 0 ? new SendBuffer() : new SendBuffer(bufferBytes);
+        receiveBuffer = new ReceiveBuffer(bufferBytes);
+        sendBuffer = new SendBuffer(bufferBytes);
     }
 
     /** Starts to connect; {@link #finishConnect} returns true once the connection is open. */

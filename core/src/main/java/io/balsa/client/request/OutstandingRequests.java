@@ -1,6 +1,6 @@
 package io.balsa.client.request;
 
-import io.balsa.link.SendBuffer;
+import io.balsa.link.FrameSink;
 import io.balsa.link.SocketBuffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -36,21 +36,33 @@ public final class OutstandingRequests {
     /** Memory up to this size is not worth releasing. */
     private static final int KEPT_BYTES = 2048;
 
+    // A slot has three words, so that a request touches one cache line.
+    private static final int POSITION = 0;
+    private static final int DEADLINE = 1;
+    /** The length of the frame in the low half, and the following bits in the high half. */
+    private static final int STATE = 2;
+
+    private static final int SLOT_WORDS = 3;
+
+    /** The node on the current connection may have executed the request, or may still execute it. */
+    private static final long IN_DOUBT_HERE = 1L << 32;
+    /** A node on an earlier connection may have executed the request, or may still execute it. */
+    private static final long IN_DOUBT_BEFORE = 1L << 33;
+
+    private static final long ANSWERED = 1L << 34;
+    // The connection on which the request was sent. Neither bit is set if the request is still to be sent.
+    private static final long ON_FIRST = 1L << 35;
+    private static final long ON_SECOND = 1L << 36;
+    private static final long SENT = ON_FIRST | ON_SECOND;
+
     private final UnsafeBuffer buffer;
     private final int retainedBytes;
     private final boolean isGrowing;
     private int slotMask;
-    private long[] positions;
-    private int[] lengths;
-    private long[] deadlinesNs;
-    /** For each request, whether the node on the current connection may have executed it or may still execute it. */
-    private boolean[] inDoubtHere;
-    /** For each request, whether a node on an earlier connection may have executed it or may still execute it. */
-    private boolean[] inDoubtBefore;
-
-    private boolean[] answered;
-    /** For each request, the connection on which it was sent; null if it is still to be sent. */
-    private @Nullable SendBuffer[] carriers;
+    private long[] slots;
+    // A client has two connections for one kind of request at most: to the leader, and to a node for reads.
+    private @Nullable FrameSink first;
+    private @Nullable FrameSink second;
 
     private long oldest;
     private long nextToSend;
@@ -81,15 +93,9 @@ public final class OutstandingRequests {
         nextToSend = firstSequence;
         next = firstSequence;
         buffer = isGrowing ? new UnsafeBuffer(new byte[0]) : new UnsafeBuffer(SocketBuffer.allocate(retainedBytes));
-        final int slots = isGrowing ? 1 : BitUtil.findNextPositivePowerOfTwo(maxOutstanding);
-        slotMask = slots - 1;
-        positions = new long[slots];
-        lengths = new int[slots];
-        deadlinesNs = new long[slots];
-        inDoubtHere = new boolean[slots];
-        inDoubtBefore = new boolean[slots];
-        answered = new boolean[slots];
-        carriers = new SendBuffer[slots];
+        final int slotCount = isGrowing ? 1 : BitUtil.findNextPositivePowerOfTwo(maxOutstanding);
+        slotMask = slotCount - 1;
+        slots = new long[slotCount * SLOT_WORDS];
     }
 
     /** Returns the buffer that contains the frames of the requests. */
@@ -126,13 +132,9 @@ public final class OutstandingRequests {
         return count;
     }
 
-    int capacityBytes() {
-        return buffer.capacity();
-    }
-
     /** Returns the number of bytes still to be sent on the current connection. */
     public int unsentBytes() {
-        return nextToSend < next ? (int) (tailPosition - positions[slot(nextToSend)]) : 0;
+        return nextToSend < next ? (int) (tailPosition - slots[slot(nextToSend) + POSITION]) : 0;
     }
 
     /**
@@ -145,7 +147,7 @@ public final class OutstandingRequests {
 
     /** Returns the length of a request's frame in bytes. */
     public int length(final long sequence) {
-        return lengths[slot(sequence)];
+        return (int) slots[slot(sequence) + STATE];
     }
 
     /** Returns the offset of an unanswered request's frame in {@link #buffer}. */
@@ -155,7 +157,7 @@ public final class OutstandingRequests {
 
     /** Sets the new length of a frame after the caller has shortened the frame. */
     public void shorten(final long sequence, final int frameLength) {
-        lengths[slot(sequence)] = frameLength;
+        slots[slot(sequence) + STATE] += frameLength - length(sequence);
     }
 
     /**
@@ -186,7 +188,7 @@ public final class OutstandingRequests {
             position += capacity - offset;
             offset = 0;
         }
-        final long headPosition = oldest == next ? position : positions[slot(oldest)];
+        final long headPosition = oldest == next ? position : slots[slot(oldest) + POSITION];
         if (frameLength > capacity || position + frameLength - headPosition > capacity) {
             if (capacity >= retainedBytes) {
                 return FULL;
@@ -194,7 +196,7 @@ public final class OutstandingRequests {
             growBytes((int) Math.min(retainedBytes, 2L * Math.max(capacity, frameLength)));
             return claim(frameLength, window);
         }
-        positions[slot(next)] = position;
+        slots[slot(next) + POSITION] = position;
         return offset;
     }
 
@@ -203,32 +205,23 @@ public final class OutstandingRequests {
         int position = 0;
         for (long sequence = oldest; sequence < next; sequence++) {
             final int slot = slot(sequence);
-            buffer.getBytes(offset(slot), larger, position, lengths[slot]);
-            positions[slot] = position;
-            position += lengths[slot];
+            buffer.getBytes(offset(slot), larger, position, (int) slots[slot + STATE]);
+            slots[slot + POSITION] = position;
+            position += (int) slots[slot + STATE];
         }
         tailPosition = position;
         buffer.wrap(larger);
     }
 
-    /** Doubles the slots, or shrinks them while none is in use. The mask changes last, so a full heap does no harm to a doubling. */
+    /** Doubles the slots, or shrinks them while none is in use. On a full heap, nothing changes. */
     private void resizeSlots(final int count) {
-        positions = repeated(positions, new long[count], count);
-        lengths = repeated(lengths, new int[count], count);
-        deadlinesNs = repeated(deadlinesNs, new long[count], count);
-        inDoubtHere = repeated(inDoubtHere, new boolean[count], count);
-        inDoubtBefore = repeated(inDoubtBefore, new boolean[count], count);
-        answered = repeated(answered, new boolean[count], count);
-        carriers = repeated(carriers, new SendBuffer[count], count);
-        slotMask = count - 1;
-    }
-
-    /** Fills an array with copies of the old slots. Each sequence then finds its value under both the old and the new mask. */
-    private <T> T repeated(final T old, final T array, final int count) {
-        for (int at = 0; at + slotMask < count; at += slotMask + 1) {
-            System.arraycopy(old, 0, array, at, slotMask + 1);
+        final long[] resized = new long[count * SLOT_WORDS];
+        // With copies of the old slots, each sequence finds its slot under both the old and the new mask.
+        for (int at = 0; at + slots.length <= resized.length; at += slots.length) {
+            System.arraycopy(slots, 0, resized, at, slots.length);
         }
-        return array;
+        slots = resized;
+        slotMask = count - 1;
     }
 
     /** Releases the memory that a burst of requests has taken. */
@@ -246,33 +239,28 @@ public final class OutstandingRequests {
      */
     public long commit(final int frameLength, final long deadlineNs) {
         final int slot = slot(next);
-        lengths[slot] = frameLength;
-        deadlinesNs[slot] = deadlineNs;
-        inDoubtHere[slot] = false;
-        inDoubtBefore[slot] = false;
-        answered[slot] = false;
-        carriers[slot] = null;
-        tailPosition = positions[slot] + frameLength;
+        slots[slot + STATE] = frameLength;
+        slots[slot + DEADLINE] = deadlineNs;
+        tailPosition = slots[slot + POSITION] + frameLength;
         unanswered++;
         return next++;
     }
 
     /**
-     * Copies unsent requests to the send buffer, oldest first. Stops when that buffer is full, or when {@link #sentCount} reaches
+     * Copies unsent requests to a connection, oldest first. Stops when the connection has no room, or when {@link #sentCount} reaches
      * {@code mostSent}.
      *
      * @return number of requests copied
      */
-    public int pump(final SendBuffer out, final int mostSent) {
+    public int pump(final FrameSink out, final int mostSent) {
         int count = 0;
         while (nextToSend < next) {
             final int slot = slot(nextToSend);
-            if (!answered[slot] && carriers[slot] == null) {
-                if (sentCount >= mostSent || !out.append(buffer, offset(slot), lengths[slot])) {
+            if (!has(slot, ANSWERED | SENT)) {
+                if (sentCount >= mostSent || !out.append(buffer, offset(slot), (int) slots[slot + STATE])) {
                     return count;
                 }
-                inDoubtHere[slot] = true;
-                carriers[slot] = out;
+                slots[slot + STATE] |= IN_DOUBT_HERE | bitOf(out);
                 sentCount++;
                 count++;
             }
@@ -282,24 +270,24 @@ public final class OutstandingRequests {
     }
 
     /** Sends an unanswered request on a different connection. Returns false if there is no room. */
-    public boolean move(final long sequence, final SendBuffer out) {
+    public boolean move(final long sequence, final FrameSink out) {
         final int slot = slot(sequence);
-        final boolean isSent = out.append(buffer, offset(slot), lengths[slot]);
+        final boolean isSent = out.append(buffer, offset(slot), (int) slots[slot + STATE]);
         if (isSent) {
-            sentCount += carriers[slot] == null ? 1 : 0;
-            carriers[slot] = out;
+            sentCount += has(slot, SENT) ? 0 : 1;
+            slots[slot + STATE] = (slots[slot + STATE] & ~SENT) | bitOf(out);
         }
         return isSent;
     }
 
     /** Returns whether a request is unanswered and still to be sent. */
     public boolean isToBeSent(final long sequence) {
-        return isUnanswered(sequence) && carriers[slot(sequence)] == null;
+        return isUnanswered(sequence) && !has(slot(sequence), SENT);
     }
 
     /** Returns whether the request was sent on the given connection, and that connection has not been lost since then. */
-    public boolean isSentOn(final SendBuffer connection, final long sequence) {
-        return carriers[slot(sequence)] == connection;
+    public boolean isSentOn(final FrameSink connection, final long sequence) {
+        return has(slot(sequence), bitOf(connection));
     }
 
     /** Replaces eight bytes in the frame of an unanswered request. */
@@ -308,33 +296,32 @@ public final class OutstandingRequests {
     }
 
     /** Marks all unanswered requests of a lost connection as unsent, so that they are sent again in order. */
-    public void rewind(final SendBuffer lost) {
+    public void rewind(final FrameSink lost) {
         // Check all requests, not only those before nextToSend. The loss of another connection may already have reset
         // nextToSend to the oldest request.
         for (long sequence = oldest; sequence < next; sequence++) {
             final int slot = slot(sequence);
-            if (carriers[slot] == lost) {
-                sentCount -= answered[slot] ? 0 : 1;
-                carriers[slot] = null;
-                inDoubtBefore[slot] |= inDoubtHere[slot];
-                inDoubtHere[slot] = false;
+            if (has(slot, bitOf(lost))) {
+                sentCount -= has(slot, ANSWERED) ? 0 : 1;
+                slots[slot + STATE] |= has(slot, IN_DOUBT_HERE) ? IN_DOUBT_BEFORE : 0;
+                slots[slot + STATE] &= ~(SENT | IN_DOUBT_HERE);
             }
         }
         nextToSend = oldest;
     }
 
     public boolean isUnanswered(final long sequence) {
-        return sequence >= oldest && sequence < next && !answered[slot(sequence)];
+        return sequence >= oldest && sequence < next && !has(slot(sequence), ANSWERED);
     }
 
     /** Returns whether a node may have executed the request, or may still do so. */
     public boolean isInDoubt(final long sequence) {
-        return inDoubtHere[slot(sequence)] || inDoubtBefore[slot(sequence)];
+        return has(slot(sequence), IN_DOUBT_HERE | IN_DOUBT_BEFORE);
     }
 
     /** Records that the node on the current connection has rejected the request. */
     public void onRefused(final long sequence) {
-        inDoubtHere[slot(sequence)] = false;
+        slots[slot(sequence) + STATE] &= ~IN_DOUBT_HERE;
     }
 
     /**
@@ -346,10 +333,10 @@ public final class OutstandingRequests {
         if (!isUnanswered(sequence)) {
             return false;
         }
-        answered[slot(sequence)] = true;
+        slots[slot(sequence) + STATE] |= ANSWERED;
         unanswered--;
-        sentCount -= carriers[slot(sequence)] == null ? 0 : 1;
-        while (oldest < next && answered[slot(oldest)]) {
+        sentCount -= has(slot(sequence), SENT) ? 1 : 0;
+        while (oldest < next && has(slot(oldest), ANSWERED)) {
             oldest++;
         }
         nextToSend = Math.max(nextToSend, oldest);
@@ -358,14 +345,34 @@ public final class OutstandingRequests {
 
     /** Returns the deadline of the oldest unanswered request; there must be one. */
     public long oldestDeadlineNs() {
-        return deadlinesNs[slot(oldest)];
+        return slots[slot(oldest) + DEADLINE];
     }
 
     private int slot(final long sequence) {
-        return (int) (sequence & slotMask);
+        return (int) (sequence & slotMask) * SLOT_WORDS;
+    }
+
+    private boolean has(final int slot, final long bits) {
+        return (slots[slot + STATE] & bits) != 0;
+    }
+
+    private long bitOf(final FrameSink connection) {
+        if (first == null) {
+            first = connection;
+        }
+        if (connection == first) {
+            return ON_FIRST;
+        }
+        if (second == null) {
+            second = connection;
+        }
+        if (connection != second) {
+            throw new IllegalStateException("requests are sent on more than two connections");
+        }
+        return ON_SECOND;
     }
 
     private int offset(final int slot) {
-        return (int) (positions[slot] % buffer.capacity());
+        return (int) (slots[slot + POSITION] % buffer.capacity());
     }
 }

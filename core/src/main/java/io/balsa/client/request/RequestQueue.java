@@ -1,7 +1,7 @@
 package io.balsa.client.request;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +30,17 @@ public final class RequestQueue {
     private static final IntUnaryOperator TAKE_IF_FREE = count -> count > 0 ? count - 1 : count;
     private static final IntUnaryOperator FREE_UNLESS_AWAITED = count -> count < 0 ? count : count + 1;
 
-    private final AtomicReference<@Nullable Request> arrived = new AtomicReference<>();
+    private static final AtomicReferenceFieldUpdater<RequestQueue, @Nullable Request> ARRIVED =
+            AtomicReferenceFieldUpdater.newUpdater(RequestQueue.class, Request.class, "arrived");
+    private static final AtomicIntegerFieldUpdater<RequestQueue> FREE_COUNT =
+            AtomicIntegerFieldUpdater.newUpdater(RequestQueue.class, "freeCount");
+
+    private volatile @Nullable Request arrived;
     /**
      * Number of free places. If requests are waiting, the value is negative: -3 means that three are waiting. A thread must hold the lock
      * to change the value from or to a negative number.
      */
-    private final AtomicInteger freeCount;
+    private volatile int freeCount;
 
     private final Object waitingLock = new Object();
     private @Nullable Request firstWaiting;
@@ -44,7 +49,7 @@ public final class RequestQueue {
 
     /** Creates an empty queue with the given capacity. */
     public RequestQueue(final int placeCount) {
-        freeCount = new AtomicInteger(placeCount);
+        freeCount = placeCount;
     }
 
     /**
@@ -64,7 +69,7 @@ public final class RequestQueue {
 
     /** Adds a request if there is room. */
     public boolean offerAtOnce(final Request request) {
-        if (freeCount.getAndUpdate(TAKE_IF_FREE) <= 0) {
+        if (FREE_COUNT.getAndUpdate(this, TAKE_IF_FREE) <= 0) {
             return false;
         }
         push(request);
@@ -115,7 +120,7 @@ public final class RequestQueue {
     /** Appends a request to the list of waiting requests. If the queue has room again, adds the request to the queue instead. */
     private void addLast(final Request request) {
         synchronized (waitingLock) {
-            if (freeCount.getAndDecrement() > 0) {
+            if (FREE_COUNT.getAndDecrement(this) > 0) {
                 admit(request);
                 return;
             }
@@ -130,7 +135,7 @@ public final class RequestQueue {
     }
 
     private void freePlace() {
-        if (freeCount.getAndUpdate(FREE_UNLESS_AWAITED) < 0) {
+        if (FREE_COUNT.getAndUpdate(this, FREE_UNLESS_AWAITED) < 0) {
             admitFirstWaiting();
         }
     }
@@ -146,7 +151,7 @@ public final class RequestQueue {
                 unlink(first);
                 admit(first);
             }
-            freeCount.incrementAndGet();
+            FREE_COUNT.incrementAndGet(this);
         }
     }
 
@@ -157,7 +162,7 @@ public final class RequestQueue {
                 return false;
             }
             unlink(request);
-            freeCount.incrementAndGet();
+            FREE_COUNT.incrementAndGet(this);
             return true;
         }
     }
@@ -190,13 +195,13 @@ public final class RequestQueue {
     private void push(final Request request) {
         Request newest;
         do {
-            newest = arrived.get();
+            newest = arrived;
             request.next = newest;
-        } while (!arrived.compareAndSet(newest, request));
+        } while (!ARRIVED.compareAndSet(this, newest, request));
     }
 
     private void takeArrived() {
-        Request request = arrived.get() == null ? null : arrived.getAndSet(null);
+        Request request = arrived == null ? null : ARRIVED.getAndSet(this, null);
         while (request != null) {
             final Request before = request.next;
             request.next = oldest;

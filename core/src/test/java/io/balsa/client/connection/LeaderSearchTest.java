@@ -70,7 +70,7 @@ class LeaderSearchTest {
         assertThat(search.onHint(A, NOW_NS)).isTrue();
         assertThat(search.onHint(B, NOW_NS)).isFalse();
 
-        search.onFruitless();
+        search.forgetHints();
         assertThat(search.onHint(B, NOW_NS)).isTrue();
     }
 
