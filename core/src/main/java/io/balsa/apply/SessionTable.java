@@ -57,17 +57,20 @@ public final class SessionTable {
         public void onEnded(final long sessionId, final SessionEnd reason) {}
     };
 
+    /** The empty list of all tables that never had a session. It never changes. */
+    private static final Session NO_SESSIONS = new Session();
+
     private final ReplyStore replies;
     private final boolean reservesWindows;
     /** Null while the table has had at most one session at a time, as most groups of a host do. */
     private @Nullable Long2ObjectHashMap<Session> sessionById;
     /** Objects of closed sessions, for reuse. They are linked through {@code newer}, up to {@link #ends}. */
-    private Session spare;
+    private Session spare = NO_SESSIONS;
     /**
      * Sentinel of the circular list of sessions, which is ordered by last use. The list wraps around here: {@code ends.newer} is the
      * least recently used session, and {@code ends.older} is the most recently used session.
      */
-    private final Session ends = new Session();
+    private Session ends = NO_SESSIONS;
 
     private Listener listener = NO_LISTENER;
     private int sessionCount;
@@ -94,7 +97,6 @@ public final class SessionTable {
         replies = new ReplyStore(initialReplyBytes);
         reservesWindows = initialReplyBytes > 0;
         sessionById = reservesWindows ? new Long2ObjectHashMap<>() : null;
-        spare = ends;
     }
 
     /** Sets the only listener. */
@@ -349,6 +351,10 @@ public final class SessionTable {
     private Session newSession(final long sessionId, final int window) {
         if (isOpen(sessionId)) {
             throw new IllegalStateException("session opened twice: sessionId=" + sessionId);
+        }
+        if (ends == NO_SESSIONS) {
+            ends = new Session();
+            spare = ends;
         }
         final Session session = spare == ends ? new Session() : spare;
         spare = spare == ends ? ends : spare.newer;

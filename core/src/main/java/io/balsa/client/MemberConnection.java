@@ -70,6 +70,9 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
     /** What a message between two polls has thrown. The next poll throws it. */
     private @Nullable Throwable thrown;
 
+    /** Whether a message has arrived since the last poll. An idle group is polled only for that message, and must not search. */
+    private boolean isPolledForMessage;
+
     private Phase phase = Phase.PAUSING;
     private long phaseEndsNs;
     private @Nullable MemberAddress address;
@@ -125,6 +128,8 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
     /** Continues a pending connection attempt, checks the timeouts, and handles the received messages. */
     void poll(final long currentNs) {
         nowNs = currentNs;
+        final boolean mayConnect = !isPolledForMessage;
+        isPolledForMessage = false;
         final Throwable earlier = thrown;
         if (earlier != null) {
             thrown = null;
@@ -134,7 +139,7 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
             if (phase != Phase.PAUSING) {
                 line.poll(nowNs);
                 watchTime();
-            } else if (isPhaseOver()) {
+            } else if (mayConnect && isPhaseOver()) {
                 final MemberAddress next = search.next();
                 address = next;
                 askedNs = nowNs;
@@ -175,6 +180,7 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
             final int length,
             final long currentNs) {
         nowNs = currentNs;
+        isPolledForMessage = true;
         try {
             if (thrown == null && !onMessage(header, buffer, offset, length)) {
                 throw MessageReader.invalid(header);

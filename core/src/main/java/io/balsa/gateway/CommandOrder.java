@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandOrder {
     private static final int LEAST_SWEEP_COUNT = 8;
+    private static final Stream[] NO_STREAMS = {};
 
     private final LongPredicate isOpen;
-    private @Nullable Stream[] streams = new Stream[16];
+    private @Nullable Stream[] streams = NO_STREAMS;
     private int streamCount;
     private int nextSweepCount = LEAST_SWEEP_COUNT;
     private long highestForgottenId;

@@ -153,6 +153,18 @@ class GroupClientTest {
     }
 
     @Test
+    void shouldNotSearchForAnIdleGroupWhenItsChannelEnds() {
+        hosts.place(7, 1, 1, 2, 3);
+        hosts.await(commands(7, 1, 10));
+        hosts.welcomes = 0;
+
+        hosts.place(7, 2, 2, 3);
+        hosts.runFor(Duration.ofSeconds(1));
+
+        assertThat(hosts.welcomes).isZero();
+    }
+
+    @Test
     void shouldAskRarelyAndFollowAtOnceWhenManyGroupsLoseTheirLeader() {
         final CompletableFuture<?> answered = killLeaderOfGroups(1000);
 

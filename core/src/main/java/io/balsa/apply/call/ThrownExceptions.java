@@ -24,28 +24,46 @@ public final class ThrownExceptions {
     /** The node waits at the latest after this many exceptions, so that the other nodes still remember the first one. */
     private static final int MOST_IN_DOUBT = KEPT / 8;
 
-    private static final long[] NO_INDEXES = {};
-    private static final int[] NO_COUNTS = {};
+    /** What all replicas share that have had no exception. It never changes. */
+    private static final History NONE = new History();
 
     private final ApplyProgress progress;
-    private volatile long totalCount;
-    /** A ring of the indexes of entries with exceptions. It grows with them. */
-    private long[] indexes = NO_INDEXES;
-    /** The number of exceptions of each entry. One entry may expire many timers. */
-    private int[] counts = NO_COUNTS;
-
-    private int newestSlot;
-    private long forgottenIndex;
+    private volatile History history = NONE;
     private long restoredIndex;
     private boolean isCompared;
 
-    private @Nullable Exception firstInDoubt;
-    private long firstIndex;
-    /** Index up to which entries are applied although the state is in doubt. */
-    private long waitIndex;
+    private static final class History {
+        private volatile long totalCount;
+        /** A ring of the indexes of entries with exceptions. It grows with them. */
+        private long[] indexes = {};
+        /** The number of exceptions of each entry. One entry may expire many timers. */
+        private int[] counts = {};
 
-    private long doubtCount;
-    private boolean isJustConfirmed;
+        private int newestSlot;
+        private long forgottenIndex;
+
+        private @Nullable Exception firstInDoubt;
+        private long firstIndex;
+        /** Index up to which entries are applied although the state is in doubt. */
+        private long waitIndex;
+
+        private long doubtCount;
+        private boolean isJustConfirmed;
+
+        private void remember(final long index) {
+            if (newestSlot + 1 >= indexes.length && indexes.length < KEPT) {
+                indexes = Arrays.copyOf(indexes, Math.max(2, 2 * indexes.length));
+                counts = Arrays.copyOf(counts, indexes.length);
+            }
+            if (indexes[newestSlot] != index) {
+                newestSlot = (newestSlot + 1) % KEPT;
+                forgottenIndex = indexes[newestSlot];
+                indexes[newestSlot] = index;
+                counts[newestSlot] = 0;
+            }
+            counts[newestSlot]++;
+        }
+    }
 
     ThrownExceptions(final ApplyProgress progress) {
         this.progress = progress;
@@ -59,75 +77,71 @@ public final class ThrownExceptions {
     /** Records an exception for the entry that is being applied. */
     void add(final Exception thrown) {
         final long index = progress.appliedIndex() + 1;
-        final long count = totalCount + 1;
-        totalCount = count;
+        final History own = own();
+        final long count = own.totalCount + 1;
+        own.totalCount = count;
         if (!isCompared) {
             return;
         }
         progress.mark(OpenWork.EXCEPTIONS);
-        remember(index);
-        if (firstInDoubt == null) {
-            firstInDoubt = thrown;
-            firstIndex = index;
-            doubtCount = 0;
+        own.remember(index);
+        if (own.firstInDoubt == null) {
+            own.firstInDoubt = thrown;
+            own.firstIndex = index;
+            own.doubtCount = 0;
         }
-        doubtCount++;
-        waitIndex = doubtCount % MOST_IN_DOUBT == 0 ? index : Math.max(waitIndex, index);
+        own.doubtCount++;
+        own.waitIndex = own.doubtCount % MOST_IN_DOUBT == 0 ? index : Math.max(own.waitIndex, index);
     }
 
-    private void remember(final long index) {
-        if (newestSlot + 1 >= indexes.length && indexes.length < KEPT) {
-            indexes = Arrays.copyOf(indexes, Math.max(2, 2 * indexes.length));
-            counts = Arrays.copyOf(counts, indexes.length);
+    private History own() {
+        if (history == NONE) {
+            history = new History();
         }
-        if (indexes[newestSlot] != index) {
-            newestSlot = (newestSlot + 1) % KEPT;
-            forgottenIndex = indexes[newestSlot];
-            indexes[newestSlot] = index;
-            counts[newestSlot] = 0;
-        }
-        counts[newestSlot]++;
+        return history;
     }
 
     /** Called when a snapshot has replaced the state. */
     public void onRestored(final long index) {
         restoredIndex = index;
-        firstInDoubt = null;
+        if (isInDoubt()) {
+            history.firstInDoubt = null;
+        }
     }
 
     /** Returns whether the state machine has thrown an exception that is not confirmed yet. */
     public boolean isInDoubt() {
-        return firstInDoubt != null;
+        return history.firstInDoubt != null;
     }
 
     /** Returns whether the next entry must wait for {@link #confirm}. */
     public boolean isWaiting() {
-        return isInDoubt() && progress.appliedIndex() >= waitIndex;
+        return isInDoubt() && progress.appliedIndex() >= history.waitIndex;
     }
 
     /** Returns whether the node will wait after the entry that is being applied. */
     public boolean waitsAfterEntry() {
-        return isInDoubt() && progress.appliedIndex() + 1 >= waitIndex;
+        return isInDoubt() && progress.appliedIndex() + 1 >= history.waitIndex;
     }
 
     /** Returns the first exception that is in doubt, or null. */
     public @Nullable Exception first() {
-        return firstInDoubt;
+        return history.firstInDoubt;
     }
 
     /** Returns the index of the entry of {@link #first}. */
     public long firstIndex() {
-        return firstIndex;
+        return history.firstIndex;
     }
 
     /** Returns the number of exceptions that are in doubt. */
     public long doubtCount() {
-        return doubtCount;
+        return history.doubtCount;
     }
 
     /** Lets the node apply the entries up to an index. The state stays in doubt. */
     public void continueTo(final long commitIndex) {
-        waitIndex = commitIndex;
+        own().waitIndex = commitIndex;
     }
 
     /**
@@ -136,21 +150,23 @@ public final class ThrownExceptions {
      * @param commitIndex index up to which the node now applies entries without another wait
      */
     public void confirm(final long commitIndex) {
-        firstInDoubt = null;
-        waitIndex = commitIndex;
-        isJustConfirmed = true;
+        own().firstInDoubt = null;
+        history.waitIndex = commitIndex;
+        history.isJustConfirmed = true;
         progress.mark(OpenWork.EXCEPTIONS);
     }
 
     /** Returns what {@link #takeConfirmation} would return. */
     public boolean isJustConfirmed() {
-        return isJustConfirmed;
+        return history.isJustConfirmed;
     }
 
     /** Returns true once after each {@link #confirm}. */
     public boolean takeConfirmation() {
-        final boolean wasConfirmed = isJustConfirmed;
-        isJustConfirmed = false;
+        final boolean wasConfirmed = history.isJustConfirmed;
+        if (wasConfirmed) {
+            history.isJustConfirmed = false;
+        }
         if (!isInDoubt()) {
             progress.unmark(OpenWork.EXCEPTIONS);
         }
@@ -164,18 +180,18 @@ public final class ThrownExceptions {
 
     /** Returns the number of exceptions for a range of applied entries, including both ends, or {@link #UNKNOWN}. */
     public long countIn(final long fromIndex, final long toIndex) {
-        if (fromIndex <= Math.max(restoredIndex, forgottenIndex)) {
+        if (fromIndex <= Math.max(restoredIndex, history.forgottenIndex)) {
             return UNKNOWN;
         }
         long count = 0;
-        for (int slot = 0; slot < indexes.length; slot++) {
-            count += indexes[slot] >= fromIndex && indexes[slot] <= toIndex ? counts[slot] : 0;
+        for (int slot = 0; slot < history.indexes.length; slot++) {
+            count += history.indexes[slot] >= fromIndex && history.indexes[slot] <= toIndex ? history.counts[slot] : 0;
         }
         return count;
     }
 
     /** Returns the number of exceptions since the start of the node. */
     public long totalCount() {
-        return totalCount;
+        return history.totalCount;
     }
 }
