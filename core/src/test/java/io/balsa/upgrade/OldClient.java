@@ -1,6 +1,7 @@
 package io.balsa.upgrade;
 
 import io.balsa.testing.Background;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -33,6 +34,11 @@ final class OldClient implements AutoCloseable {
 
     private static URL locationOf(final Class<?> type) {
         return type.getProtectionDomain().getCodeSource().getLocation();
+    }
+
+    /** Returns the folder or jar of a class. */
+    static Path pathOf(final Class<?> type) {
+        return Path.of(URI.create(locationOf(type).toString()));
     }
 
     /** Waits for more steps of the load, and throws if a step has failed. */
