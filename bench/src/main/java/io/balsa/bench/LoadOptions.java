@@ -41,7 +41,15 @@ final class LoadOptions {
     void rejectOthers(final boolean isOn) {
         for (final String option : isOn
                 ? List.of("--benchmarks", "--exclude", "--list", "--new-benchmarks", "--save", "--flames", "--curve")
-                : List.of("--loads", "--profile-b", "--old-jdk", "--new-jdk", "--workload", "--clients", "--service")) {
+                : List.of(
+                        "--loads",
+                        "--profile-b",
+                        "--old-jdk",
+                        "--new-jdk",
+                        "--workload",
+                        "--clients",
+                        "--service",
+                        "--groups")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new ParameterException(
                         spec.commandLine(), option + (isOn ? " does not work with" : " needs") + " --load");

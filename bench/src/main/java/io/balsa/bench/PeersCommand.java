@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,6 +58,9 @@ final class PeersCommand implements Callable<Integer> {
     private static final List<String> WITH_GROUPS = List.of("jraft", "ratis");
 
     private static final int MOST_PEER_GROUPS = 100;
+    /** The number of groups that the state machines share, in the comparison with a group for each. */
+    private static final int FEW_GROUPS = 3;
+
     private static final int MOST_GROUPS = 50_000;
     private static final int GROUPS_OUTSTANDING = 1_024;
     private static final Path MEMORY = Path.of("/dev/shm");
@@ -233,9 +237,24 @@ final class PeersCommand implements Callable<Integer> {
             paramLabel = "N",
             split = ",",
             description = "Compare hosts that have these numbers of Raft groups with a single node: under load, idle,"
-                    + " beside a bad group, and after kills. SOFAJRaft and Ratis run with each number from 2 to 100."
+                    + " beside a bad group, at their start, after kills, and while the log is collected. SOFAJRaft and Ratis run with each number from 2 to 100."
                     + " Takes one value each of --outstanding (1024), --rates (1000) and --bytes.")
     private List<Integer> groups = new ArrayList<>();
+
+    @Option(
+            names = "--cases",
+            paramLabel = "CASE",
+            split = ",",
+            description = "With --groups: measure only these cases beside rate and latency: flood, slow, idle, kill,"
+                    + " create, restart, collection. Default: all.")
+    private @Nullable List<String> cases;
+
+    @Option(
+            names = "--base",
+            paramLabel = "JAR",
+            description = "With --groups: also measure the build in this balsa.jar, as a single node and with the"
+                    + " largest number of groups.")
+    private @Nullable Path baseJar;
 
     @Option(
             names = "--output",
@@ -256,7 +275,7 @@ final class PeersCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
-        final PeerModules modules = new PeerModules(home, System.out::println);
+        final PeerModules modules = new PeerModules(home, baseJar, System.out::println);
         final List<String> systems = systems(modules);
         final PeersPlan plan = new PeersPlan(
                 systems,
@@ -351,6 +370,7 @@ final class PeersCommand implements Callable<Integer> {
         if (!groups.isEmpty()) {
             return groupLoads();
         }
+        Stream.of("--cases", "--base").forEach(option -> check(!isGiven(option), option + ": also give --groups"));
         if (etcdApi) {
             return storeLoads();
         }
@@ -420,6 +440,14 @@ final class PeersCommand implements Callable<Integer> {
                 "--groups: expected=1 to " + MOST_GROUPS);
         final Set<String> names = new LinkedHashSet<>(List.of(BalsaSystem.NAME));
         groups.stream().sorted().forEach(count -> names.add(new Contender(BalsaSystem.NAME, count).name()));
+        final int most = Collections.max(groups);
+        if (most > FEW_GROUPS) {
+            names.add(new Contender(BalsaSystem.NAME, FEW_GROUPS, most).name());
+        }
+        if (baseJar != null) {
+            check(Files.isRegularFile(baseJar), "--base: no such file: " + baseJar);
+            names.addAll(List.of(BalsaSystem.Base.NAME, new Contender(BalsaSystem.Base.NAME, most).name()));
+        }
         for (final String system : with == null ? WITH_GROUPS : with) {
             check(
                     WITH_GROUPS.contains(system) || system.equals(BalsaSystem.NAME),
@@ -439,8 +467,15 @@ final class PeersCommand implements Callable<Integer> {
         final int size = onlyValue("--bytes", bytes, bytes.get(0));
         final PeerLoad closed = PeerLoad.closed(onlyValue("--outstanding", outstanding, GROUPS_OUTSTANDING), size);
         final PeerLoad open = PeerLoad.open(onlyValue("--rates", rates, rates.get(0)), size);
-        return Stream.concat(
-                        Stream.of(closed, open), Stream.of(GroupCase.values()).map(open::in))
+        final List<PeerLoad> all = Stream.of(GroupCase.values())
+                .map(special -> (special == GroupCase.COLLECTION ? closed : open).in(special))
+                .toList();
+        final List<String> known = all.stream().map(PeerLoad::key).toList();
+        final List<String> wanted = cases == null ? known : cases;
+        check(
+                known.containsAll(wanted),
+                "--cases: unknown case in " + wanted + "; there are " + String.join(", ", known));
+        return Stream.concat(Stream.of(closed, open), all.stream().filter(load -> wanted.contains(load.key())))
                 .toList();
     }
 

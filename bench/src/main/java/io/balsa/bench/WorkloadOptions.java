@@ -14,6 +14,9 @@ import picocli.CommandLine.Spec;
 
 /** The options that say what the nodes run and what the clients send. */
 final class WorkloadOptions {
+    /** The load polls one connection for each group. */
+    private static final int MOST_GROUPS = 1_000;
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -36,9 +39,17 @@ final class WorkloadOptions {
             description = "The state machine of the nodes. Default: the key-value store.")
     private @Nullable String service;
 
+    @Option(
+            names = "--groups",
+            paramLabel = "N",
+            description =
+                    "Run hosts with this many groups, at most " + MOST_GROUPS + ", and send to the groups in turn."
+                            + " Only loads are then measured. Default: as in the profile.")
+    private @Nullable Integer groups;
+
     /** Returns whether any of these options has a value. */
     boolean isGiven() {
-        return workload != null || clients != null || service != null;
+        return workload != null || clients != null || service != null || groups != null;
     }
 
     /** Returns the profile with these options. A wrong class is reported now, before any node starts. */
@@ -48,8 +59,15 @@ final class WorkloadOptions {
             settings = workload == null ? settings : settings.with(BenchSetting.WORKLOAD, workload);
             settings = clients == null ? settings : settings.with(BenchSetting.WORKLOAD_CLIENTS, clients.toString());
             settings = service == null ? settings : settings.with(BenchSetting.SERVICE, service);
+            settings = groups == null ? settings : settings.with(BenchSetting.CLUSTER_GROUPS, groups.toString());
+            final boolean hasGroups = settings.integer(BenchSetting.CLUSTER_GROUPS) > 0;
+            if (hasGroups) {
+                checkGroups(settings);
+                // A host does not record the stages of its commands.
+                settings = settings.with(BenchSetting.STAGES_EVERY, "0");
+            }
             final String machine = settings.text(BenchSetting.SERVICE);
-            if (workload != null || !machine.isEmpty()) {
+            if (workload != null || !machine.isEmpty() || hasGroups) {
                 settings = settings.with(BenchSetting.FAILOVER_KILLS, "0").with(BenchSetting.JMH_INCLUDE, "");
             }
             if (!machine.isEmpty()) {
@@ -61,6 +79,22 @@ final class WorkloadOptions {
             return new Profile(profile.name(), settings, profile.nodes());
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static void checkGroups(final BenchSettings settings) {
+        if (settings.integer(BenchSetting.CLUSTER_GROUPS) > MOST_GROUPS) {
+            throw new IllegalArgumentException("too many groups: groups=" + settings.text(BenchSetting.CLUSTER_GROUPS)
+                    + ", most=" + MOST_GROUPS + "; use --profile groups for more");
+        }
+        if (settings.text(BenchSetting.CLUSTER_FORM).equals(ClusterForm.IN_PROCESS.word())) {
+            throw new IllegalArgumentException(
+                    "hosts run only in separate processes; remove cluster.form from the profile");
+        }
+        if (Workloads.of(settings).preparations() > 0) {
+            throw new IllegalArgumentException(
+                    "this workload prepares a state, which only one group would get: workload="
+                            + settings.text(BenchSetting.WORKLOAD) + "; use puts, or leave out the groups");
         }
     }
 

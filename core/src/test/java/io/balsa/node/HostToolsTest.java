@@ -207,6 +207,8 @@ class HostToolsTest {
                 }
             }
             Spin.until(() -> hosts.leader(0).status().logUsage().segments() <= 4);
+            Spin.until(() -> hosts.metric(1, "balsa_log_collecting") == 0);
+            assertThat(hosts.metric(1, "balsa_log_collections_total")).isPositive();
             hosts.stop(1);
             hosts.start(1);
 

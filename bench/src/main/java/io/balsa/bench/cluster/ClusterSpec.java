@@ -3,8 +3,10 @@ package io.balsa.bench.cluster;
 import io.balsa.bench.machine.JavaProgram;
 import io.balsa.bench.machine.SshSettings;
 import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.kv.KvServer;
+import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.tools.NodeProfile;
 
 /**
@@ -19,13 +21,24 @@ import io.balsa.kv.tools.NodeProfile;
 public record ClusterSpec(JavaProgram program, NodeProfile nodes, boolean hasTls, Topology topology, SshSettings ssh) {
     /** Returns this build, with the service, the node settings and the topology of a profile. */
     public static ClusterSpec of(final Profile profile) {
-        final String service = profile.settings().text(BenchSetting.SERVICE);
         return new ClusterSpec(
-                service.isEmpty() ? JavaProgram.of(KvServer.class) : JavaProgram.of(ServiceNode.class, service),
+                program(profile.settings()),
                 profile.nodes(),
                 false,
                 Topology.of(profile.settings()),
                 SshSettings.of(profile.settings()));
+    }
+
+    private static JavaProgram program(final BenchSettings settings) {
+        final String service = settings.text(BenchSetting.SERVICE);
+        final int groups = settings.integer(BenchSetting.CLUSTER_GROUPS);
+        if (groups > 0) {
+            return JavaProgram.of(
+                    ServiceHost.class,
+                    service.isEmpty() ? KvStateMachine.class.getName() : service,
+                    Integer.toString(groups));
+        }
+        return service.isEmpty() ? JavaProgram.of(KvServer.class) : JavaProgram.of(ServiceNode.class, service);
     }
 
     /** Returns this cluster with another build, JDK or service. */

@@ -26,8 +26,8 @@ public final class ServiceNode {
                 "service", name, StateMachine.class, "give the full name of your state machine, with its package");
     }
 
-    /** Runs the node until it fails, or until the measuring process ends. */
-    public static void main(final String[] arguments) throws IOException, InterruptedException {
+    /** Makes this process exit when the measuring process ends. */
+    static void watchParent() {
         final Long parent = Long.getLong(KvServer.PARENT_PROPERTY);
         if (parent != null) {
             final Thread watch = new Thread(
@@ -40,12 +40,23 @@ public final class ServiceNode {
             watch.setDaemon(true);
             watch.start();
         }
-        // Exit explicitly, because the state machine may have started threads.
-        try (Reader file = Files.newBufferedReader(Path.of(arguments[2]))) {
+    }
+
+    static Properties settings(final String path) throws IOException {
+        try (Reader file = Files.newBufferedReader(Path.of(path))) {
             final Properties properties = new Properties();
             properties.load(file);
+            return properties;
+        }
+    }
+
+    /** Runs the node until it fails, or until the measuring process ends. */
+    public static void main(final String[] arguments) throws IOException, InterruptedException {
+        watchParent();
+        // Exit explicitly, because the state machine may have started threads.
+        try {
             final RaftNode node = RaftNode.launch(
-                    NodeProfile.defaults().properties(properties).build(), machine(arguments[0]));
+                    NodeProfile.defaults().properties(settings(arguments[2])).build(), machine(arguments[0]));
             Runtime.getRuntime().addShutdownHook(new Thread(node::close, "bench-node-shutdown"));
             node.awaitStop();
             System.err.println("the node stopped: " + Objects.toString(node.failure(), "on request"));

@@ -21,7 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the operations of a {@link Workload} with the public client. Several clients take turns, each with its own session.
+ * Sends the operations of a {@link Workload} with the public client. Several clients take turns, each with its own session. On hosts with many
+ * groups, the clients are spread over the groups, and each group has at least one.
  *
  * <p>Threading: see {@link CommandPort}. Allocates nothing in steady state, as long as the clients accept each request at once.
  */
@@ -61,25 +62,35 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
     public static WorkloadPort open(final ClientConfig.Builder config, final BenchSettings settings) {
         final Workload workload = Workloads.of(settings);
         final int set = settings.integer(BenchSetting.WORKLOAD_CLIENTS);
+        final int groups = settings.integer(BenchSetting.CLUSTER_GROUPS);
         return new WorkloadPort(
-                config, workload, set > 0 ? set : workload.clients(), settings.integer(BenchSetting.WORKLOAD_SEED));
+                config,
+                workload,
+                Math.max(groups, set > 0 ? set : workload.clients()),
+                groups,
+                settings.integer(BenchSetting.WORKLOAD_SEED));
     }
 
     /** Opens one client for a given workload. */
     public WorkloadPort(final ClientConfig.Builder config, final Workload workload) {
-        this(config, workload, 1, 1);
+        this(config, workload, 1, 0, 1);
     }
 
-    private WorkloadPort(final ClientConfig.Builder config, final Workload workload, final int count, final long seed) {
+    private WorkloadPort(
+            final ClientConfig.Builder config,
+            final Workload workload,
+            final int count,
+            final int groups,
+            final long seed) {
         this.workload = workload;
         kinds = List.copyOf(workload.kinds());
         random = new SplittableRandom(seed);
         final int shares = Math.min(MOST_SHARES, Integer.highestOneBit(count));
-        final ClientConfig each = config.maxOutstanding(OUTSTANDING / shares)
-                .retainedBytes(RETAINED_BYTES / shares)
-                .build();
+        config.maxOutstanding(OUTSTANDING / shares).retainedBytes(RETAINED_BYTES / shares);
         clients = new Client[count];
-        Arrays.setAll(clients, i -> new Client(each, OUTSTANDING / shares));
+        Arrays.setAll(
+                clients,
+                i -> new Client((groups == 0 ? config : config.group(i % groups)).build(), OUTSTANDING / shares));
         awaited = clients[0];
     }
 

@@ -21,7 +21,11 @@ public final class Workloads {
 
     /** Returns what to append to a profile's name, so that the history keeps workloads apart. It is empty for the default workload. */
     public static String suffix(final Map<String, String> settings) {
-        return Stream.of(BenchSetting.SERVICE, BenchSetting.WORKLOAD, BenchSetting.WORKLOAD_CLIENTS)
+        return Stream.of(
+                        BenchSetting.SERVICE,
+                        BenchSetting.WORKLOAD,
+                        BenchSetting.WORKLOAD_CLIENTS,
+                        BenchSetting.CLUSTER_GROUPS)
                 .filter(setting -> !settings.getOrDefault(setting.key(), setting.defaultValue())
                         .equals(setting.defaultValue()))
                 .map(setting -> ", " + setting.key() + " " + settings.get(setting.key()))

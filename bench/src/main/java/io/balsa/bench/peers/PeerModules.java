@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.compare.platform.ForeignText;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The adapter modules of other systems. Each folder of {@code peers/} with a {@code pom.xml} is a module, named after its system. */
 public final class PeerModules {
@@ -40,15 +42,18 @@ public final class PeerModules {
     private static final int TOLD_LINES = 3;
 
     private final Path home;
+    private final @Nullable Path baseJar;
     private final Consumer<String> progress;
 
     /**
      * Creates the list of modules below the project's root folder.
      *
+     * @param baseJar the jar of {@link BalsaSystem.Base}; null if that is not measured
      * @param progress receives a message before a module is built
      */
-    public PeerModules(final Path home, final Consumer<String> progress) {
+    public PeerModules(final Path home, final @Nullable Path baseJar, final Consumer<String> progress) {
         this.home = home.toAbsolutePath().normalize();
+        this.baseJar = baseJar;
         this.progress = progress;
     }
 
@@ -76,6 +81,9 @@ public final class PeerModules {
     String classPath(final String system) throws IOException, InterruptedException {
         if (system.equals(BalsaSystem.NAME)) {
             return System.getProperty("java.class.path");
+        }
+        if (system.equals(BalsaSystem.Base.NAME) && baseJar != null) {
+            return baseJar.toAbsolutePath() + File.pathSeparator + classPath(BalsaSystem.NAME);
         }
         if (system.equals(GATEWAY)) {
             return classPath(ETCD);

@@ -117,7 +117,12 @@ public final class PeerRounds implements AutoCloseable {
                     warmUp(group.stream()
                             .filter(load -> load.groupCase() == null)
                             .toList());
-                    measure(group.stream().filter(load -> load.isFor(first)).toList(), rounds, listener);
+                    measure(
+                            group.stream()
+                                    .filter(load -> plan.gives(load, first))
+                                    .toList(),
+                            rounds,
+                            listener);
                 }
             }
         }
@@ -175,7 +180,7 @@ public final class PeerRounds implements AutoCloseable {
     private void measure(final List<PeerLoad> group, final List<Integer> rounds, final Listener listener)
             throws IOException, InterruptedException {
         for (final PeerLoad load : group) {
-            for (final int round : rounds) {
+            for (final int round : PeersPlan.roundsFor(load, rounds)) {
                 progress.phase(
                         "round %d of %d: %s".formatted(round, plan.rounds(), load.words()),
                         turns.size() * plan.turnSeconds(load));

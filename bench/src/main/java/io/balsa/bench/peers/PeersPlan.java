@@ -1,6 +1,8 @@
 package io.balsa.bench.peers;
 
+import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.Contender;
+import io.balsa.bench.peers.trial.GroupCase;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
@@ -41,6 +43,9 @@ public record PeersPlan(
     /** Seconds to measure an idle cluster with many groups, a kill or a restart. */
     private static final double GROUP_CASE_SECONDS = 13;
 
+    /** Approximate seconds to fill the logs of hosts twice. */
+    private static final double COLLECTION_SECONDS = 150;
+
     /** Approximate speed at which a system writes the log for a recovery benchmark. */
     private static final double MEGABYTES_PER_SECOND = 30;
 
@@ -55,6 +60,31 @@ public record PeersPlan(
     /** Returns whether the run compares numbers of Raft groups. */
     public boolean hasRaftGroups() {
         return systems.stream().anyMatch(system -> Contender.of(system).groups() > 0);
+    }
+
+    /**
+     * Returns whether a system gets a load. Faults are measured only on hosts of Balsa with several groups. A collection needs the most
+     * groups: fewer groups fill the log before their code is compiled.
+     */
+    public boolean gives(final PeerLoad load, final String name) {
+        final Contender contender = Contender.of(name);
+        final GroupCase special = load.groupCase();
+        if (special == null || special == GroupCase.IDLE) {
+            return true;
+        }
+        if (contender.groups() <= 1 || contender.machines() > 0) {
+            return false;
+        }
+        if (special == GroupCase.COLLECTION) {
+            return contender.system().equals(BalsaSystem.NAME)
+                    && systems.stream().allMatch(other -> Contender.of(other).groups() <= contender.groups());
+        }
+        return List.of(BalsaSystem.NAME, BalsaSystem.Base.NAME).contains(contender.system());
+    }
+
+    /** Returns the rounds of a start that measure a load. A collection takes minutes, so it runs once. */
+    static List<Integer> roundsFor(final PeerLoad load, final List<Integer> rounds) {
+        return load.groupCase() == GroupCase.COLLECTION ? rounds.subList(0, 1) : rounds;
     }
 
     /** Returns the numbers of the rounds of a start. The first start is 0, and the first round is 1. */
@@ -94,6 +124,9 @@ public record PeersPlan(
 
     /** Returns approximately how long it takes to measure one load on one system once. */
     double turnSeconds(final PeerLoad load) {
+        if (load.groupCase() == GroupCase.COLLECTION) {
+            return COLLECTION_SECONDS;
+        }
         if (load.groupCase() != null && !load.hasRate()) {
             return GROUP_CASE_SECONDS;
         }
@@ -105,10 +138,11 @@ public record PeersPlan(
     public double plannedSeconds() {
         final double startSeconds = START_SECONDS
                 + groups().stream().mapToDouble(this::warmupSeconds).sum();
-        final double roundSeconds = loads.stream()
-                .mapToDouble(load ->
-                        turnSeconds(load) * systems.stream().filter(load::isFor).count())
+        final double loadSeconds = loads.stream()
+                .mapToDouble(load -> turnSeconds(load)
+                        * systems.stream().filter(system -> gives(load, system)).count()
+                        * (load.groupCase() == GroupCase.COLLECTION ? starts : rounds))
                 .sum();
-        return systems.size() * starts * startSeconds + rounds * roundSeconds;
+        return systems.size() * starts * startSeconds + loadSeconds;
     }
 }

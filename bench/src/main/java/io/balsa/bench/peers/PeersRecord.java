@@ -63,6 +63,7 @@ public record PeersRecord(
         upgradeLoad(figures.at("/load"));
         if (figures instanceof ObjectNode fields) {
             fields.putIfAbsent("compilerShare", fields.nullNode());
+            fields.putIfAbsent("collection", fields.nullNode());
             fields.putIfAbsent("nodeBytes", fields.numberNode(0));
         }
     }
@@ -109,7 +110,7 @@ public record PeersRecord(
                 final LatencySummary latency = figures.latency();
                 if (latency == null
                         || figures.failure() != null
-                        || figures.load().kills()) {
+                        || !figures.load().hasLatencies()) {
                     continue;
                 }
                 // Little's law.

@@ -77,6 +77,8 @@ public enum BenchSetting {
     CLUSTER_FORM("cluster.form", Kind.FORM, "processes"),
     /** Number of nodes. */
     CLUSTER_NODES("cluster.nodes", Kind.COUNT, "3"),
+    /** Number of groups if the nodes are hosts with many groups; 0 for nodes with one. */
+    CLUSTER_GROUPS("cluster.groups", Kind.NUMBER, "0"),
     /** Delay of each message between two nodes, in each direction. */
     CLUSTER_DELAY_MS("cluster.delay.ms", Kind.OBJECTIVE, "0"),
     /** Further delay of each message to and from the last node, which stays a follower. */

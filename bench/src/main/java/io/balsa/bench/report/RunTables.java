@@ -121,14 +121,16 @@ final class RunTables {
     }
 
     private String where(final ClusterRecord cluster) {
-        return switch (cluster.form()) {
-            case PROCESSES ->
-                run.topology().equals(Topology.DEFAULT)
-                        ? cluster.nodes() + " nodes in separate processes"
-                        : run.topology().describe();
-            case IN_PROCESS -> cluster.nodes() + " nodes in the JVM of the load generator";
-            case ADDRESSES -> "cluster already running, nodes: " + cluster.nodes();
-        };
+        final String groups = run.settings().getOrDefault(BenchSetting.CLUSTER_GROUPS.key(), "0");
+        return (groups.equals("0") ? "" : groups + " groups, ")
+                + switch (cluster.form()) {
+                    case PROCESSES ->
+                        run.topology().equals(Topology.DEFAULT)
+                                ? cluster.nodes() + " nodes in separate processes"
+                                : run.topology().describe();
+                    case IN_PROCESS -> cluster.nodes() + " nodes in the JVM of the load generator";
+                    case ADDRESSES -> "cluster already running, nodes: " + cluster.nodes();
+                };
     }
 
     private Table loads(final LoadRecord.Kind kind, final String title) {

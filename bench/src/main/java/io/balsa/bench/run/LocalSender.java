@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends loads on the calling thread. {@link LoadMain} uses this class, so it may use only the library's released API. */
 public final class LocalSender implements LoadSender {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+    private static final long GROUP_MS = 100;
 
     private final WorkloadPort port;
     private final long intervalNs;
@@ -48,7 +49,8 @@ public final class LocalSender implements LoadSender {
     static LocalSender open(final ClientConfig.Builder config, final BenchSettings settings, final Runnable tick) {
         final WorkloadPort port = WorkloadPort.open(config, settings);
         try {
-            port.awaitConnected(CONNECT_TIMEOUT);
+            // Hosts may still be creating their groups.
+            port.awaitConnected(CONNECT_TIMEOUT.plusMillis(GROUP_MS * settings.integer(BenchSetting.CLUSTER_GROUPS)));
             port.prepare(tick);
             return new LocalSender(port, settings);
         } catch (final RuntimeException e) {

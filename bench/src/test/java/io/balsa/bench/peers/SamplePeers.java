@@ -3,6 +3,8 @@ package io.balsa.bench.peers;
 import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.bench.peers.PeersRecord.Missing;
 import io.balsa.bench.peers.system.Contender;
+import io.balsa.bench.peers.trial.CollectionCourse;
+import io.balsa.bench.peers.trial.CollectionCourse.Interval;
 import io.balsa.bench.peers.trial.GroupCase;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
@@ -79,15 +81,19 @@ public final class SamplePeers {
     public static PeersDirectory writeGroups(final Path place) throws IOException {
         final PeersDirectory directory = PeersDirectory.create(place, Instant.EPOCH, "groups-abc");
         directory.write(SampleEnvironment.of("Xeon", "17"));
-        final List<String> systems = List.of("balsa", "balsa@1", "balsa@100", "balsa@10000", "other@100");
+        final List<String> systems =
+                List.of("balsa", "balsa@1", "balsa@100", "balsa@10000", "other@100", "balsa@3x10000", "base@10000");
         final List<PeerLoad> loads = Stream.concat(
-                        Stream.of(MANY, RATE), Stream.of(GroupCase.values()).map(RATE::in))
+                        Stream.of(MANY, RATE),
+                        Stream.of(GroupCase.values())
+                                .map(special -> (special == GroupCase.COLLECTION ? MANY : RATE).in(special)))
                 .toList();
+        final PeersPlan plan = new PeersPlan(systems, true, 3, 1, 1, loads, 5, 1, 100);
         final List<PeerTrial> trials = new ArrayList<>();
         for (final String name : systems) {
             final List<LoadFigures> results = new ArrayList<>();
             for (final PeerLoad load :
-                    loads.stream().filter(each -> each.isFor(name)).toList()) {
+                    loads.stream().filter(each -> plan.gives(each, name)).toList()) {
                 results.add(
                         figures(directory, load, null, (trials.size() + 1) * (load.groupCase() == null ? 1 : 2), name));
             }
@@ -97,7 +103,7 @@ public final class SamplePeers {
         directory.write(new PeersRecord(
                 PeersRecord.SCHEMA_VERSION,
                 Instant.EPOCH.toString(),
-                new PeersPlan(systems, true, 3, 1, 1, loads, 5, 1, 100),
+                plan,
                 List.of(new Missing("absent@100", "it is not installed")),
                 List.of(),
                 null,
@@ -143,6 +149,15 @@ public final class SamplePeers {
                 0.01,
                 0,
                 hlog,
-                name.startsWith("slower") ? 0.3 : 0.02);
+                name.startsWith("slower") ? 0.3 : 0.02,
+                load.groupCase() == GroupCase.COLLECTION ? collection() : null);
+    }
+
+    private static CollectionCourse collection() {
+        return new CollectionCourse(List.of(
+                new Interval(1, 1_000, false, 0),
+                new Interval(3, 1_400, true, 1),
+                new Interval(4, 950, false, 1),
+                new Interval(5, 700, true, 2)));
     }
 }

@@ -84,7 +84,9 @@ class LastRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cluster.nodes", "cluster.delay.ms", "cluster.slow.follower.ms", "hosts.nodes"})
+    @ValueSource(
+            strings = {"cluster.nodes", "cluster.groups", "cluster.delay.ms", "cluster.slow.follower.ms", "hosts.nodes"
+            })
     void shouldPassOverRunsOfAnotherTopology(final String key) throws IOException {
         change(earlier, run -> ((ObjectNode) run.get("settings")).put(key, "5"));
 

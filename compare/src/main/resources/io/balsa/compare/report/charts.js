@@ -96,6 +96,10 @@
       height: 220, legend: false, palette: ["--s0"], fill: true, stepped: true,
       x: { format: value => value + " s" }, y: { format: count, fromZero: true },
     },
+    collection: {
+      height: 260, legend: false, palette: ["--s0"], stepped: true, spans: true,
+      x: { format: value => value + " s" }, y: { format: plain, fromZero: true },
+    },
     order: {
       lessIsBetter: true, height: 190, legend: true, palette: ["--s0", "--s1"], dots: true,
       x: { name: "fork", format: count }, y: { format: plain, adapts: true },
@@ -158,7 +162,7 @@
         context.lineTo(x, top + height);
         const before = chart.kind === "history"
           ? x > left + width / 2
-          : i === 0 || chart.kind === "rates" || chart.kind === "knee";
+          : i === 0 || chart.kind === "rates" || chart.kind === "knee" || chart.kind === "collection";
         context.textAlign = before ? "right" : "left";
         context.fillText(mark.word, x + (before ? -5 : 5) * ratio, top + 14 * ratio);
       });
@@ -275,6 +279,18 @@
     };
   }
 
+  // Shades the times of all events, behind the lines.
+  function spans(chart) {
+    return plot => {
+      const { top, height } = plot.bbox;
+      plot.ctx.fillStyle = color("--s2") + "30";
+      for (const event of chart.events) {
+        const [from, until] = [event.from, event.until].map(x => Math.round(plot.valToPos(x, "x", true)));
+        plot.ctx.fillRect(from, top, until - from, height);
+      }
+    };
+  }
+
   function draw(chart, target) {
     const kind = kinds[chart.kind];
     const colors = palette(chart);
@@ -299,6 +315,7 @@
       ...(kind.band && chart.series.length === 3 ? { bands: [{ series: [2, 3], fill: color(colors[0]) + "30" }] } : {}),
       hooks: {
         ...(kind.shaded ? { drawClear: [shade(chart)] } : {}),
+        ...(kind.spans ? { drawClear: [spans(chart)] } : {}),
         draw: kind.eventful ? [linesOf(chart), eventsOf(chart)] : [linesOf(chart)],
       },
       // Leaves space for the events above the chart, and for the last label on the right.

@@ -60,7 +60,8 @@ final class Collector {
     private final LongSupplier freeBytes;
     private final Queue<StoredGroup> asked = new ArrayDeque<>();
 
-    private Phase phase = Phase.IDLE;
+    private volatile Phase phase = Phase.IDLE;
+    private volatile long endedRounds;
     private long fileBytes;
     private long budgetBytes;
     private long horizon;
@@ -101,6 +102,16 @@ final class Collector {
         this.freeBytes = freeBytes;
         log = parts.log();
         writer = parts.writer();
+    }
+
+    /** Threading: any thread. */
+    boolean isInRound() {
+        return phase != Phase.IDLE;
+    }
+
+    /** Threading: any thread. */
+    long endedRounds() {
+        return endedRounds;
     }
 
     /** Counts the entries that a removed group has written. */
@@ -367,6 +378,7 @@ final class Collector {
         parts.source().release();
         log.compactPrefix(horizon);
         liveBytesAfterRound = liveBytes();
+        endedRounds = endedRounds + 1;
         phase = Phase.IDLE;
     }
 }

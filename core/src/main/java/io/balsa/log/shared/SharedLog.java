@@ -356,6 +356,16 @@ public final class SharedLog implements LoopStorage {
         return collector.doWork() + syncs.flush();
     }
 
+    /** Returns whether a round of the collector is running. Threading: any thread. */
+    public boolean isCollecting() {
+        return collector.isInRound();
+    }
+
+    /** Returns how many rounds of the collector have freed segments. Threading: any thread. */
+    public long collections() {
+        return collector.endedRounds();
+    }
+
     @Override
     public boolean isOutOfRoom() {
         return parts.log().isOutOfRoom();

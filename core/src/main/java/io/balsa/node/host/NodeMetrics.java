@@ -124,6 +124,14 @@ final class NodeMetrics {
                 "balsa_channels_shed_total",
                 "How often a client had to send its requests again, because too many were waiting for one group.",
                 sum(groups.loops(), GroupLoop::shedCount));
+        gauge(
+                "balsa_log_collecting",
+                "Shared logs whose older part is being freed.",
+                sum(groups.loops(), loop -> loop.log().isCollecting() ? 1 : 0));
+        counter(
+                "balsa_log_collections_total",
+                "How often the older part of a shared log was freed.",
+                sum(groups.loops(), loop -> loop.log().collections()));
     }
 
     private void count(final String name, final String help, final Groups groups, final Predicate<ReplicaParts> test) {

@@ -23,8 +23,11 @@ public final class BalsaNode {
             run(arguments, new CountingMachine(0));
             return;
         }
-        final RaftHost host =
-                RaftHost.launch(config(arguments), groupId -> new CountingMachine(BadGroup.callNs(setup, groupId)));
+        final RaftHost host = RaftHost.launch(
+                config(arguments),
+                groupId -> setup.machines() > 0
+                        ? new KeyedMachines()
+                        : new CountingMachine(BadGroup.callNs(setup, groupId)));
         if (host.groups().length == 0) {
             final int[] members = IntStream.rangeClosed(1, setup.nodes()).toArray();
             IntStream.range(0, setup.groups() + BadGroup.COUNT)
@@ -61,6 +64,9 @@ public final class BalsaNode {
                         NodeSetting.MAX_CONNECTIONS,
                         Math.max(NodeSetting.MAX_CONNECTIONS.defaultValue(), 2L * setup.clients()))
                 .syncPolicy(setup.durable() ? SyncPolicy.EVERY_BATCH : SyncPolicy.NEVER);
+        if (setup.groups() > 0) {
+            config.set(NodeSetting.MONITORING_PORT, setup.port(node, BalsaSystem.MONITORING_PORT));
+        }
         if (setup.killsNodes()) {
             final long ticks = PeerSetup.ELECTION_TIMEOUT_MS / NodeSetting.TICK_MS.defaultValue();
             config.set(NodeSetting.ELECTION_TICKS, ticks).set(NodeSetting.HEARTBEAT_TICKS, ticks / 10);

@@ -6,13 +6,14 @@ import io.balsa.bench.peers.system.PeerSystem;
 import java.util.List;
 
 /** Balsa with the default settings of its server, except that it keeps a shorter log. */
-public final class BalsaSystem implements PeerSystem {
+public class BalsaSystem implements PeerSystem {
     /** The name of this system on the command line. */
     public static final String NAME = "balsa";
 
     static final long CLUSTER_ID = 1;
     static final int PEER_PORT = 0;
     static final int CLIENT_PORT = 1;
+    static final int MONITORING_PORT = 2;
 
     /** The service loader calls this constructor. */
     public BalsaSystem() {}
@@ -37,5 +38,24 @@ public final class BalsaSystem implements PeerSystem {
         return setup.groups() > 0
                 ? new GroupsPort(setup, commandBytes)
                 : new BalsaPort(setup, commandBytes, new CountingMachine.Commands(commandBytes));
+    }
+
+    /** Another build of Balsa. Its jar comes first on the class path of its nodes and its client. */
+    public static final class Base extends BalsaSystem {
+        /** The name of this system in plans and results. */
+        public static final String NAME = "base";
+
+        /** The service loader calls this constructor. */
+        public Base() {}
+
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        public String title() {
+            return "Base";
+        }
     }
 }

@@ -16,18 +16,20 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Sends commands to all groups in turn, through one {@link GroupClient}. */
+/** Sends commands to all state machines in turn, through one {@link GroupClient}. */
 final class GroupsPort extends CallbackClient implements ReplyHandler {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final GroupClient client;
     private final BalsaClient[] groups;
+    private final int machines;
     private final UnsafeBuffer command;
 
     /** Waits until every group has applied a command. */
     GroupsPort(final PeerSetup setup, final int commandBytes) {
         client = open(setup);
         groups = IntStream.range(0, setup.groups()).mapToObj(client::group).toArray(BalsaClient[]::new);
+        machines = Math.max(setup.machines(), groups.length);
         command = new UnsafeBuffer(new byte[commandBytes]);
         final long deadlineNs = System.nanoTime() + PeerSetup.CONNECT_TIMEOUT.toNanos();
         // Ask one group first, so that thousands of searches do not slow the start of the hosts down.
@@ -63,8 +65,10 @@ final class GroupsPort extends CallbackClient implements ReplyHandler {
 
     @Override
     public boolean offer(final long tag) {
+        final int key = (int) (tag % machines);
         command.putLong(0, tag);
-        return groups[(int) (tag % groups.length)].offerCommand(command, 0, command.capacity(), tag, this);
+        command.putInt(KeyedMachines.KEY_OFFSET, key);
+        return groups[key % groups.length].offerCommand(command, 0, command.capacity(), tag, this);
     }
 
     @Override

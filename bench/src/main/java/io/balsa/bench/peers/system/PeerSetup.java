@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  * @param buffers empty folder in memory, for buffers that processes on one machine share; its contents may be lost
  * @param firstPort first port in a block of free ports, with {@value #PORTS_PER_NODE} for each node and as many for its relays
  * @param groups see {@link Contender}; a client sends its commands to the groups in turn
+ * @param machines see {@link Contender}; a client sends its commands to the state machines in turn
  */
 public record PeerSetup(
         int nodes,
@@ -33,7 +34,8 @@ public record PeerSetup(
         Path folder,
         Path buffers,
         int firstPort,
-        int groups) {
+        int groups,
+        int machines) {
     /** The address of all nodes and clients. */
     public static final String HOST = "127.0.0.1";
 
@@ -72,7 +74,8 @@ public record PeerSetup(
             final List<Integer> ports = FreePorts.find(first, count);
             final boolean isBlock = ports.get(count - 1) - ports.get(0) == count - 1;
             if (isBlock && ports.stream().allMatch(PeerSetup::isFreeForDatagrams)) {
-                return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder, buffers, ports.get(0), 0);
+                return new PeerSetup(
+                        nodes, clients, durable, killsNodes, hasRelays, folder, buffers, ports.get(0), 0, 0);
             }
             first = ports.get(count - 1);
         }
@@ -119,12 +122,31 @@ public record PeerSetup(
     /** Returns a setup with the same ports, whose data is in a subfolder. */
     public PeerSetup in(final String name) {
         return new PeerSetup(
-                nodes, clients, durable, killsNodes, hasRelays, folder.resolve(name), buffers, firstPort, groups);
+                nodes,
+                clients,
+                durable,
+                killsNodes,
+                hasRelays,
+                folder.resolve(name),
+                buffers,
+                firstPort,
+                groups,
+                machines);
     }
 
-    /** Returns this setup with a number of groups. */
-    public PeerSetup withGroups(final int count) {
-        return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder, buffers, firstPort, count);
+    /** Returns this setup with the groups and state machines of a contender. */
+    public PeerSetup withGroups(final Contender contender) {
+        return new PeerSetup(
+                nodes,
+                clients,
+                durable,
+                killsNodes,
+                hasRelays,
+                folder,
+                buffers,
+                firstPort,
+                contender.groups(),
+                contender.machines());
     }
 
     /** Returns the number of groups that get commands, at least 1. */
@@ -156,7 +178,8 @@ public record PeerSetup(
                         folder.toString(),
                         buffers.toString(),
                         Integer.toString(firstPort),
-                        Integer.toString(groups)));
+                        Integer.toString(groups),
+                        Integer.toString(machines)));
     }
 
     /**
@@ -172,6 +195,7 @@ public record PeerSetup(
                 Path.of(arguments[6]),
                 Path.of(arguments[7]),
                 Integer.parseInt(arguments[8]),
-                Integer.parseInt(arguments[9]));
+                Integer.parseInt(arguments[9]),
+                Integer.parseInt(arguments[10]));
     }
 }

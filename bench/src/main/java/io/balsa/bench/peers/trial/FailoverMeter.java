@@ -82,7 +82,7 @@ final class FailoverMeter implements CommandPort.AnswerHandler {
         if (recoveryNs == null) {
             final String failure = "timed out waiting for an answer after the leader was killed: seconds="
                     + PATIENCE_NS / NS_PER_SECOND;
-            return new LoadFigures(load, failure, 0, null, 0, 0, 0, 0, 0, "", null);
+            return new LoadFigures(load, failure, 0, null, 0, 0, 0, 0, 0, "", null, null);
         }
         return LoadFigures.ofRecovery(load, recoveryNs, 0);
     }

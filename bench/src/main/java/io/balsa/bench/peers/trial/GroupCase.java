@@ -1,6 +1,6 @@
 package io.balsa.bench.peers.trial;
 
-/** What happens to a cluster with many groups during a load. */
+/** What happens to a cluster with many groups during a load. The cases run in this order. From {@link #CREATE} on, they replace the warm cluster. */
 public enum GroupCase {
     /** Another client keeps its whole window of commands outstanding in an extra group. */
     FLOOD("beside a group that floods"),
@@ -10,8 +10,12 @@ public enum GroupCase {
     IDLE("idle"),
     /** One host is killed. */
     KILL("one host killed"),
+    /** New hosts start, and create their groups. */
+    CREATE("groups created"),
     /** All hosts of a new cluster are killed and started again. */
-    RESTART("all hosts restarted");
+    RESTART("all hosts restarted"),
+    /** A closed loop fills the logs of a new cluster, until each host has collected its log twice. */
+    COLLECTION("while the log is collected");
 
     private final String words;
 

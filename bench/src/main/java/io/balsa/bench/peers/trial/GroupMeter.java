@@ -2,16 +2,13 @@ package io.balsa.bench.peers.trial;
 
 import io.balsa.bench.load.CommandPort;
 import io.balsa.bench.peers.balsa.BadGroup;
-import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
-import io.balsa.compare.platform.FileTree;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.MutableInteger;
 
-/** Measures the {@link GroupCase}s. Threading: one thread. */
+/** Measures the {@link GroupCase}s on a warm cluster. Threading: one thread. */
 record GroupMeter(PeerSystem system, PeerSetup setup, NodeProcesses nodes, TrialPlan plan) {
     /** Time in which groups come to rest, and a new process finishes its start. */
     private static final double SETTLE_SECONDS = 5;
@@ -35,25 +32,6 @@ record GroupMeter(PeerSystem system, PeerSetup setup, NodeProcesses nodes, Trial
             bad.check();
             return figures;
         }
-    }
-
-    /** Uses a new cluster, because the time would otherwise depend on how much the earlier loads have written. */
-    LoadFigures restart(final PeerLoad load) throws IOException {
-        nodes.killAll();
-        FileTree.delete(setup.folder());
-        startNs(load);
-        nodes.killAll();
-        return LoadFigures.ofRecovery(load, startNs(load), 0);
-    }
-
-    private long startNs(final PeerLoad load) throws IOException {
-        final long startNs = System.nanoTime();
-        nodes.start(system, setup, Path.of(plan.output(), "nodes"), plan.key());
-        // The client is connected when every group has answered it.
-        final PeerClient client = system.connect(setup, load.commandBytes());
-        final long lengthNs = System.nanoTime() - startNs;
-        client.close();
-        return lengthNs;
     }
 
     private LoadFigures idle(final PeerLoad load, final CommandPort port) throws IOException, InterruptedException {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeBytes mean resident memory of the nodes before they were killed; 0 if no nodes were killed, or if the value is unknown
  * @param hlog file of the raw latencies, relative to the run's folder
  * @param compilerShare the JIT compilers' share of the processor time of nodes and client; null if it is unknown
+ * @param collection the rate over time; null unless the load is a {@link GroupCase#COLLECTION}
  */
 public record LoadFigures(
         PeerLoad load,
@@ -33,7 +34,8 @@ public record LoadFigures(
         double otherShare,
         long nodeBytes,
         String hlog,
-        @Nullable Double compilerShare) {
+        @Nullable Double compilerShare,
+        @Nullable CollectionCourse collection) {
     /**
      * Returns the results of a load that killed nodes.
      *
@@ -42,7 +44,7 @@ public record LoadFigures(
     static LoadFigures ofRecovery(final PeerLoad load, final long recoveryNs, final long nodeBytes) {
         final Histogram once = LatencyHistogram.create();
         LatencyHistogram.record(once, recoveryNs);
-        return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "", null);
+        return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "", null, null);
     }
 
     /**
@@ -55,11 +57,48 @@ public record LoadFigures(
     static LoadFigures ofIdle(
             final PeerLoad load, final long wakeNs, final double microsPerSecond, final long nodeBytes) {
         return new LoadFigures(
-                load, null, 0, ofRecovery(load, wakeNs, 0).latency, microsPerSecond, 0, 0, 0, nodeBytes, "", null);
+                load,
+                null,
+                0,
+                ofRecovery(load, wakeNs, 0).latency,
+                microsPerSecond,
+                0,
+                0,
+                0,
+                nodeBytes,
+                "",
+                null,
+                null);
+    }
+
+    /**
+     * Returns the results of a collection.
+     *
+     * @param lengthNs duration of the load; stored as the latency
+     * @param compilerShare share of the compilers before the first round
+     */
+    static LoadFigures ofCollection(
+            final PeerLoad load,
+            final @Nullable String failure,
+            final long lengthNs,
+            final CollectionCourse course,
+            final @Nullable Double compilerShare) {
+        return new LoadFigures(
+                load, failure, 0, ofRecovery(load, lengthNs, 0).latency, 0, 0, 0, 0, 0, "", compilerShare, course);
     }
 
     /** Returns the results in one line. */
     public String words() {
+        if (collection != null) {
+            return failure != null
+                    ? load.words() + ": " + failure
+                    : "%s: %,.0f/s; %,.0f/s before, and %,.0f/s since the first round began"
+                            .formatted(
+                                    load.words(),
+                                    collection.rateDuring(),
+                                    collection.rateBefore(),
+                                    collection.rateSince());
+        }
         if (load.groupCase() == GroupCase.IDLE) {
             return "idle: %.1f%% of a core and %,d MiB per node".formatted(nodeMicrosPerCommand / 1e4, nodeBytes >> 20);
         }

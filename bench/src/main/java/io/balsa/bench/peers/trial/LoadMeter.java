@@ -190,6 +190,7 @@ final class LoadMeter {
                 others.orElse(0.0),
                 0,
                 hlog,
-                after.all.since(before.all).compilerShare());
+                after.all.since(before.all).compilerShare(),
+                null);
     }
 }

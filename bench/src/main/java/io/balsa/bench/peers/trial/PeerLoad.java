@@ -1,7 +1,5 @@
 package io.balsa.bench.peers.trial;
 
-import io.balsa.bench.peers.balsa.BalsaSystem;
-import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.compare.report.Format;
 import java.math.BigDecimal;
@@ -66,18 +64,18 @@ public record PeerLoad(
         return new PeerLoad(outstanding, ratePerSecond, commandBytes, killsLeader, logMegabytes, store, ms, groupCase);
     }
 
-    /** Returns this load in a special case. Only a flood and a slow group keep the rate. */
+    /** Returns this load in a special case. Only a flood and a slow group keep the rate, and only a collection keeps the outstanding commands. */
     public PeerLoad in(final GroupCase special) {
         final int rate = special == GroupCase.FLOOD || special == GroupCase.SLOW ? ratePerSecond : 0;
-        return new PeerLoad(0, rate, commandBytes, false, 0, null, delayMs, special);
-    }
-
-    /** Returns whether a system gets this load. Faults are measured only on hosts of Balsa with several groups. */
-    public boolean isFor(final String name) {
-        final Contender contender = Contender.of(name);
-        return groupCase == null
-                || groupCase == GroupCase.IDLE
-                || (contender.groups() > 1 && contender.system().equals(BalsaSystem.NAME));
+        return new PeerLoad(
+                special == GroupCase.COLLECTION ? outstanding : 0,
+                rate,
+                commandBytes,
+                false,
+                0,
+                null,
+                delayMs,
+                special);
     }
 
     /** Returns whether the same clients can send both loads. */
@@ -132,10 +130,11 @@ public record PeerLoad(
                 : String.format(Locale.ROOT, "%,d outstanding", outstanding);
     }
 
-    /** Returns whether nodes are killed. The only result is then how long the cluster needs to answer commands again. */
+    /** Returns whether nodes are killed or started. The only result is then how long the cluster needs to answer commands again. */
     public boolean kills() {
         return killsLeader
                 || groupCase == GroupCase.KILL
+                || groupCase == GroupCase.CREATE
                 || groupCase == GroupCase.RESTART
                 || logMegabytes > 0
                 || (store != null && store.kind() == StoreLoad.Kind.RECOVERY);
@@ -143,7 +142,7 @@ public record PeerLoad(
 
     /** Returns whether the latency of each command is recorded. */
     public boolean hasLatencies() {
-        return !kills() && groupCase != GroupCase.IDLE;
+        return !kills() && groupCase != GroupCase.IDLE && groupCase != GroupCase.COLLECTION;
     }
 
     /** Returns whether this is an open loop, which sends commands at fixed times. */

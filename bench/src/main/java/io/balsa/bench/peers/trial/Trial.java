@@ -34,6 +34,7 @@ public final class Trial {
     private final PeerSetup setup;
     private final NodeLinks links;
     private final Path logs;
+    private final NewHosts newHosts;
     private @Nullable Connected connected;
 
     /**
@@ -78,8 +79,9 @@ public final class Trial {
                         plan.loads().stream().anyMatch(load -> load.delayMs() > 0),
                         Path.of(plan.folder()),
                         Path.of(plan.buffers()))
-                .withGroups(Contender.of(plan.system()).groups());
+                .withGroups(Contender.of(plan.system()));
         links = new NodeLinks(setup);
+        newHosts = new NewHosts(system, setup.in("new"), nodes, plan);
     }
 
     /**
@@ -167,9 +169,9 @@ public final class Trial {
     }
 
     private LoadFigures measure(final PeerLoad load, final int round) throws IOException, InterruptedException {
-        if (load.groupCase() == GroupCase.RESTART) {
+        if (NewHosts.measures(load)) {
             disconnect();
-            return new GroupMeter(system, setup.in(load.key()), nodes, plan).restart(load);
+            return newHosts.measure(load);
         }
         if (load.groupCase() != null) {
             return new GroupMeter(system, setup, nodes, plan).measure(load, round, meter(load));

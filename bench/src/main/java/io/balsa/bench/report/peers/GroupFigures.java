@@ -1,5 +1,6 @@
 package io.balsa.bench.report.peers;
 
+import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.trial.GroupCase;
 import io.balsa.bench.peers.trial.PeerLoad;
@@ -30,7 +31,7 @@ final class GroupFigures {
         node = figures.plan().balsa();
         contenders = figures.plan().systems().stream()
                 .map(Contender::of)
-                .filter(each -> each.groups() > 0)
+                .filter(each -> each.groups() > 0 && each.machines() == 0)
                 .toList();
         closed = figures.loads().get(0);
         open = figures.loads().get(1);
@@ -49,12 +50,44 @@ final class GroupFigures {
                 count -> value(node, count, closed, PeerMeasure.RATE)
                         / value(system, system.equals(node) ? 0 : count, closed, PeerMeasure.RATE))));
         for (final GroupCase bad : List.of(GroupCase.FLOOD, GroupCase.SLOW)) {
-            table.row(ratioCells(
+            addRow(
+                    table,
                     "99% latency " + bad.words() + ", to without it",
                     count -> value(node, count, open.in(bad), PeerMeasure.P99)
-                            / value(node, count, open, PeerMeasure.P99)));
+                            / value(node, count, open, PeerMeasure.P99));
+        }
+        addRow(
+                table,
+                "rate " + GroupCase.COLLECTION.words() + ", to before",
+                count -> value(node, count, closed.in(GroupCase.COLLECTION), PeerMeasure.COLLECTION));
+        for (final String name : figures.plan().systems()) {
+            final Contender shared = Contender.of(name);
+            if (shared.machines() > 0) {
+                addRow(
+                        table,
+                        "processor time per command, to as many state machines in " + shared.groups() + " groups",
+                        count -> count != shared.machines()
+                                ? Double.NaN
+                                : value(node, count, closed, PeerMeasure.PROCESSOR)
+                                        / figures.median(name, closed, PeerMeasure.PROCESSOR)
+                                                .orElse(Double.NaN));
+            }
+        }
+        for (final GroupCase start : List.of(GroupCase.KILL, GroupCase.CREATE, GroupCase.RESTART)) {
+            addRow(
+                    table,
+                    start.words() + ": time, to Base",
+                    count -> value(node, count, open.in(start), PeerMeasure.EVERY_GROUP)
+                            / value(BalsaSystem.Base.NAME, count, open.in(start), PeerMeasure.EVERY_GROUP));
         }
         return table;
+    }
+
+    /** Leaves out a row without any value. */
+    private void addRow(final Table table, final String name, final ToDoubleFunction<Integer> ratioOf) {
+        if (counts().stream().mapToDouble(ratioOf).anyMatch(Double::isFinite)) {
+            table.row(ratioCells(name, ratioOf));
+        }
     }
 
     List<Chart> charts() {

@@ -1,5 +1,7 @@
 package io.balsa.bench.report.peers;
 
+import io.balsa.bench.peers.trial.CollectionCourse;
+import io.balsa.bench.peers.trial.GroupCase;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.stats.LatencySummary;
@@ -15,6 +17,7 @@ enum PeerMeasure {
     FAILOVER("time from leader kill to next answer"),
     RECOVERY("time from restart of all nodes to first answer"),
     EVERY_GROUP("time until every group answers"),
+    COLLECTION("rate to the rate before"),
     IDLE_SHARE("share of a core per node"),
     MEMORY("memory of a node");
 
@@ -36,6 +39,9 @@ enum PeerMeasure {
      * also left out for a load with one outstanding command, because it is then just the inverse of the latency.
      */
     static List<PeerMeasure> of(final PeerLoad load) {
+        if (load.groupCase() == GroupCase.COLLECTION) {
+            return List.of(COLLECTION);
+        }
         if (load.groupCase() != null) {
             return load.kills() ? List.of(EVERY_GROUP) : load.hasRate() ? List.of(P99) : List.of(IDLE_SHARE, MEMORY);
         }
@@ -54,7 +60,7 @@ enum PeerMeasure {
     /** Returns whether this is one of the most important figures of a load. */
     boolean isHeadline(final PeerLoad load) {
         return switch (this) {
-            case RATE, FAILOVER, RECOVERY, EVERY_GROUP, IDLE_SHARE, MEMORY -> true;
+            case RATE, FAILOVER, RECOVERY, EVERY_GROUP, COLLECTION, IDLE_SHARE, MEMORY -> true;
             case MEDIAN -> load.outstanding() == 1;
             case P99 -> load.hasRate() || load.store() != null;
             case PROCESSOR -> !load.hasRate();
@@ -73,6 +79,10 @@ enum PeerMeasure {
             case MEDIAN, FAILOVER, RECOVERY, EVERY_GROUP -> latency.p50Ns();
             case P99 -> latency.p99Ns();
             case PROCESSOR -> figures.nodeMicrosPerCommand() * NS_PER_US;
+            case COLLECTION -> {
+                final CollectionCourse course = figures.collection();
+                yield course == null ? Double.NaN : course.rateDuring() / course.rateBefore();
+            }
             case IDLE_SHARE -> figures.nodeMicrosPerCommand() / 1e6;
             case MEMORY -> figures.nodeBytes();
         };
@@ -81,6 +91,7 @@ enum PeerMeasure {
     String text(final double value) {
         return switch (this) {
             case RATE -> Format.count(value);
+            case COLLECTION -> Double.isFinite(value) ? "%.2f".formatted(value) : "-";
             case IDLE_SHARE -> "%.1f%%".formatted(100 * value);
             case MEMORY -> Format.count(value / BYTES_PER_MIB) + " MiB";
             default -> Format.time(Math.round(value));
@@ -89,6 +100,6 @@ enum PeerMeasure {
 
     /** Returns the factor by which one value is better than another. */
     double advantage(final double value, final double other) {
-        return this == RATE ? value / other : other / value;
+        return this == RATE || this == COLLECTION ? value / other : other / value;
     }
 }

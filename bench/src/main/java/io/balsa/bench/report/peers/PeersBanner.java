@@ -41,11 +41,16 @@ final class PeersBanner {
 
     /** Lists the systems that were not measured completely; empty if there are none. */
     static String failures(final PeersRecord run) {
-        final List<String> lines = Stream.concat(
+        final Stream<String> collections = run.trials().stream().flatMap(trial -> trial.loads().stream()
+                .filter(figures -> figures.collection() != null && figures.failure() != null)
+                .map(figures -> trial.system() + ": " + figures.words()));
+        final List<String> lines = Stream.of(
                         run.missing().stream().map(system -> system.system() + ": " + system.reason()),
                         run.trials().stream()
                                 .filter(trial -> trial.failure() != null)
-                                .map(trial -> trial.system() + ": " + trial.failure()))
+                                .map(trial -> trial.system() + ": " + trial.failure()),
+                        collections)
+                .flatMap(some -> some)
                 .distinct()
                 .toList();
         return lines.isEmpty() ? "" : html("Some figures are missing.", lines, true);

@@ -71,7 +71,9 @@ public final class PeersPage {
             return Page.render(
                     Page.resource(PeersPage.class, "groups.html"),
                     own,
-                    Stream.concat(groups.charts().stream(), curves().stream()).toList());
+                    Stream.of(groups.charts(), CollectionCharts.of(figures), curves())
+                            .flatMap(List::stream)
+                            .toList());
         }
         return Page.render(Page.resource(PeersPage.class, "peers.html"), parts, curves());
     }

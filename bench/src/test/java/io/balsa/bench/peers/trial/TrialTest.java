@@ -73,6 +73,18 @@ final class TrialTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldMeasureTheCreationAndTheRestartOfGroups() throws Exception {
+        final PeerLoad create = CLOSED.in(GroupCase.CREATE);
+        final PeerLoad restart = CLOSED.in(GroupCase.RESTART);
+
+        final PeerTrial trial = run("balsa@4", 1, CLOSED, create, restart).get(0);
+
+        assertThat(trial.failure()).isNull();
+        assertThat(trial.loads()).extracting(LoadFigures::load).containsExactly(CLOSED, create, restart);
+    }
+
+    @Test
     @Timeout(60)
     void shouldEndItsProcessWhenAnAdapterFailsAndLeavesAThreadRunning() throws Exception {
         final Path services = Files.createDirectories(folder.resolve("META-INF/services"));

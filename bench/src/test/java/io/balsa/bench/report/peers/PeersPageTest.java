@@ -80,10 +80,13 @@ class PeersPageTest {
                         "rate, to a RaftNode | 0.50 | 0.33 | 0.25 |",
                         "rate, to other | - | 1.67 | - |",
                         "to without it | - | 2.00 | 2.00 |",
+                        "while the log is collected, to before | - | - | 0.70 |",
+                        "to as many state machines in 3 groups | - | - | 0.67 |",
+                        "groups created: time, to Base | - | - | 0.5",
                         "--groups 1,100,10000");
         assertThat(PeersPage.write(groups))
                 .content(UTF_8)
-                .contains("absent@100: it is not installed", "share of a core per node in %");
+                .contains("absent@100: it is not installed", "share of a core per node in %", "round 2");
     }
 
     @Test
