@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -61,7 +62,7 @@ final class Collector {
     private final Queue<StoredGroup> asked = new ArrayDeque<>();
 
     private volatile Phase phase = Phase.IDLE;
-    private volatile long endedRounds;
+    private final AtomicLong endedRounds = new AtomicLong();
     private long fileBytes;
     private long budgetBytes;
     private long horizon;
@@ -111,7 +112,7 @@ final class Collector {
 
     /** Threading: any thread. */
     long endedRounds() {
-        return endedRounds;
+        return endedRounds.get();
     }
 
     /** Counts the entries that a removed group has written. */
@@ -378,7 +379,7 @@ final class Collector {
         parts.source().release();
         log.compactPrefix(horizon);
         liveBytesAfterRound = liveBytes();
-        endedRounds = endedRounds + 1;
+        endedRounds.incrementAndGet();
         phase = Phase.IDLE;
     }
 }
