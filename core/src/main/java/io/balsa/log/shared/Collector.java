@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -69,7 +70,8 @@ final class Collector {
     private final LongSupplier freeBytes;
     private final Queue<StoredGroup> asked = new ArrayDeque<>();
 
-    private Phase phase = Phase.IDLE;
+    private volatile Phase phase = Phase.IDLE;
+    private final AtomicLong endedRounds = new AtomicLong();
     private long fileBytes;
     private long budgetBytes;
     private boolean isDiskSmall;
@@ -114,6 +116,16 @@ final class Collector {
         this.freeBytes = freeBytes;
         log = parts.log();
         writer = parts.writer();
+    }
+
+    /** Threading: any thread. */
+    boolean isInRound() {
+        return phase != Phase.IDLE;
+    }
+
+    /** Threading: any thread. */
+    long endedRounds() {
+        return endedRounds.get();
     }
 
     /** Counts the entries that a removed group has written. */
@@ -408,6 +420,7 @@ final class Collector {
         parts.source().release();
         log.compactPrefix(horizon);
         liveBytesAfterRound = liveBytes();
+        endedRounds.incrementAndGet();
         phase = Phase.IDLE;
     }
 }
