@@ -248,9 +248,9 @@ class ArchitectureTest {
                         call -> call.getTargetOwner().getName().endsWith("Ring"))));
     }
 
-    /** In {@code client} and {@code kv}, the top package has both the API's entry points and its values, so it is left out. */
+    /** In {@code client}, {@code kv} and {@code node}, the top package has both the API's entry points and its values, so it is left out. */
     @ParameterizedTest
-    @ValueSource(strings = {"apply.(**)", "client.(**)", "kv.(**)", "log.(**)", "tools.(**)"})
+    @ValueSource(strings = {"apply.(**)", "client.(**)", "kv.(**)", "log.(**)", "node.(**)", "tools.(**)"})
     void shouldHaveNoCyclesBetweenSubpackages(final String pattern) {
         check(slices().matching("io.balsa." + pattern).should().beFreeOfCycles());
     }

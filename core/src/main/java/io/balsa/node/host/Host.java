@@ -11,6 +11,7 @@ import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.ParkUntil;
+import io.balsa.network.Feature;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.ListTransport;
 import io.balsa.network.NetworkCounters;
@@ -23,6 +24,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.HostServices;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.settings.PartSettings;
+import io.balsa.node.snapshot.SnapshotPolicy;
 import io.balsa.node.snapshot.SnapshotThread;
 import io.balsa.node.status.StageRecorder;
 import java.util.ArrayList;
@@ -80,7 +82,7 @@ public final class Host implements AutoCloseable {
         final AddressFile addressFile = new AddressFile(config, environment.disk(), environment.clock(), identity);
         addresses = new AddressExchange(config, addressFile, hasGroups);
         snapshotThread = new SnapshotThread(
-                PartSettings.snapshotPolicy(config),
+                snapshotPolicy(config),
                 config.get(NodeSetting.SNAPSHOT_SEND_BYTES),
                 environment.clock(),
                 hasGroups);
@@ -91,6 +93,25 @@ public final class Host implements AutoCloseable {
         replies = new EgressRing(config.getInt(NodeSetting.EGRESS_RING_BYTES));
         gatewayId = environment.nextRandom();
         diskWork.addAll(List.of(snapshotThread, addressFile));
+    }
+
+    /** Returns when and how the node takes snapshots. */
+    private static SnapshotPolicy snapshotPolicy(final NodeConfig config) {
+        return new SnapshotPolicy(
+                config.nodeId(),
+                config.get(NodeSetting.SNAPSHOT_ENTRIES),
+                config.get(NodeSetting.SNAPSHOT_LOG_BYTES),
+                config.get(NodeSetting.LOG_TAIL_ENTRIES),
+                config.getInt(NodeSetting.SEGMENT_BYTES),
+                PartSettings.leastRoomBytes(config),
+                config.get(NodeSetting.SNAPSHOT_WRITE_BYTES),
+                config.isOn(NodeSetting.SNAPSHOT_FROM_FOLLOWERS),
+                PartSettings.electionTimeoutNs(config),
+                config.getInt(NodeSetting.MAX_RESPONSE_BYTES),
+                config.isOn(NodeSetting.WITNESS),
+                // The release that has these notices also has the records.
+                PartSettings.uses(config, Feature.GROUP_NOTICES),
+                TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS)));
     }
 
     Loop addLoop(final Doorbell bell, final LoopStorage storage) {

@@ -11,7 +11,6 @@ import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.ThreadingMode;
-import io.balsa.node.snapshot.SnapshotPolicy;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateGuard;
@@ -113,7 +112,7 @@ public final class PartSettings {
      * Returns the minimum free room in a log that cannot grow, in bytes. With less room, the log counts as full, and the node compacts it.
      * This room is enough for the longest command, with its headers and the entry that sets the clock.
      */
-    private static int leastRoomBytes(final NodeConfig config) {
+    public static int leastRoomBytes(final NodeConfig config) {
         final int headersBytes = EntryFrame.MAX_PAYLOAD_LENGTH - EntryFrame.MAX_COMMAND_LENGTH;
         return Math.max(
                 config.getInt(NodeSetting.SEGMENT_BYTES) / 4,
@@ -163,25 +162,6 @@ public final class PartSettings {
                 config.getInt(NodeSetting.MAX_RESPONSE_BYTES),
                 config.getInt(NodeSetting.READ_QUEUE_BYTES),
                 hasGroups);
-    }
-
-    /** Returns when and how the node takes snapshots. */
-    public static SnapshotPolicy snapshotPolicy(final NodeConfig config) {
-        return new SnapshotPolicy(
-                config.nodeId(),
-                config.get(NodeSetting.SNAPSHOT_ENTRIES),
-                config.get(NodeSetting.SNAPSHOT_LOG_BYTES),
-                config.get(NodeSetting.LOG_TAIL_ENTRIES),
-                config.getInt(NodeSetting.SEGMENT_BYTES),
-                leastRoomBytes(config),
-                config.get(NodeSetting.SNAPSHOT_WRITE_BYTES),
-                config.isOn(NodeSetting.SNAPSHOT_FROM_FOLLOWERS),
-                electionTimeoutNs(config),
-                config.getInt(NodeSetting.MAX_RESPONSE_BYTES),
-                config.isOn(NodeSetting.WITNESS),
-                // The release that has these notices also has the records.
-                uses(config, Feature.GROUP_NOTICES),
-                TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS)));
     }
 
     /** Returns the length in bytes of the longest message that the node sends to a peer. */
