@@ -11,7 +11,9 @@ import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.log.segment.ParkUntil;
+import io.balsa.network.Feature;
 import io.balsa.network.FrameHandler;
+import io.balsa.network.ListTransport;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
 import io.balsa.network.Transport;
@@ -21,8 +23,8 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.HostServices;
 import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.ReplicaParts;
 import io.balsa.node.settings.PartSettings;
+import io.balsa.node.snapshot.SnapshotPolicy;
 import io.balsa.node.snapshot.SnapshotThread;
 import io.balsa.node.status.StageRecorder;
 import java.util.ArrayList;
@@ -80,7 +82,7 @@ public final class Host implements AutoCloseable {
         final AddressFile addressFile = new AddressFile(config, environment.disk(), environment.clock(), identity);
         addresses = new AddressExchange(config, addressFile, hasGroups);
         snapshotThread = new SnapshotThread(
-                PartSettings.snapshotPolicy(config),
+                snapshotPolicy(config),
                 config.get(NodeSetting.SNAPSHOT_SEND_BYTES),
                 environment.clock(),
                 hasGroups);
@@ -93,10 +95,29 @@ public final class Host implements AutoCloseable {
         diskWork.addAll(List.of(snapshotThread, addressFile));
     }
 
+    /** Returns when and how the node takes snapshots. */
+    private static SnapshotPolicy snapshotPolicy(final NodeConfig config) {
+        return new SnapshotPolicy(
+                config.nodeId(),
+                config.get(NodeSetting.SNAPSHOT_ENTRIES),
+                config.get(NodeSetting.SNAPSHOT_LOG_BYTES),
+                config.get(NodeSetting.LOG_TAIL_ENTRIES),
+                config.getInt(NodeSetting.SEGMENT_BYTES),
+                PartSettings.leastRoomBytes(config),
+                config.get(NodeSetting.SNAPSHOT_WRITE_BYTES),
+                config.isOn(NodeSetting.SNAPSHOT_FROM_FOLLOWERS),
+                PartSettings.electionTimeoutNs(config),
+                config.getInt(NodeSetting.MAX_RESPONSE_BYTES),
+                config.isOn(NodeSetting.WITNESS),
+                // The release that has these notices also has the records.
+                PartSettings.uses(config, Feature.GROUP_NOTICES),
+                TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS)));
+    }
+
     Loop addLoop(final Doorbell bell, final LoopStorage storage) {
         final Replicas replicas = new Replicas(config, environment.clock(), bell.arrivals()::wakeUp);
+        final boolean hasGroups = groupWorker != null;
         final HostServices services = new HostServices(
-                groupWorker != null,
                 replicas,
                 environment.clock(),
                 environment::timeMs,
@@ -107,7 +128,10 @@ public final class Host implements AutoCloseable {
                 networkCounters,
                 StageRecorder.of(config, environment.clock()),
                 loops.isEmpty() ? firstMemory : PartSettings.applyMemory(config, true),
-                applyPool);
+                applyPool,
+                hasGroups && config.get(NodeSetting.APPLY_THREAD) != 0 ? applyPool : null,
+                PartSettings.tickNs(config) * (hasGroups ? PartSettings.longestGapTicks(config.getInt(NodeSetting.ELECTION_TICKS)) : 1),
+                hasGroups ? 0 : PartSettings.initialReplyBytes(config));
         final Loop loop = new Loop(config, services, replicas, storage, bell);
         loops.add(loop);
         if (!PartSettings.hasDiskThreads(config)) {
@@ -134,8 +158,9 @@ public final class Host implements AutoCloseable {
 
     Transport openTransport(final FrameHandler handler) {
         final NodeIdentity self = new NodeIdentity(config.clusterId(), config.nodeId(), identity.incarnation());
-        return resources.add(environment.openTransport(
-                config, self, handler, PartSettings.maxMessageLength(config), networkCounters));
+        final int maxLength = PartSettings.maxMessageLength(config);
+        return resources.add(new ListTransport(
+                handler, networkCounters, lists -> environment.openTransport(config, self, lists, maxLength, networkCounters)));
     }
 
     ClientPort openClientPort(final StatusSource status) {
@@ -163,16 +188,14 @@ public final class Host implements AutoCloseable {
 
     /** Only for a host without groups. */
     AdaptiveSync newAdaptiveSync() {
-        final ReplicaParts parts = Objects.requireNonNull(
-                        loops.get(0).replicas().get(Replica.GROUP_ID))
-                .parts();
+        final Replica replica = Objects.requireNonNull(loops.get(0).replicas().get(Replica.GROUP_ID));
         return new AdaptiveSync(
                 dutyCycle(),
                 syncAgent(),
                 spinningBefore(syncAgent().idleStrategy()),
                 environment.clock(),
-                parts.apply()::queryCount,
-                parts.raft()::isLeader);
+                replica.applier()::queryCount,
+                replica.raft()::isLeader);
     }
 
     void prepareThreadsToEnd() {
@@ -187,7 +210,7 @@ public final class Host implements AutoCloseable {
         }
     }
 
-    /** Closes all parts, newest first. The log is synced before it is closed, unless it has failed. */
+    /** Closes all replica, newest first. The log is synced before it is closed, unless it has failed. */
     @Override
     public void close() {
         resources.close();
