@@ -189,6 +189,10 @@ public final class Replica {
         final boolean hasChanges = agenda.isMarked(Topic.SNAPSHOTS) || agenda.isMarked(Topic.ORIGIN);
         partsWork = 0;
         turnWork = 0;
+        if (agenda.hasNews()) {
+            // An applied entry may have changed the members.
+            core.onNews();
+        }
         sleepTicks = Math.min(agenda.endTurn(nowNs, isOpen), core.endTurn());
         statusWriter.publish(hasChanges, state.appliedIndex(), core.isWatched() && !agenda.isMarked(Topic.APPLY));
         return isOpen || (hasWorked && (hasRequests || agenda.isBusy()));
