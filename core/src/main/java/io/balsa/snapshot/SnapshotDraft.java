@@ -5,9 +5,9 @@ import io.balsa.codec.StoredRecord;
 import io.balsa.disk.SnapshotRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotDraft implements SnapshotSink, AutoCloseable {
     private final SnapshotStore store;
     private final SnapshotHead head;
-    /** A record has one chunk, with room for its header. */
-    private final ExpandableArrayBuffer chunk = new ExpandableArrayBuffer();
+    /** The one chunk of a record, with room for its header. It grows by whole sectors. */
+    private final UnsafeBuffer chunk = new UnsafeBuffer(new byte[StoredRecord.LENGTH]);
 
     private final int mostChunkBytes;
     private int used = ChunkLayout.HEADER_LENGTH;
@@ -56,6 +56,9 @@ public final class SnapshotDraft implements SnapshotSink, AutoCloseable {
     @Override
     public void write(final DirectBuffer buffer, final int offset, final int length) throws IOException {
         if (writer == null && length <= mostChunkBytes - used) {
+            if (used + length > chunk.capacity()) {
+                chunk.wrap(Arrays.copyOf(chunk.byteArray(), BitUtil.findNextPositivePowerOfTwo(used + length)));
+            }
             chunk.putBytes(used, buffer, offset, length);
             used += length;
         } else {
@@ -77,11 +80,9 @@ public final class SnapshotDraft implements SnapshotSink, AutoCloseable {
         chain.add(SnapshotHead.checksum(first));
         bytes.put(first.bytes());
         if (chunkCount > 0) {
-            final UnsafeBuffer part = new UnsafeBuffer(new byte[partLength]);
-            part.putBytes(0, chunk, 0, used);
-            ChunkLayout.seal(part, used, partLength, chunkCount, head, new FrameChecksum());
-            chain.add(ChunkLayout.checksum(part));
-            bytes.put(part.byteArray());
+            ChunkLayout.seal(chunk, used, partLength, chunkCount, head, new FrameChecksum());
+            chain.add(ChunkLayout.checksum(chunk));
+            bytes.put(chunk.byteArray(), 0, partLength);
         }
         final StoredRecord last = new StoredRecord();
         new SnapshotEnd(head.index(), head.term(), chunkCount, chain.value(), contentLength()).encode(last);
