@@ -25,6 +25,10 @@ final class CounterTable {
         # What one request costs the whole cluster: see docs/measure/measuring.md.
         # Written by scripts/counters --accept, compared by every build.
         """;
+    private static final int GROUPS = 10_000;
+    /** The end of the names of all scenarios on hosts. */
+    static final String HOSTS = "/3-hosts/" + GROUPS + "-groups";
+
     private static final int DECIMALS = 4;
     private static final int SCENARIO_WIDTH = 58;
     private static final int COUNTER_WIDTH = 24;
@@ -69,7 +73,16 @@ final class CounterTable {
 
     /** Adds the total counts of a scenario. */
     void put(final String scenario, final Map<String, Long> counts) {
-        final BigDecimal requests = BigDecimal.valueOf(Scenario.COUNTED);
+        put(scenario, counts, Scenario.COUNTED);
+    }
+
+    /** Adds the scenarios of hosts with many groups. Those other than {@code write} have their costs per group. */
+    void putHosts() {
+        GroupCosts.count(GROUPS, (step, counts, count) -> put(step + HOSTS, counts, count));
+    }
+
+    private void put(final String scenario, final Map<String, Long> counts, final int count) {
+        final BigDecimal requests = BigDecimal.valueOf(count);
         // Throws if the quotient is not an exact decimal number.
         counts.forEach((counter, count) -> values.put(
                 new Key(scenario, counter),

@@ -3,6 +3,7 @@ package io.balsa.counters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,22 @@ class CountersTest {
 
         now.put(name, RUN.count(Scenario.of(name)));
 
+        assertSameAsInFile(now, name);
+    }
+
+    @Thorough
+    @Test
+    void shouldHaveTheCostsOfHostsInTheFile() throws IOException {
+        final CounterTable now = new CounterTable();
+        now.putHosts();
+
+        assertThat(now.scenarios()).hasSize(4);
+        for (final String name : now.scenarios()) {
+            assertSameAsInFile(now.of(name), name);
+        }
+    }
+
+    private static void assertSameAsInFile(final CounterTable now, final String name) throws IOException {
         final List<String> differences =
                 CounterTable.read(CounterTable.file()).of(name).differences(now);
         assertThat(differences)
@@ -36,6 +53,6 @@ class CountersTest {
 
     @Test
     void shouldHaveTheScenariosInTheFile() throws IOException {
-        assertThat(CounterTable.read(CounterTable.file()).scenarios()).containsExactlyElementsOf(scenarios());
+        assertThat(CounterTable.read(CounterTable.file()).scenarios()).filteredOn(name -> !name.endsWith(CounterTable.HOSTS)).containsExactlyElementsOf(scenarios());
     }
 }

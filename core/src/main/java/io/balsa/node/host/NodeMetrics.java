@@ -87,6 +87,14 @@ final class NodeMetrics {
                 "balsa_groups_awake",
                 "Groups that do not rest, and so use processor time.",
                 sum(groups.loops(), GroupLoop::awakeCount));
+        counter(
+                "balsa_group_turns_total",
+                "How often a loop has run the steps of a replica.",
+                sum(groups.loops(), loop -> loop.replicas().turnCount()));
+        counter(
+                "balsa_group_core_inputs_total",
+                "Messages and syncs that only the consensus core of a replica has handled, without a turn.",
+                sum(groups.loops(), loop -> loop.replicas().drainCount()));
         count("balsa_groups_led", "Groups that this host leads.", groups, HostedGroup::leads);
         count(
                 "balsa_groups_without_leader",

@@ -211,7 +211,9 @@ final class Replicas implements ReplicaTable {
         final Slot slot = slots.get(groupId);
         if (slot != null) {
             try {
-                slot.replica().onPersisted(sequence);
+                if (slot.isReady || slot.hasRequests() || !slot.replica().tryDeferPersisted(sequence)) {
+                    slot.replica().onPersisted(sequence);
+                }
             } catch (final Throwable e) {
                 fail(slot, e);
             }

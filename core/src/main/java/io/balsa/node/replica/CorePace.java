@@ -33,6 +33,9 @@ final class CorePace {
     private long restBeganTick = Long.MIN_VALUE / 2;
     private long presentMask;
     private long reportedIndex;
+    private long deferredSequence;
+    private boolean hasOtherVoters;
+    private boolean awaitsFollower;
     private boolean mayRest;
     private boolean isDrained;
     private boolean owesDrain;
@@ -68,11 +71,22 @@ final class CorePace {
         final long missed = schedule.ticks() - coreTick;
         coreTick += missed;
         isDrained = false;
+        awaitsFollower = false;
+        if (deferredSequence != 0) {
+            raft.onPersisted(deferredSequence);
+            deferredSequence = 0;
+        }
         if (missed > 0 && !rest.ignoresTicks()) {
             for (long left = Math.min(missed, raft.status().config().maxElectionTicks()); left > 0; left--) {
                 raft.tick();
             }
         }
+    }
+
+    /** A leader that has woken up for new entries can commit nothing until a follower answers. Its own sync can wait for that input. */
+    boolean tryDeferPersisted(final long sequence) {
+        deferredSequence = awaitsFollower ? sequence : deferredSequence;
+        return awaitsFollower;
     }
 
     /**
@@ -90,6 +104,7 @@ final class CorePace {
     void onNews() {
         presentMask = peers.presentMask(raft.membership());
         mayRest = peers.areWatched();
+        hasOtherVoters = Long.bitCount(raft.membership().incomingMask()) > 1;
         election.onNews(presentMask);
     }
 
@@ -145,16 +160,19 @@ final class CorePace {
 
     /** Tells the host what it must pass on to the peers. Returns through how many ticks the core can sleep, or {@link Part#IDLE}. */
     long endTurn() {
+        final long committedIndex = reportedIndex;
         if (raft.commitIndex() != reportedIndex) {
             reportedIndex = raft.commitIndex();
             peers.onCommit();
         }
+        final boolean wasResting = isResting;
         isResting = rest.isResting();
         if (isResting && raft.isLeader() && rest.owesCommit()) {
             peers.onCommitOwed();
         }
         isLed = isResting || rest.isLed(presentMask);
         areFollowersAsleep = !isResting && rest.areFollowersAsleep(presentMask);
+        awaitsFollower = wasResting && areFollowersAsleep && raft.commitIndex() == committedIndex && raft.lastIndex() > committedIndex && hasOtherVoters;
         isSettled = !peers.endTurn(raft.membership())
                 && (isResting || !isLed || (rest.isSteady(presentMask) && raft.status().transferTargetId() == 0));
         if (!isSettled) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * groups would wait longer, and split their votes.
  *
  * <p>The host {@linkplain Peers#chosenCandidate chooses} among the present voters. That voter campaigns as soon as no lease binds it, and in a
- * new group as soon as all voters are connected. The others hold their own requests back for the longest election timeout. A voter with a
- * longer log than the chosen one campaigns at once.
+ * new group as soon as all voters are connected. The others hold their own requests back for the longest election timeout. If the chosen
+ * voter's log is too short, the next voter is chosen.
  *
  * <p>Safety does not depend on this class: to the core, it is a campaign, a full queue or a late message. Threading: the loop.
  */
@@ -92,8 +92,19 @@ final class Election implements VoteRequests {
         }
         request.deliverTo(raft);
         if (request.isBehind(raft.status())) {
-            choose(ownId());
+            choose(nextVoterAfter(chosenId));
         }
+    }
+
+    private int nextVoterAfter(final int memberId) {
+        final Membership members = raft.membership();
+        for (int i = 1; i < members.memberCount(); i++) {
+            final int slot = (members.slotOf(memberId) + i) % members.memberCount();
+            if (members.incoming(slot) && ((presentMask >>> slot & 1) != 0 || members.memberAt(slot) == ownId())) {
+                return members.memberAt(slot);
+            }
+        }
+        return 0;
     }
 
     /** Called before each drain of a replica without a leader. */

@@ -6,6 +6,7 @@ import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
+import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.RestDecoder;
@@ -97,6 +98,11 @@ final class Inbox implements Peers.Listener {
                 }
             }
             case StateHashDecoder.TEMPLATE_ID, ExceptionCountDecoder.TEMPLATE_ID -> agenda.mark(Topic.COMPARISON);
+            case LogOriginDecoder.TEMPLATE_ID -> {
+                agenda.mark(Topic.ORIGIN);
+                agenda.mark(Topic.REPORTS);
+                agenda.mark(Topic.CHILD);
+            }
             case SplitStatusDecoder.TEMPLATE_ID -> agenda.mark(Topic.SPLITS);
             default -> agenda.onNews();
         }

@@ -89,6 +89,11 @@ public final class Replica {
         agenda.onNews();
     }
 
+    /** Notes the end of a sync if the core cannot act on it before its next input. Returns false if it needs {@link #onPersisted}. */
+    public boolean tryDeferPersisted(final long sequence) {
+        return core.tryDeferPersisted(sequence);
+    }
+
     /** Handles the end of a sync. */
     public void onPersisted(final long sequence) {
         core.catchUp();

@@ -53,6 +53,7 @@ final class ScaleCluster {
     private final SimRandom random;
     private final SimTcp tcp;
     private final SteppedGroups client;
+    private long sentInAll;
     private long clientMessages;
 
     /** Starts the hosts that the setting {@code members} lists. */
@@ -68,6 +69,7 @@ final class ScaleCluster {
                 clientMessages++;
             } else if (offset + PeerMessage.MIN_LENGTH <= source.limit()
                     && PeerMessage.schemaId(frame, offset) == MessageHeaderDecoder.SCHEMA_ID) {
+                sentInAll++;
                 sentByType.incrementAndGet(PeerMessage.templateId(frame, offset));
             }
         });
@@ -211,6 +213,10 @@ final class ScaleCluster {
     /** Returns how many messages of a type the hosts have sent to each other. */
     long sent(final int templateId) {
         return sentByType.get(templateId);
+    }
+
+    long sentInAll() {
+        return sentInAll;
     }
 
     long clientMessages() {

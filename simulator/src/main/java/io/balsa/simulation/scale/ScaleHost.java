@@ -1,6 +1,7 @@
 package io.balsa.simulation.scale;
 
 import io.balsa.disk.SimDisk;
+import io.balsa.monitoring.Metric;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
@@ -82,6 +83,14 @@ final class ScaleHost {
 
     long count(final NetworkCounter counter) {
         return counters.get(counter);
+    }
+
+    /** Returns the value of a metric that counts. */
+    long counter(final String name) {
+        return (long) agents.host().metrics().stream()
+                .filter(metric -> metric.name().equals(name))
+                .mapToDouble(metric -> ((Metric.Counter) metric).value().getAsDouble())
+                .sum();
     }
 
     long connections() {

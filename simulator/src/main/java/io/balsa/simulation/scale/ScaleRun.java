@@ -4,7 +4,7 @@ import io.balsa.client.hosts.BalancePlan;
 import io.balsa.client.hosts.HostCall.Operation;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
-import io.balsa.codec.sbe.peer.LinkDecoder;
+import io.balsa.codec.sbe.peer.MessageListDecoder;
 import io.balsa.network.NetworkCounter;
 import io.balsa.simulation.SimRandom;
 import java.io.PrintStream;
@@ -139,7 +139,7 @@ public final class ScaleRun {
     private void restart() {
         cluster.restart();
         count("all restart: messages per host", hosts, this::messages);
-        count("all restart: of these, links", hosts, () -> cluster.sent(LinkDecoder.TEMPLATE_ID));
+        count("all restart: of these, lists", hosts, () -> cluster.sent(MessageListDecoder.TEMPLATE_ID));
         count("all restart: of these, addresses", hosts, () -> cluster.sent(AnnouncementDecoder.TEMPLATE_ID));
         put("all restart: ms until all groups have leaders", cluster.awaitLeaders());
         endCounts();
