@@ -30,6 +30,8 @@
  * <p>{@link io.balsa.client.GroupClient} runs one such client for each group of a cluster of hosts, all on one thread. In place of a socket,
  * each gets a <em>channel</em> of the one connection to a host. {@link io.balsa.client.HostAdmin} administers these hosts.
  *
+ * <p>A {@code MemberConnection} finds a suitable node. Its <em>line</em> carries the messages: a socket, a pipe or a channel.
+ *
  * <p>A program that has its own transport from clients to a node implements {@link io.balsa.client.ClientPort}. It passes requests to the
  * node on the {@link io.balsa.client.IngressRing}, and gets the answers from the {@link io.balsa.client.EgressRing}. The default
  * implementation of the port is in {@code io.balsa.gateway}. A program that implements the port must use the class path, not the module

@@ -56,6 +56,7 @@ public final class ApplyProgress {
         return appliedIndex;
     }
 
+    /** Returns the term of the last applied entry. */
     public long appliedTerm() {
         return appliedTerm;
     }
@@ -71,6 +72,7 @@ public final class ApplyProgress {
         return commandCount;
     }
 
+    /** Counts a command that the state machine has applied. */
     public void onCommand() {
         COMMAND_COUNT.setRelease(this, commandCount + 1);
     }
@@ -80,6 +82,7 @@ public final class ApplyProgress {
         return timeMs;
     }
 
+    /** Called for a time entry, and for a snapshot. */
     public void timeMs(final long newTimeMs) {
         timeMs = newTimeMs;
     }
@@ -89,6 +92,7 @@ public final class ApplyProgress {
         return commandVersion;
     }
 
+    /** Called for a version entry, and for a snapshot. */
     public void commandVersion(final int version) {
         commandVersion = version;
     }
@@ -105,12 +109,14 @@ public final class ApplyProgress {
         }
     }
 
+    /** Clears a mark. */
     public void unmark(final int work) {
         if (has(work)) {
             final int unused = (int) MARKS.getAndBitwiseAnd(this, ~work);
         }
     }
 
+    /** Returns whether {@link #fail} was called. */
     public boolean hasFailed() {
         return failure != null;
     }
@@ -121,6 +127,7 @@ public final class ApplyProgress {
         return cause;
     }
 
+    /** Throws the argument of an earlier {@link #fail} again. */
     public void throwIfFailed() {
         if (failure != null) {
             throw failure;

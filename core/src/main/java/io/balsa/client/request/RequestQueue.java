@@ -40,6 +40,7 @@ public final class RequestQueue {
      * Number of free places. If requests are waiting, the value is negative: -3 means that three are waiting. A thread must hold the lock
      * to change the value from or to a negative number.
      */
+    @SuppressWarnings("UnusedVariable") // FREE_COUNT reads it.
     private volatile int freeCount;
 
     private final Object waitingLock = new Object();
