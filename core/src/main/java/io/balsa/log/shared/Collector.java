@@ -4,17 +4,21 @@ import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.SegmentedLog;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
  * Frees the older half of a shared log, in bounded steps. A <em>round</em> frees the segments before a position, the <em>horizon</em>:
  *
  * <ol>
- *   <li>Groups with many entries, some of them before the horizon, are asked to take a snapshot and compact.
+ *   <li>Groups with many entries, some of them before the horizon, are asked to take a snapshot and compact. The round asks a few
+ *       groups at a time, and keeps pace with the new entries. So the snapshots take a small and steady share of the processor.
+ *       A group is not asked if its snapshot would be much longer than its entries, and the disk has room.
  *   <li>The round waits for these groups, but only for a limited time and growth of the log.
- *   <li>All states and entries that remain before the horizon are copied to the end of the log.
+ *   <li>All states, snapshots and entries that remain before the horizon are copied to the end of the log.
  *   <li>When the copies are durable, the segments leave the log.
  * </ol>
  *
@@ -43,6 +47,12 @@ final class Collector {
     /** A look at an address counts as much as a copy of this many bytes. */
     private static final int LOOK_BYTES = 16;
 
+    /** All groups are asked while the log grows by this part of the budget. */
+    private static final int ASK_PART = 4;
+    /** If the log grows slowly, the round asks this many groups at once, and then one more per {@link #ASK_NS}. */
+    private static final int FIRST_ASKS = 8;
+
+    private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long FULL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     /** A purge waits this long, so that it covers a series of removals. */
@@ -60,11 +70,16 @@ final class Collector {
     private final LongSupplier freeBytes;
     private final Queue<StoredGroup> asked = new ArrayDeque<>();
 
-    private Phase phase = Phase.IDLE;
+    private volatile Phase phase = Phase.IDLE;
+    private final AtomicLong endedRounds = new AtomicLong();
     private long fileBytes;
     private long budgetBytes;
+    private boolean isDiskSmall;
     private long horizon;
     private long startNs;
+    /** The written bytes of the log at the start of the round. */
+    private long startBytes;
+
     private boolean wasFull;
     private int nextGroup;
     private int nextTombstone;
@@ -103,6 +118,16 @@ final class Collector {
         writer = parts.writer();
     }
 
+    /** Threading: any thread. */
+    boolean isInRound() {
+        return phase != Phase.IDLE;
+    }
+
+    /** Threading: any thread. */
+    long endedRounds() {
+        return endedRounds.get();
+    }
+
     /** Counts the entries that a removed group has written. */
     void onRemoved(final long bytes) {
         removedBytes += bytes;
@@ -114,7 +139,7 @@ final class Collector {
         if (wantsPurge
                 && nowNs - purgeWantedNs >= PURGE_DELAY_NS
                 && !isFull
-                && (phase == Phase.IDLE || phase == Phase.WAIT)) {
+                && (phase == Phase.IDLE || phase == Phase.ASK || phase == Phase.WAIT)) {
             beginPurge(nowNs);
         } else if (phase == Phase.IDLE) {
             measure();
@@ -124,17 +149,20 @@ final class Collector {
                 horizon = log.firstIndexWithin(isFull ? fileBytes - 1 : fileBytes / 2, log.lastIndex());
                 asked.clear();
                 startNs = nowNs;
+                startBytes = writer.writtenBytes();
                 wasFull = isFull;
                 isPurge = false;
                 enter(horizon > log.firstIndex() ? Phase.ASK : Phase.IDLE);
             }
+        } else if (phase == Phase.ASK) {
+            ask(nowNs, isFull);
         } else if (phase == Phase.WAIT) {
             while (!asked.isEmpty() && !hasOldStart(asked.element())) {
                 asked.remove();
             }
             if (asked.isEmpty()
                     || nowNs - startNs > (isFull ? FULL_WAIT_NS : WAIT_NS)
-                    || writer.writtenBytes() - writtenBytes > budgetBytes / 2) {
+                    || writer.writtenBytes() - startBytes > budgetBytes / 2) {
                 enter(!wasFull || doCopiesFit() ? Phase.COPY : Phase.IDLE);
                 copiedBytes = 0;
             }
@@ -184,6 +212,9 @@ final class Collector {
         for (int row = 0; row < tombstones.rowCount(); row++) {
             bytes += tombstones.isBefore(row, horizon) ? Records.STATE_BYTES : 0;
         }
+        for (final StoredGroup group : groups) {
+            bytes += group.hasSnapshotBefore(horizon) ? group.snapshotBytes() : 0;
+        }
         for (final StoredGroup group : asked) {
             bytes += hasOldStart(group) ? (lastOldIndex(group) - group.baseIndex) * group.bytesPerEntry() : 0;
         }
@@ -195,8 +226,11 @@ final class Collector {
         if (bytes != fileBytes) {
             fileBytes = bytes;
             // Leave most of a small disk to the snapshots.
-            final long affordable = Math.min(config.budgetBytes(), bytes / SLACK + freeBytes.getAsLong() / SLACK);
-            budgetBytes = Math.max(affordable, 2L * config.log().segmentBytes());
+            final long affordable = bytes / SLACK + freeBytes.getAsLong() / SLACK;
+            // Each round writes the snapshot records again, so they must be a small part of the log.
+            final long wanted = Math.max(config.budgetBytes(), SLACK * writer.snapshotBytes());
+            isDiskSmall = affordable < wanted;
+            budgetBytes = Math.max(Math.min(wanted, affordable), 2L * config.log().segmentBytes());
         }
     }
 
@@ -229,7 +263,7 @@ final class Collector {
 
     /** A step waits for the sync of the previous one, so that no commit waits for many copies. */
     boolean isPending() {
-        return phase == Phase.ASK || (phase == Phase.COPY && parts.syncs().isDone(stepTicket));
+        return phase == Phase.COPY && parts.syncs().isDone(stepTicket);
     }
 
     /** Does one step. No run may be open. */
@@ -237,27 +271,35 @@ final class Collector {
         if (!isPending()) {
             return 0;
         }
-        if (phase == Phase.ASK) {
-            ask();
-        } else {
-            copy();
-        }
+        copy();
         return 1;
     }
 
-    private void ask() {
+    private void ask(final long nowNs, final boolean isFull) {
         final long smallBytes =
                 wasFull ? 0 : Math.min(SMALL_GROUP_BYTES, budgetBytes / SMALL_PART / Math.max(1, groups.size()));
-        for (int i = 0; i < STEP_GROUPS && nextGroup < groups.size(); i++) {
+        final double grown = (double) (writer.writtenBytes() - startBytes) * ASK_PART / budgetBytes;
+        final long dueGroups = isFull ? groups.size() : (long) (grown * groups.size());
+        final long dueAsks = FIRST_ASKS + (nowNs - startNs) / ASK_NS;
+        final int endGroup = Math.min(groups.size(), nextGroup + STEP_GROUPS);
+        while (nextGroup < endGroup && (nextGroup < dueGroups || asked.size() < dueAsks)) {
             final StoredGroup group = groups.get(nextGroup++);
             if (group.bytes > smallBytes && hasOldStart(group)) {
-                group.unwantedIndex = lastOldIndex(group);
-                parts.syncs().request(group);
-                asked.add(group);
+                askUnlessCopyIsCheaper(group, lastOldIndex(group));
             }
         }
         if (nextGroup == groups.size()) {
+            startNs = nowNs;
             enter(Phase.WAIT);
+        }
+    }
+
+    /** The groups that are not asked keep at most a quarter of their snapshots' length, so the log stays shorter than all snapshots. */
+    private void askUnlessCopyIsCheaper(final StoredGroup group, final long index) {
+        if (wasFull || isDiskSmall || group.listener.costBytes(index) <= SLACK * group.bytes) {
+            group.unwantedIndex = index;
+            group.listener.onUnwanted(index);
+            asked.add(group);
         }
     }
 
@@ -319,7 +361,7 @@ final class Collector {
             leftBytes -= LOOK_BYTES;
             if (isOld(group, nextIndex)) {
                 reader.read(group, nextIndex, 1, 1);
-                if (!hasRoom(wasFull ? writer.roomForCopy(reader.length()) : writer.roomForEntries(reader.length()))) {
+                if (!hasRoomToCopy(reader.length())) {
                     return false;
                 }
                 writer.copy(group, reader.frames(), 0, reader.length());
@@ -327,6 +369,13 @@ final class Collector {
             }
         }
         writer.endRunOf(group);
+        if (group.hasSnapshotBefore(horizon)) {
+            if (leftBytes <= 0 || !hasRoomToCopy(group.snapshotBytes())) {
+                return false;
+            }
+            writer.writeSnapshot(group, Objects.requireNonNull(new GroupSnapshot(group, parts).read()));
+            leftBytes -= group.snapshotBytes();
+        }
         if (group.statePosition < horizon && !group.isRemoved) {
             if (leftBytes <= 0 || !hasRoom(Records.STATE_BYTES)) {
                 return false;
@@ -354,6 +403,10 @@ final class Collector {
         return true;
     }
 
+    private boolean hasRoomToCopy(final int bytes) {
+        return hasRoom(wasFull ? writer.roomForCopy(bytes) : writer.roomForEntries(bytes));
+    }
+
     /** Ends the round if the disk is full. The next round need not repeat the copies. */
     private boolean hasRoom(final int bytes) {
         if (log.isFull(bytes)) {
@@ -367,6 +420,7 @@ final class Collector {
         parts.source().release();
         log.compactPrefix(horizon);
         liveBytesAfterRound = liveBytes();
+        endedRounds.incrementAndGet();
         phase = Phase.IDLE;
     }
 }

@@ -42,6 +42,7 @@ public final class SnapshotThread implements Agent {
     private final Set<SnapshotJobs> watched = new LinkedHashSet<>();
     private final List<SplitThread> splitThreads;
     private final ParkUntil idleStrategy;
+    private final LastSnapshots lastSnapshots = new LastSnapshots();
     private boolean waitsForTime;
     private long watchedNs;
     private volatile boolean isClosed;
@@ -73,6 +74,10 @@ public final class SnapshotThread implements Agent {
         return splitThreads;
     }
 
+    public LastSnapshots lastSnapshots() {
+        return lastSnapshots;
+    }
+
     synchronized void addSplitJob(final SnapshotJobs jobs, final IntSupplier step) {
         Collections.min(splitThreads, Comparator.comparingInt(SplitThread::jobCount))
                 .add(jobs, step);
@@ -101,6 +106,7 @@ public final class SnapshotThread implements Agent {
         for (int left = active.size(); left > 0; left--) {
             work += visitFirst(isCrowded);
         }
+        idleStrategy.waitForTime(waitsForTime);
         // Replicas that have worked go to the back. Otherwise the first one would get all the bandwidth.
         while (!served.isEmpty()) {
             active.add(served.remove());
