@@ -22,6 +22,7 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.FileReader;
 import java.io.FileWriter;
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.DatagramSocket;
 import java.net.ServerSocket;
@@ -35,6 +36,7 @@ import java.nio.channels.Pipe;
 import java.nio.channels.SelectableChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -380,6 +382,23 @@ class ArchitectureTest {
                 .orShould()
                 .dependOnClassesThat()
                 .resideInAPackage("java.text"));
+    }
+
+    @Test
+    void shouldHaveNoInternalMethodWithoutACaller() throws IOException {
+        final JavaClasses withTests = new ClassFileImporter().importPackages("io.balsa");
+        final UncalledMethods uncalled = new UncalledMethods(Path.of(".."), withTests);
+
+        assertThat(uncalled.in(BALSA.stream())).as("methods to delete").isEmpty();
+        assertThat(uncalled.in(Stream.of(withTests.get(Planted.class))))
+                .containsExactly(Planted.class.getName() + ".size(int)");
+    }
+
+    /** Its method has a common name, and only calls itself. */
+    static final class Planted {
+        int size(final int depth) {
+            return depth == 0 ? 0 : size(depth - 1) + 1;
+        }
     }
 
     private static String tree(final String name) {

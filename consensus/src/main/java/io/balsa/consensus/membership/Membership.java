@@ -316,10 +316,6 @@ public final class Membership {
         return voters;
     }
 
-    int[] outgoingSet() {
-        return outgoingVoters;
-    }
-
     int[] learnerSet() {
         return learners;
     }

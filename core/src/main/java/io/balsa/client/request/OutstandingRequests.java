@@ -126,10 +126,6 @@ public final class OutstandingRequests {
         return count;
     }
 
-    int capacityBytes() {
-        return buffer.capacity();
-    }
-
     /** Returns the number of bytes still to be sent on the current connection. */
     public int unsentBytes() {
         return nextToSend < next ? (int) (tailPosition - positions[slot(nextToSend)]) : 0;

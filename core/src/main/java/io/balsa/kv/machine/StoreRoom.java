@@ -187,11 +187,6 @@ public final class StoreRoom {
         return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= reservedBytes / 8;
     }
 
-    /** Returns whether the store has rejected a command and still has too little memory. */
-    boolean isFull() {
-        return isFull;
-    }
-
     /**
      * Releases compacted changes until there is enough room, and returns the room. If the store is full, there may be no later command that
      * releases them.

@@ -414,10 +414,6 @@ public final class RevisionStore implements AutoCloseable {
         return changes;
     }
 
-    BPlusTree deleted() {
-        return deleted;
-    }
-
     /** Sets the revisions and the history limits to the values from a snapshot. */
     void restore(
             final long newRevision,

@@ -41,11 +41,6 @@ public final class EntryRun {
         lastTerm = term;
     }
 
-    /** Returns the file. */
-    public Path file() {
-        return file;
-    }
-
     /** Returns the index of the first entry. */
     public long firstIndex() {
         return terms.firstKey();

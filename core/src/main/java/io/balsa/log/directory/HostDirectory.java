@@ -2,7 +2,6 @@ package io.balsa.log.directory;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskLock;
-import io.balsa.disk.StorageIdentity;
 import io.balsa.log.format.LogConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,10 +83,6 @@ public final class HostDirectory implements AutoCloseable {
 
     public HostLayout layout() {
         return layout;
-    }
-
-    public StorageIdentity identity() {
-        return layout.identity();
     }
 
     public int loopCount() {

@@ -1,12 +1,10 @@
 package io.balsa.log.segment;
 
-import io.balsa.codec.EntryFrame;
 import io.balsa.log.format.SegmentLayout;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -244,11 +242,5 @@ final class AppendBuffer {
     /** Returns the offset of the entry in the active segment. Appender only. */
     int offsetOf(final long index) {
         return segment.offsetOf(index, memory, base);
-    }
-
-    /** Returns the length field of the frame at an offset of the active segment. Appender only. */
-    int frameLength(final int offset) {
-        final DirectBuffer buffer = offset < base ? segment.buffer() : memory;
-        return EntryFrame.length(buffer, offset < base ? offset : offset - base);
     }
 }

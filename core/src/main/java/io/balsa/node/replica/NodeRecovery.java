@@ -82,10 +82,6 @@ public final class NodeRecovery {
         return new NodeRecovery(config, storage, snapshots);
     }
 
-    public ReplicaStorage storage() {
-        return storage;
-    }
-
     /**
      * Returns the cluster id and node id of the data directory, and the random number that distinguishes this directory from other
      * directories with the same ids.
