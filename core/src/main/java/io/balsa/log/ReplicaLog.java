@@ -46,10 +46,8 @@ public interface ReplicaLog extends LogStore {
     /** Returns about how many bytes a compaction up to this index would free. Any thread. */
     long bytesUntil(long index);
 
-    /** Returns the index up to which the group should take a snapshot and compact, because it holds old shared files; 0 for none. */
-    default long unwantedIndex() {
-        return 0;
-    }
+    /** Sets the listener for the requests of a shared log. */
+    default void onUnwanted(final UnwantedEntries listener) {}
 
     /** Limits the length of each new file, if the group has files of its own. The supplier must be thread-safe. */
     default void limitNewFiles(final LongSupplier mostBytes) {}
