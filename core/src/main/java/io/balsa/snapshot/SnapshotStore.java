@@ -97,6 +97,7 @@ public final class SnapshotStore {
     private final List<SnapshotReader> readers = new CopyOnWriteArrayList<>();
 
     private final SnapshotDisk shared;
+    private volatile Runnable onWithdrawn = () -> {};
 
     /** Whether the directory exists and is durable. */
     private volatile boolean hasDirectory;
@@ -247,8 +248,18 @@ public final class SnapshotStore {
     synchronized void withdraw(final SnapshotFile damaged) {
         if (isRecord(damaged)) {
             withdrawnRecord = damaged;
-            return;
+        } else {
+            withdrawFile(damaged);
         }
+        onWithdrawn.run();
+    }
+
+    /** Sets the listener that any thread calls when it has found damage in a snapshot. The node may then need a new one. */
+    public void onWithdrawn(final Runnable listener) {
+        onWithdrawn = listener;
+    }
+
+    private void withdrawFile(final SnapshotFile damaged) {
         retained = retained.stream().filter(file -> !file.equals(damaged)).toList();
         if (!damaged.head().writer().equals(shared.owner) && damaged.head().index() > withdrawnIndex) {
             withdrawnIndex = damaged.head().index();

@@ -64,6 +64,7 @@ public final class SnapshotWork {
         requests = new SnapshotRequests(replica.apply(), schedule, this::jobs, egress, wakeReplica);
         replica.origin().beforeOtherLog(this::discardReceived);
         replica.log().onUnwanted(new Unwanted());
+        replica.store().onWithdrawn(wakeReplica);
         thread.budget.reserveAfter(replica.store().latest());
         if (!thread.hasGroups || replica.apply().diskState() != null) {
             // The snapshot thread watches the space that the files of such a replica take.
