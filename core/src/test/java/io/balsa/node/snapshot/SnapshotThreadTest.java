@@ -232,7 +232,8 @@ class SnapshotThreadTest {
                     new LocalReplica(raft, new QueuedLog(log, sync), origin, store, apply),
                     replies,
                     () -> {});
-            work.connect(new SnapshotPublisher(this, 0), new PeerOrigins(1, raft.origins(), origin, () -> {}), () -> {});
+            work.connect(
+                    new SnapshotPublisher(this, 0), new PeerOrigins(1, raft.origins(), origin, () -> {}), () -> {});
             groups.add(this);
         }
 

@@ -106,8 +106,8 @@ final class SimReplica {
 
     private void noteDisk(final ReplicaView replica) {
         durableIndex = replica.raft().persistedIndex();
-        passedIndex =
-                Math.max(replica.appliedIndex() - 1, replica.replica().snapshots().newestIndex());
+        passedIndex = Math.max(
+                replica.appliedIndex() - 1, replica.replica().snapshots().newestIndex());
         mayVote = replica.raft().mayVote();
         if (mayVote) {
             require(
