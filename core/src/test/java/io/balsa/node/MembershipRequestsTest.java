@@ -57,7 +57,7 @@ class MembershipRequestsTest {
         final PeerReports reports = new PeerReports(config, leader, indexes, new Zones(config, leader), 0, doingNothing(Schedule.class), peers);
         final WitnessRule rule = new WitnessRule(config, leader, new Features(1, leader.status(), reports, peers));
         return new MembershipRequests(
-                config, leader, doingNothing(LogStore.class), config::members, connected, nodeId -> false, rule);
+                config, leader, doingNothing(LogStore.class), connected, nodeId -> false, rule);
     }
 
     private static <T> T doingNothing(final Class<T> type) {
@@ -131,10 +131,10 @@ class MembershipRequestsTest {
         for (int i = 0; i < MembershipCodec.MAX_OPERATIONS; i++) {
             wanted.update(1);
         }
-        requests.check(wanted.build());
+        MembershipRequests.check(wanted.build(), config.members());
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> requests.check(wanted.update(1).build()))
+                .isThrownBy(() -> MembershipRequests.check(wanted.update(1).build(), config.members()))
                 .withMessageContaining("too many operations");
     }
 

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicaFootprintTest {
     private static final int GROUPS = 400;
     private static final int HOSTS = 3;
-    private static final long MOST_IDLE_BYTES = 14 << 10;
-    private static final long MOST_USED_BYTES = 15 << 10;
+    private static final long MOST_IDLE_BYTES = 11 << 10;
+    private static final long MOST_USED_BYTES = 12 << 10;
 
     /** Uses a JVM of its own, in which no earlier test can release or take memory. */
     @Test

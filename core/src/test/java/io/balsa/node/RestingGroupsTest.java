@@ -114,6 +114,57 @@ class RestingGroupsTest {
     }
 
     @Test
+    void shouldElectEachLeaderInOneTermAndTheFirstWithoutATimeout() {
+        create(60, 1, 2, 3);
+        assertThat(ticksUntil(this::areAllLed)).isLessThan(ELECTION_TICKS / 2);
+        assertThat(IntStream.range(0, groupCount).map(this::leaderId)).contains(1, 2, 3);
+        assertThat(highestTerm()).isOne();
+        assertRest();
+
+        kill(3);
+        assertThat(ticksUntil(this::areAllLed)).isLessThan(ELECTION_TICKS + BEAT_TICKS);
+        assertThat(highestTerm()).isEqualTo(2);
+
+        // Host 3 is chosen for the groups that it has led, but lacks their last term.
+        stopAll();
+        IntStream.of(1, 2, 3).forEach(this::start);
+        assertThat(ticksUntil(this::areAllLed)).isLessThan(ELECTION_TICKS + BEAT_TICKS);
+        assertThat(highestTerm()).isEqualTo(3);
+    }
+
+    private long highestTerm() {
+        return IntStream.range(0, groupCount)
+                .boxed()
+                .flatMap(this::replicas)
+                .mapToLong(group -> group.status().term())
+                .max()
+                .orElseThrow();
+    }
+
+    @Test
+    void shouldLetTheStateOfAFollowerAgeUntilItKnowsTheCommitIndex() {
+        create(1, 1, 2, 3);
+        assertRest();
+        try (Client client = new Client()) {
+            assertRest();
+            final int leaderId = leaderId(0);
+            final NodeStatus follower = hosts.get(leaderId % 3 + 1).group(0).status();
+            client.send(Kind.ADD, 1);
+            settle();
+
+            pausedId = leaderId;
+            run(ELECTION_TICKS / 2);
+            assertThat(follower.appliedIndex()).isLessThan(follower.lastIndex());
+            assertThat(follower.stateAgeNs()).isGreaterThanOrEqualTo(ELECTION_TICKS / 2 * TICK_NS);
+
+            pausedId = 0;
+            run(2);
+            assertThat(follower.appliedIndex()).isEqualTo(follower.lastIndex());
+            assertThat(follower.stateAgeNs()).isLessThanOrEqualTo(TICK_NS);
+        }
+    }
+
+    @Test
     void shouldReplaceAPausedHostAndShowThatItsStateIsOld() {
         create(20, 1, 2, 3);
         assertRest();

@@ -54,6 +54,9 @@ class MutationTest {
         "rest-under-a-silent-host, rest-links, 2, endless rest",
         "rest-with-a-waiting-read, rest-reads, 2, endless rest",
         "lease-forgotten-after-a-rest, rest-lease, 11, linearizable reads",
+        "commit-never-announced, lasting-commits, 5, endless rest",
+        "woken-follower-counts-as-asleep, lasting-reads, 7, endless rest",
+        "plain-rest-counts-as-lasting, upgrade-work, 7, endless rest",
         "repaired-node-votes, loss, 5, election safety",
         "commit-believed-of-a-later-term, stale, 5, early report"
     })

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupLoop implements Chores, Executor {
     /** The heap that a replica without user state takes, and that a tombstone takes. */
-    private static final long GROUP_BYTES = 15 << 10;
+    private static final long GROUP_BYTES = 12 << 10;
 
     private static final long TOMBSTONE_BYTES = 160;
 

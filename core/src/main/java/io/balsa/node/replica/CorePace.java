@@ -113,6 +113,8 @@ final class CorePace {
         if (raft.isLeader()) {
             // The last tick may be long ago. A read round that began then would renew no lease.
             raft.onClock(nowNs);
+            awaitsFollower = isResting && hasOtherVoters && raft.lastIndex() > raft.commitIndex();
+            isResting = false;
         }
         // With other groups, a follower syncs for them anyway, so holding entries back would save nothing.
         if (spares == null && raft.isLeader() && schedule.isAlone()) {
@@ -160,19 +162,16 @@ final class CorePace {
 
     /** Tells the host what it must pass on to the peers. Returns through how many ticks the core can sleep, or {@link Part#IDLE}. */
     long endTurn() {
-        final long committedIndex = reportedIndex;
         if (raft.commitIndex() != reportedIndex) {
             reportedIndex = raft.commitIndex();
             peers.onCommit();
         }
-        final boolean wasResting = isResting;
         isResting = rest.isResting();
         if (isResting && raft.isLeader() && rest.owesCommit()) {
             peers.onCommitOwed();
         }
         isLed = isResting || rest.isLed(presentMask);
         areFollowersAsleep = !isResting && rest.areFollowersAsleep(presentMask);
-        awaitsFollower = wasResting && areFollowersAsleep && raft.commitIndex() == committedIndex && raft.lastIndex() > committedIndex && hasOtherVoters;
         isSettled = !peers.endTurn(raft.membership())
                 && (isResting || !isLed || (rest.isSteady(presentMask) && raft.status().transferTargetId() == 0));
         if (!isSettled) {

@@ -96,7 +96,7 @@ final class SimReplica {
             mayHaveLostEntries = false;
             checkers.onEntriesLost(hostId());
         }
-        final SnapshotStore snapshots = now.parts().recovery().snapshots();
+        final SnapshotStore snapshots = now.replica().local().store();
         final SnapshotFile newest = snapshots.latest();
         if (newest != null && snapshots.isRecord(newest)) {
             effects.on(Effect.STARTED_FROM_A_RECORD);

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +40,13 @@ public final class AdminRequests {
     private final HandOver handOver;
     private final Schedule schedule;
     private final PublishedStatus status;
-    private final MembershipRequests memberships;
-    private final Newcomers newcomers;
+    private final NodeConfig config;
+    private final Addresses addresses;
+    private final Supplier<MembershipRequests> newMemberships;
+    // Most replicas never change their members, so these are built at their first use.
+    private @Nullable MembershipRequests memberships;
+    private @Nullable Newcomers newcomers;
+
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     /** Leadership transfers in progress, in the order in which the consensus core will end them. */
     private final ArrayDeque<Transfer> transfers = new ArrayDeque<>(0);
@@ -68,15 +74,30 @@ public final class AdminRequests {
         raft = handOver.raft();
         this.handOver = handOver;
         this.status = status;
-        memberships = new MembershipRequests(config, raft, log, addresses::members, isConnected, isTooOld, witnessRule);
-        newcomers = new Newcomers(config, raft.status(), addresses);
+        this.config = config;
+        this.addresses = addresses;
+        newMemberships = () -> new MembershipRequests(config, raft, log, isConnected, isTooOld, witnessRule);
+    }
+
+    private MembershipRequests memberships() {
+        if (memberships == null) {
+            memberships = newMemberships.get();
+        }
+        return memberships;
+    }
+
+    private Newcomers newcomers() {
+        if (newcomers == null) {
+            newcomers = new Newcomers(config, raft.status(), addresses);
+        }
+        return newcomers;
     }
 
     /** Requests a membership change; see {@link io.balsa.node.RaftNode#changeMembership}. */
     public CompletableFuture<Membership> changeMembership(final MembershipChange wanted) {
-        memberships.check(wanted);
+        MembershipRequests.check(wanted, addresses.members());
         final CompletableFuture<Membership> done = new CompletableFuture<>();
-        ask(new Request(() -> memberships.begin(wanted, done), done::completeExceptionally));
+        ask(new Request(() -> memberships().begin(wanted, done), done::completeExceptionally));
         return done;
     }
 
@@ -88,19 +109,19 @@ public final class AdminRequests {
      */
     public @Nullable CompletableFuture<Membership> tryChange(
             final int[] expectedVoters, final MembershipChange wanted) {
-        memberships.check(wanted);
-        if (memberships.isUnderWay()) {
+        MembershipRequests.check(wanted, addresses.members());
+        if (memberships().isUnderWay()) {
             return null;
         }
         final CompletableFuture<Membership> done = new CompletableFuture<>();
-        memberships.begin(wanted, expectedVoters, done);
+        memberships().begin(wanted, expectedVoters, done);
         schedule.wakeUp();
         return done;
     }
 
     /** See {@link MembershipRequests#leavesQuorum}. Only the consensus duty cycle may call this. */
     boolean leavesQuorum(final MembershipChange wanted) {
-        return memberships.leavesQuorum(wanted);
+        return memberships().leavesQuorum(wanted);
     }
 
     /**
@@ -122,7 +143,7 @@ public final class AdminRequests {
         }
         final int newId;
         try {
-            newId = newcomers.chooseId(wantedId);
+            newId = newcomers().chooseId(wantedId);
         } catch (final IllegalArgumentException e) {
             done.completeExceptionally(e);
             return;
@@ -130,17 +151,17 @@ public final class AdminRequests {
         final CompletableFuture<Membership> added = new CompletableFuture<>();
         final CompletableFuture<Membership> unused = added.whenComplete((membership, failure) -> {
             if (failure == null) {
-                done.complete(newcomers.onAdded(newId));
+                done.complete(newcomers().onAdded(newId));
             } else {
                 done.completeExceptionally(failure);
             }
         });
-        memberships.begin(MembershipChange.of(Operation.ADD_LEARNER, newId), added);
+        memberships().begin(MembershipChange.of(Operation.ADD_LEARNER, newId), added);
     }
 
     /** Lets this leader commit the first entry of its term even if the entry is stored in only one zone; see {@code ZoneRule}. */
     void commitFirstEntryInOneZone() {
-        memberships.commitFirstEntryInOneZone();
+        memberships().commitFirstEntryInOneZone();
     }
 
     /** Requests a leadership transfer; see {@link io.balsa.node.RaftNode#transferLeadership}. */
@@ -165,7 +186,7 @@ public final class AdminRequests {
      * callback of a rejected request may send that request again.
      */
     public int doWork() {
-        int work = memberships.confirm();
+        int work = memberships == null ? 0 : memberships.confirm();
         for (int count = requests.size(); count > 0; count--) {
             final Request request = requests.poll();
             // A callback may have closed the node, which empties the queue.
@@ -174,7 +195,7 @@ public final class AdminRequests {
                 work++;
             }
         }
-        return work + memberships.admit();
+        return work + (memberships == null ? 0 : memberships.admit());
     }
 
     /**
@@ -183,6 +204,9 @@ public final class AdminRequests {
      * @param isStuck whether this node is leader but cannot commit, see {@link io.balsa.node.replica.leadership.StuckCommits}
      */
     public void tick(final boolean isStuck) {
+        if (memberships == null) {
+            return;
+        }
         memberships.tick();
         if (isStuck) {
             memberships.onStuck();
@@ -201,7 +225,7 @@ public final class AdminRequests {
     /** Handles a membership entry that was applied. */
     public void onMembership(final long index, final Membership before, final Membership now) {
         status.update(raft);
-        memberships.onApplied(index, before, now);
+        memberships().onApplied(index, before, now);
     }
 
     /**
@@ -227,14 +251,18 @@ public final class AdminRequests {
 
     /** Handles a change of the role or term. */
     public void onRoleChange() {
-        memberships.onRoleChange();
+        if (memberships != null) {
+memberships.onRoleChange();
+}
     }
 
     /** Fails all open requests, and all later ones. */
     public void close() {
         closed = true;
         refuseRequests();
-        memberships.close();
+        if (memberships != null) {
+memberships.close();
+}
         while (!transfers.isEmpty()) {
             end(transfers.remove(), false);
         }
@@ -248,6 +276,6 @@ public final class AdminRequests {
 
     /** Returns whether any request has not ended yet. */
     public boolean isUnderWay() {
-        return !requests.isEmpty() || !transfers.isEmpty() || memberships.isUnderWay();
+        return !requests.isEmpty() || !transfers.isEmpty() || (memberships != null && memberships.isUnderWay());
     }
 }

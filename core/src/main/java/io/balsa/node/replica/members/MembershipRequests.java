@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +48,6 @@ public final class MembershipRequests {
     private final int nodeId;
     private final Raft raft;
     private final LogStore log;
-    private final Supplier<List<Member>> addresses;
     private final IntPredicate isConnected;
     private final IntPredicate isTooOld;
     private final ZoneRule zoneRule;
@@ -66,7 +64,6 @@ public final class MembershipRequests {
     /**
      * Creates the handler.
      *
-     * @param addresses returns the nodes whose addresses are known; any thread may call it
      * @param isConnected returns whether a node is connected
      * @param isTooOld returns whether a node is known to be too old for the active command version
      */
@@ -74,12 +71,10 @@ public final class MembershipRequests {
             final NodeConfig config,
             final Raft raft,
             final LogStore log,
-            final Supplier<List<Member>> addresses,
             final IntPredicate isConnected,
             final IntPredicate isTooOld,
             final WitnessRule witnessRule) {
         this.witnessRule = witnessRule;
-        this.addresses = addresses;
         nodeId = config.nodeId();
         this.raft = raft;
         this.log = log;
@@ -93,9 +88,10 @@ public final class MembershipRequests {
     /**
      * Checks whether a change is possible at all. Any thread may call this on any node.
      *
+     * @param addresses the nodes whose addresses are known
      * @throws IllegalArgumentException if the change is never possible
      */
-    public void check(final MembershipChange wanted) {
+    public static void check(final MembershipChange wanted, final List<Member> addresses) {
         if (wanted.operationCount() > MembershipCodec.MAX_OPERATIONS) {
             throw new IllegalArgumentException("too many operations in a membership change: count="
                     + wanted.operationCount() + ", max=" + MembershipCodec.MAX_OPERATIONS);
@@ -105,9 +101,9 @@ public final class MembershipRequests {
             final Operation operation = wanted.operation(i);
             if (joins(operation)
                     && joiningId != 0
-                    && addresses.get().stream().noneMatch(member -> member.nodeId() == joiningId)) {
+                    && addresses.stream().noneMatch(member -> member.nodeId() == joiningId)) {
                 throw new IllegalArgumentException("the address of the node that joins is unknown: nodeId=" + joiningId
-                        + ", members=" + addresses.get()
+                        + ", members=" + addresses
                         + "; start it with the setting 'advertise', or add it to the setting 'members' of all nodes");
             }
         }
