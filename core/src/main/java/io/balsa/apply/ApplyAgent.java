@@ -129,12 +129,6 @@ public final class ApplyAgent implements Agent {
         return applier.doWork(memory.applyScratch);
     }
 
-    /** Returns whether {@link #sendLateAnswers} has work. */
-    public boolean hasLateAnswers() {
-        final LateAnswers late = applier.lateAnswers();
-        return late != null && late.isPending();
-    }
-
     /** Sends the answers that other threads have written, and returns their number. */
     public int sendLateAnswers() {
         final LateAnswers late = applier.lateAnswers();

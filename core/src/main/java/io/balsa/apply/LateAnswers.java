@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If other groups have exhausted the pool, a group still starts one answer at a time. That answer takes its buffer only when it runs.
  *
- * <p>Threading: the duty cycle calls {@link #isPending}, {@link #send} and {@link #tick}. Any thread may call {@link #silentTicks}. The
+ * <p>Threading: the duty cycle calls {@link #send} and {@link #tick}. Any thread may call {@link #silentTicks}. The
  * owner of the state calls the other methods.
  */
 final class LateAnswers implements AutoCloseable {
@@ -129,10 +129,6 @@ final class LateAnswers implements AutoCloseable {
     /** Returns for how many ticks no started answer has finished. The age of the oldest answer would mistake a long queue for a hang. */
     long silentTicks() {
         return silentTicks.getAcquire();
-    }
-
-    boolean isPending() {
-        return unsent == null && !written.isEmpty();
     }
 
     /** Sends the written answers until the ring is full. Returns their number. */

@@ -133,10 +133,6 @@ final class DiskWork {
         return work;
     }
 
-    LogSyncAgent sync() {
-        return sync;
-    }
-
     private int doWork() {
         try {
             return sync.doWork() + otherWork.doWork();

@@ -57,10 +57,6 @@ final class Slot implements Schedule {
         this.loop = loop;
     }
 
-    int groupId() {
-        return groupId;
-    }
-
     boolean isRunning() {
         return replica != null;
     }
