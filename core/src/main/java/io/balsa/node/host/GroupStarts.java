@@ -105,6 +105,7 @@ final class GroupStarts {
     /** Records that a replica has failed, or cannot start. On the group's loop. */
     void report(final HostedGroup group, final Throwable error) {
         group.onFailed(error);
+        group.loop.router().onAbsent(group.id);
         group.loop.events().enter(group.id);
         NodeEvents.replicaFailed(host.config().nodeId(), error);
     }

@@ -350,7 +350,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                 .thenComposeAsync(
                         none -> {
                             loop.log().dissolve(groupId, origin);
-                            loop.router().onDissolved(groupId);
+                            loop.router().onAbsent(groupId);
                             return loop.whenDurable();
                         },
                         loop);

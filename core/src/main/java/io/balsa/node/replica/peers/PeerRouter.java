@@ -144,8 +144,8 @@ public final class PeerRouter implements FrameHandler, Transport {
         return notices;
     }
 
-    /** Tells the other hosts that a group is dissolved. */
-    public void onDissolved(final int groupId) {
+    /** Tells the other hosts that a group has no running replica here, and whether it is dissolved. They answer if they know that it is. */
+    public void onAbsent(final int groupId) {
         hosts.forEach(host -> host.untoldGroups.addInt(groupId));
     }
 
