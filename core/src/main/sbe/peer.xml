@@ -272,7 +272,7 @@
     </sbe:message>
 
     <sbe:message name="MessageList" id="35" sinceVersion="9" blockLength="8"
-                 description="Short messages of many groups. They extend the block, each as a messageHeader and its block">
+                 description="Short messages of many groups. They extend the block, each with its frame header">
         <field name="groupId" id="1" type="int32" description="-1"/>
     </sbe:message>
 

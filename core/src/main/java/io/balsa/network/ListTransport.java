@@ -2,9 +2,12 @@ package io.balsa.network;
 
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
+import io.balsa.codec.sbe.peer.MessageHeaderEncoder;
+import io.balsa.codec.sbe.peer.MessageListEncoder;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,11 +37,12 @@ public final class ListTransport implements Transport, FrameHandler {
 
         Peer(final int id) {
             this.id = id;
+            list.putInt(PeerMessage.BLOCK_OFFSET, PeerMessage.ALL_GROUPS, ByteOrder.LITTLE_ENDIAN);
         }
     }
 
     private final ByteBuffer noBody = ByteBuffer.allocateDirect(0);
-    private final MessageList lists = new MessageList();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final Int2ObjectHashMap<Peer> peers = new Int2ObjectHashMap<>();
     /** The peers with waiting rows. */
     private final List<Peer> waiting = new ArrayList<>();
@@ -71,15 +75,14 @@ public final class ListTransport implements Transport, FrameHandler {
             return (waiting.isEmpty() || trySend(peer(peerId))) && transport.offer(peerId, message, offset, length, body);
         }
         final Peer peer = peer(peerId);
-        final int rowLength = length - WireFrame.HEADER_LENGTH;
-        if (peer.length + rowLength > MessageList.MAX_LENGTH && !trySend(peer)) {
+        if (peer.length + length > MessageList.MAX_LENGTH && !trySend(peer)) {
             return false;
         }
         if (peer.length == MessageList.ROWS_OFFSET) {
             waiting.add(peer);
         }
-        peer.list.putBytes(peer.length, message, offset + WireFrame.HEADER_LENGTH, rowLength);
-        peer.length += rowLength;
+        peer.list.putBytes(peer.length, message, offset, length);
+        peer.length += length;
         return true;
     }
 
@@ -89,7 +92,12 @@ public final class ListTransport implements Transport, FrameHandler {
             return true;
         }
         final int version = transport.version(peer.id);
-        lists.seal(peer.list, peer.length, version, peer.sent);
+        header.wrap(peer.list, PeerMessage.HEADER_OFFSET)
+                .blockLength(peer.length - PeerMessage.BLOCK_OFFSET)
+                .templateId(MessageListEncoder.TEMPLATE_ID)
+                .schemaId(MessageHeaderEncoder.SCHEMA_ID)
+                .version(version);
+        WireFrame.seal(peer.list, 0, peer.length - WireFrame.HEADER_LENGTH, 0, peer.sent);
         if (version != ProtocolVersions.NONE && !transport.offer(peer.id, peer.list, 0, peer.length, noBody)) {
             return false;
         }
@@ -157,7 +165,7 @@ public final class ListTransport implements Transport, FrameHandler {
             LOGGER.log(Level.WARNING, "rejected a damaged list and closed the connection: peer=" + from + ", length=" + length);
             return false;
         }
-        return lists.forEachRow(from, buffer, offset, length, rows);
+        return MessageList.forEachRow(from, buffer, offset, length, rows);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
+import io.balsa.codec.sbe.peer.MessageHeaderEncoder;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.testing.Seeds;
@@ -98,7 +99,8 @@ class ListTransportTest {
             assertThat(deliver(new UnsafeBuffer(damaged))).isFalse();
         }
         final UnsafeBuffer cut = new UnsafeBuffer(list, 0, list.length - Long.BYTES);
-        new MessageList().seal(cut, cut.capacity(), version, new FrameChecksum());
+        new MessageHeaderEncoder().wrap(cut, PeerMessage.HEADER_OFFSET).blockLength(cut.capacity() - PeerMessage.BLOCK_OFFSET);
+        WireFrame.seal(cut, 0, cut.capacity() - WireFrame.HEADER_LENGTH, 0, new FrameChecksum());
 
         assertThat(deliver(cut)).isFalse();
         assertThat(received).isEmpty();

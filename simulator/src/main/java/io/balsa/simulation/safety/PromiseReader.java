@@ -32,7 +32,6 @@ public final class PromiseReader implements MessageWatch {
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
     private final VoteReplyDecoder voteReply = new VoteReplyDecoder();
     private final AppendReplyDecoder appendReply = new AppendReplyDecoder();
-    private final MessageList lists = new MessageList();
     private final MessageText text = new MessageText();
 
     public PromiseReader(
@@ -60,7 +59,7 @@ public final class PromiseReader implements MessageWatch {
         } else if (templateId == VoteRequestDecoder.TEMPLATE_ID) {
             onVoteRequest(message);
         } else if (MessageList.isList(message.buffer(), 0, message.length())) {
-            lists.forEachRow(message.from(), message.buffer(), 0, message.length(), this::onRow);
+            MessageList.forEachRow(message.from(), message.buffer(), 0, message.length(), this::onRow);
         } else {
             snapshots.onSend(templateId, message);
         }
