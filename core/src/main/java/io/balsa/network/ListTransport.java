@@ -55,7 +55,9 @@ public final class ListTransport implements Transport, FrameHandler {
 
     /** @param opener opens the connections with the given handler */
     public ListTransport(
-            final FrameHandler handler, final NetworkCounters counters, final Function<FrameHandler, Transport> opener) {
+            final FrameHandler handler,
+            final NetworkCounters counters,
+            final Function<FrameHandler, Transport> opener) {
         this.handler = handler;
         this.counters = counters;
         rows = handler::onFrame;
@@ -72,7 +74,8 @@ public final class ListTransport implements Transport, FrameHandler {
         if (!packs
                 || !MessageList.isRow(PeerMessage.templateId(message, offset))
                 || !Feature.MESSAGE_LISTS.isIn(transport.version(peerId))) {
-            return (waiting.isEmpty() || trySend(peer(peerId))) && transport.offer(peerId, message, offset, length, body);
+            return (waiting.isEmpty() || trySend(peer(peerId)))
+                    && transport.offer(peerId, message, offset, length, body);
         }
         final Peer peer = peer(peerId);
         if (peer.length + length > MessageList.MAX_LENGTH && !trySend(peer)) {
@@ -162,7 +165,9 @@ public final class ListTransport implements Transport, FrameHandler {
         }
         if (!MessageList.isValid(buffer, offset, length, peer(from).received)) {
             counters.increment(NetworkCounter.BAD_MESSAGES);
-            LOGGER.log(Level.WARNING, "rejected a damaged list and closed the connection: peer=" + from + ", length=" + length);
+            LOGGER.log(
+                    Level.WARNING,
+                    "rejected a damaged list and closed the connection: peer=" + from + ", length=" + length);
             return false;
         }
         return MessageList.forEachRow(from, buffer, offset, length, rows);

@@ -99,7 +99,9 @@ class ListTransportTest {
             assertThat(deliver(new UnsafeBuffer(damaged))).isFalse();
         }
         final UnsafeBuffer cut = new UnsafeBuffer(list, 0, list.length - Long.BYTES);
-        new MessageHeaderEncoder().wrap(cut, PeerMessage.HEADER_OFFSET).blockLength(cut.capacity() - PeerMessage.BLOCK_OFFSET);
+        new MessageHeaderEncoder()
+                .wrap(cut, PeerMessage.HEADER_OFFSET)
+                .blockLength(cut.capacity() - PeerMessage.BLOCK_OFFSET);
         WireFrame.seal(cut, 0, cut.capacity() - WireFrame.HEADER_LENGTH, 0, new FrameChecksum());
 
         assertThat(deliver(cut)).isFalse();
@@ -111,7 +113,11 @@ class ListTransportTest {
     private final class Ends implements Transport, FrameHandler {
         @Override
         public boolean offer(
-                final int peerId, final DirectBuffer message, final int offset, final int length, final ByteBuffer body) {
+                final int peerId,
+                final DirectBuffer message,
+                final int offset,
+                final int length,
+                final ByteBuffer body) {
             final UnsafeBuffer frame = new UnsafeBuffer(new byte[length]);
             frame.putBytes(0, message, offset, length);
             return !isFull && wire.add(frame);

@@ -35,7 +35,8 @@ class HostStartTest extends CountingHosts {
 
         try (GroupClient client = GroupClient.open(hosts.clientAddresses())) {
             final CompletableFuture<byte[]> last = client.group(LAST).commandAsync(CountingMachine.ADD);
-            assertThat(CountingMachine.countOf(client.group(0).commandAsync(CountingMachine.ADD))).isEqualTo(2);
+            assertThat(CountingMachine.countOf(client.group(0).commandAsync(CountingMachine.ADD)))
+                    .isEqualTo(2);
             assertThat(launched).isNotDone();
             assertThat(last).isNotDone();
 

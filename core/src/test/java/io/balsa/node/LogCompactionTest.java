@@ -139,12 +139,14 @@ class LogCompactionTest {
             final SnapshotStore store = replica.local().store();
             Spin.until(() -> cluster.doWork() >= 0 && store.newestIndex() > 0);
             final SnapshotFile installed = Objects.requireNonNull(store.latest());
-            Spin.until(
-                    () -> node.host().dutyCycle().doWork() >= 0 && replica.applier().isAwaitingRestore());
+            Spin.until(() ->
+                    node.host().dutyCycle().doWork() >= 0 && replica.applier().isAwaitingRestore());
             try (SnapshotWriter writer = SnapshotWriter.create(
                     store,
                     store.nextHead(
-                            installed.head().index() + NUMBERS, 1, replica.raft().membership()))) {
+                            installed.head().index() + NUMBERS,
+                            1,
+                            replica.raft().membership()))) {
                 writer.publish();
             }
             assertThat(installed.path()).doesNotExist();

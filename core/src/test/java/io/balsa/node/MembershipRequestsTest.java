@@ -54,10 +54,10 @@ class MembershipRequestsTest {
     private MembershipRequests requestsOf(final Raft leader, final IntPredicate connected) {
         final PeerIndexes indexes = new PeerIndexes(1, doingNothing(ReplicaState.class));
         final Peers peers = new DirectPeers(1);
-        final PeerReports reports = new PeerReports(config, leader, indexes, new Zones(config, leader), 0, doingNothing(Schedule.class), peers);
+        final PeerReports reports = new PeerReports(
+                config, leader, indexes, new Zones(config, leader), 0, doingNothing(Schedule.class), peers);
         final WitnessRule rule = new WitnessRule(config, leader, new Features(1, leader.status(), reports, peers));
-        return new MembershipRequests(
-                config, leader, doingNothing(LogStore.class), connected, nodeId -> false, rule);
+        return new MembershipRequests(config, leader, doingNothing(LogStore.class), connected, nodeId -> false, rule);
     }
 
     private static <T> T doingNothing(final Class<T> type) {

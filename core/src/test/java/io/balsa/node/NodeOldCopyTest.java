@@ -144,7 +144,8 @@ class NodeOldCopyTest {
             change(cluster, Operation.ADD_VOTER);
             run(
                     cluster,
-                    () -> ((NodeStorage) cluster.node(1).host().loops().get(0).storage()).state()
+                    () -> ((NodeStorage) cluster.node(1).host().loops().get(0).storage())
+                                    .state()
                                     .readPeers(file -> {})
                                     .getOrDefault(2, 0L)
                             > 0);

@@ -261,10 +261,8 @@ class NodeSnapshotTest {
             final int awayId = cluster.leaderId() % 3 + 1;
             cluster.stop(awayId);
             Spin.until(() -> cluster.doWork() >= 0 && client.step(NUMBERS, 64) >= 0 && client.endedCount() == NUMBERS);
-            final SnapshotFile newest = Objects.requireNonNull(cluster.node(cluster.leaderId())
-                    .replica()
-                    .local().store()
-                    .latest());
+            final SnapshotFile newest = Objects.requireNonNull(
+                    cluster.node(cluster.leaderId()).replica().local().store().latest());
             final SimDisk renewed = new SimDisk();
             disks[awayId - 1] = renewed;
             cluster.start(awayId);

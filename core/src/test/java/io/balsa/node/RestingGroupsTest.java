@@ -295,7 +295,9 @@ class RestingGroupsTest {
             settle();
 
             assertThat(client.replies).containsExactly(ResponseStatus.OK);
-            assertThat(sentMessages() - before).as("append and reply per follower").isEqualTo(4);
+            assertThat(sentMessages() - before)
+                    .as("append and reply per follower")
+                    .isEqualTo(4);
             run(1);
             assertThat(areAllLed()).as("applied everywhere").isTrue();
             run(20 * BEAT_TICKS - 1);

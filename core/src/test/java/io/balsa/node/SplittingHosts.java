@@ -55,12 +55,7 @@ abstract class SplittingHosts {
     }
 
     boolean mayVote(final int hostId, final int groupId) {
-        return hosts.host(hostId)
-                .find(groupId)
-                .replica()
-                .raft()
-                .status()
-                .mayVote();
+        return hosts.host(hostId).find(groupId).replica().raft().status().mayVote();
     }
 
     /** Sends commands until these hosts have deleted all earlier entries. */

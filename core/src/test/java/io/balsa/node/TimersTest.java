@@ -121,8 +121,8 @@ class TimersTest {
             assertThat(scheduled).isCompleted();
             final Replica replica = node.replica();
             final MemoryLogStore log = new MemoryLogStore(1_024, 1_024);
-            final LeaderClock clock =
-                    new LeaderClock(() -> 9_000, replica.raft(), log, replica.features(), replica.applier(), null, machine, 10);
+            final LeaderClock clock = new LeaderClock(
+                    () -> 9_000, replica.raft(), log, replica.features(), replica.applier(), null, machine, 10);
 
             log.fill();
             clock.startCycle();

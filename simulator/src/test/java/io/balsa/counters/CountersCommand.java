@@ -45,7 +45,10 @@ public final class CountersCommand {
             out.print(now.of(scenario.name()));
         }
         now.putHosts();
-        now.scenarios().stream().filter(name -> name.endsWith(CounterTable.HOSTS)).map(now::of).forEach(out::print);
+        now.scenarios().stream()
+                .filter(name -> name.endsWith(CounterTable.HOSTS))
+                .map(now::of)
+                .forEach(out::print);
         final List<String> differences = CounterTable.read(file).differences(now);
         if (differences.isEmpty()) {
             out.println("\nno difference from " + file);

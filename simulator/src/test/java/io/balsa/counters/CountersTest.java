@@ -53,6 +53,8 @@ class CountersTest {
 
     @Test
     void shouldHaveTheScenariosInTheFile() throws IOException {
-        assertThat(CounterTable.read(CounterTable.file()).scenarios()).filteredOn(name -> !name.endsWith(CounterTable.HOSTS)).containsExactlyElementsOf(scenarios());
+        assertThat(CounterTable.read(CounterTable.file()).scenarios())
+                .filteredOn(name -> !name.endsWith(CounterTable.HOSTS))
+                .containsExactlyElementsOf(scenarios());
     }
 }

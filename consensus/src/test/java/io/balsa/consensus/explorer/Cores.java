@@ -122,7 +122,8 @@ final class Cores {
             case ANNOUNCE -> node.raft().rest().announceCommit(node);
             case LONG_MESSAGE -> node.receiveParts();
             case STEP_DOWN -> node.raft().stepDown();
-            case ALLOW_LASTING, CUT, NOTICE_CUT, RELINK, SILENCE, CLOG -> node.links().happen(event, node.raft());
+            case ALLOW_LASTING, CUT, NOTICE_CUT, RELINK, SILENCE, CLOG ->
+                node.links().happen(event, node.raft());
             case READ, FOLLOWER_READ -> node.read(event.argument(), false, clock);
             case LEASE_READ -> node.read(event.argument(), true, clock);
         }

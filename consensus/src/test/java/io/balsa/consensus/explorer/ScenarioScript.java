@@ -76,8 +76,18 @@ final class ScenarioScript {
             case CHANGE -> change(id, Changes.changeOf(Changes.valueOf(event.argument())));
             case TRANSFER -> directive("transfer-leadership from=" + id + " to=" + event.argument());
             case TRANSFER_WITHOUT_TAIL -> comment("node " + id + " tells node " + event.argument() + " to campaign");
-            case ALLOW_REJOIN, ALLOW_REST, ALLOW_LASTING, ANNOUNCE, LONG_MESSAGE, REST_EARLY, STEP_DOWN, CUT, NOTICE_CUT, RELINK, SILENCE, CLOG ->
-                comment(event.toString());
+            case ALLOW_REJOIN,
+                    ALLOW_REST,
+                    ALLOW_LASTING,
+                    ANNOUNCE,
+                    LONG_MESSAGE,
+                    REST_EARLY,
+                    STEP_DOWN,
+                    CUT,
+                    NOTICE_CUT,
+                    RELINK,
+                    SILENCE,
+                    CLOG -> comment(event.toString());
             case READ, LEASE_READ, FOLLOWER_READ -> directive("read-index " + id + " read");
         }
         directive("process-ready " + id);

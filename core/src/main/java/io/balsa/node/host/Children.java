@@ -111,9 +111,7 @@ final class Children implements SplitHost {
             return Parent.UNKNOWN;
         }
         final HostedGroup parent = groups.find(descent.parentId());
-        return parent != null && parent.approaches(descent.index())
-                ? Parent.APPROACHING
-                : Parent.INTACT;
+        return parent != null && parent.approaches(descent.index()) ? Parent.APPROACHING : Parent.INTACT;
     }
 
     private CompletableFuture<Void> accept(final Invitation invitation, final Parent parent) {

@@ -91,7 +91,11 @@ final class GroupLoop implements Chores, Executor {
                 isFirst ? connectionId -> host.clientPort().tellBusy(connectionId) : connectionId -> {});
         fitness = new LoopFitness(host.environment().clock(), calls, PartSettings.electionTimeoutNs(config));
         router = new PeerRouter(
-                config, number, isFirst ? host.addresses() : AnnouncementHandler.NONE, host.networkCounters(), loop.replicas()::fail);
+                config,
+                number,
+                isFirst ? host.addresses() : AnnouncementHandler.NONE,
+                host.networkCounters(),
+                loop.replicas()::fail);
     }
 
     /** Opens the sockets on the first loop, or a way to them on a further loop. */
@@ -138,7 +142,8 @@ final class GroupLoop implements Chores, Executor {
 
     /** Creates the state of a replica. The caller loads its snapshot, and then calls {@link #start}. */
     StartingState prepare(final HostedGroup group, final NodeRecovery recovery) {
-        final StartingState state = new StartingState(host.config(), recovery, group.machine(), loop.services().forGroup(group.id));
+        final StartingState state = new StartingState(
+                host.config(), recovery, group.machine(), loop.services().forGroup(group.id));
         group.onPrepared(state);
         return state;
     }
@@ -149,21 +154,32 @@ final class GroupLoop implements Chores, Executor {
      * @param split the split that has written the group's first snapshot, or null
      * @return the last step, for the first loop, which opens the group to clients
      */
-    Runnable start(final HostedGroup group, final StartingState state, final SplitHost children, final @Nullable NewGroup split) {
+    Runnable start(
+            final HostedGroup group,
+            final StartingState state,
+            final SplitHost children,
+            final @Nullable NewGroup split) {
         final NodeConfig config = host.config();
         final HostServices services = state.services();
         final Slot slot = loop.replicas().newSlot();
         final ReplicaLinks links = router.newLinks(group.id);
         final ReplicaBuilder builder = new ReplicaBuilder(
                 config,
-                new GroupSeat(group.id, group.firstMembers(), slot, links, group.published, new StageRecorder(services.stageTimes())),
+                new GroupSeat(
+                        group.id,
+                        group.firstMembers(),
+                        slot,
+                        links,
+                        group.published,
+                        new StageRecorder(services.stageTimes())),
                 PartSettings.raftConfig(config, host.environment()),
                 state,
                 state.recovery().openOrigin(host.environment()::nextRandom));
         builder.peerIndexes().storeAtOnce();
         final ReplicaSplits splits = builder.allowSplits(links, children, split);
         final Replica replica = builder.start(AnnouncementHandler.NONE);
-        replica.applier().state().users().useConnections(connectionId -> host.clientPort().userOf(connectionId));
+        replica.applier().state().users().useConnections(connectionId -> host.clientPort()
+                .userOf(connectionId));
         replica.applier().state().users().limitAdministrators(config.adminUsers());
         loop.replicas().add(slot, replica);
         group.published.share(fitness);
@@ -176,7 +192,8 @@ final class GroupLoop implements Chores, Executor {
         final ClientPort port = host.clientPort();
         final GroupFront front = new GroupFront(
                 replica,
-                () -> new StatusReplies(host.config(), replica, loop.services(), group.status(), log.sync(), port::counters));
+                () -> new StatusReplies(
+                        host.config(), replica, loop.services(), group.status(), log.sync(), port::counters));
         port.addGroup(new ServedGroup(
                 group.id,
                 loop.ingress().forGroup(group.id),

@@ -60,7 +60,8 @@ final class GroupStarts {
 
     /** May block. */
     OpenFolder openFolder(final HostedGroup group, final ReplicaStorage storage, final long baseIndex) {
-        final SnapshotStore snapshots = SnapshotStore.open(snapshotDisk, storage.directory(), storage.snapshotSlot(), baseIndex);
+        final SnapshotStore snapshots =
+                SnapshotStore.open(snapshotDisk, storage.directory(), storage.snapshotSlot(), baseIndex);
         if (!(group.machine() instanceof DiskStateMachine machine)) {
             return new OpenFolder(snapshots, null);
         }
@@ -85,7 +86,10 @@ final class GroupStarts {
      * @param split the split that has written the group's first snapshot, or null
      */
     StartingState prepare(
-            final HostedGroup group, final ReplicaStorage storage, final OpenFolder folder, final @Nullable NewGroup split) {
+            final HostedGroup group,
+            final ReplicaStorage storage,
+            final OpenFolder folder,
+            final @Nullable NewGroup split) {
         group.loop.events().enter(group.id);
         final NodeRecovery recovery = NodeRecovery.open(host.config(), storage, folder.snapshots());
         if (split != null) {

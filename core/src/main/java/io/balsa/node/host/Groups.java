@@ -238,7 +238,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     CompletableFuture<Void> add(
             final HostedGroup group, final @Nullable NewGroup split, final Supplier<ReplicaStorage> store) {
         return CompletableFuture.runAsync(
-                        () -> reporting("the factory of state machines", group, () -> starts.createMachine(group)), worker)
+                        () -> reporting("the factory of state machines", group, () -> starts.createMachine(group)),
+                        worker)
                 .thenComposeAsync(
                         none -> {
                             if (!group.loop.log().contains(group.id)) {
@@ -257,13 +258,15 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return group.loop
                 .whenDurable()
                 .thenApplyAsync(none -> starts.openFolder(group, storage, baseIndex), worker)
-                .thenApplyAsync(folder -> {
+                .thenApplyAsync(
+                        folder -> {
                             final StartingState state = starts.prepare(group, storage, folder, split);
                             state.load();
                             final Runnable serve = starts.start(group, state, split);
                             listed.put(group.id, group);
                             return serve;
-                        }, group.loop)
+                        },
+                        group.loop)
                 .thenAcceptAsync(Runnable::run, loops.get(0));
     }
 
@@ -422,8 +425,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     /** Stops a replica after an error. Its state machine stays open, because a later removal must delete its state. */
     private void onFailure(final Replica replica, final Throwable error) {
-        final HostedGroup group =
-                Objects.requireNonNull(listed.get(replica.groupId()));
+        final HostedGroup group = Objects.requireNonNull(listed.get(replica.groupId()));
         final CompletableFuture<Void> released = group.loop.stop(group);
         starts.report(group, error);
         final CompletableFuture<Void> unused = operations.add(
@@ -455,8 +457,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     }
 
     Stream<Replica> running() {
-        return all().filter(HostedGroup::isRunning)
-                .map(group -> Objects.requireNonNull(group.replica()));
+        return all().filter(HostedGroup::isRunning).map(group -> Objects.requireNonNull(group.replica()));
     }
 
     /** Returns a sum that includes the removed groups, so that it never falls. */
@@ -471,7 +472,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     /** Fails the open operations, because a loop has ended. */
     void onLoopEnded() {
         operations.close();
-        whenOpen.completeExceptionally(new IllegalStateException("the host has stopped while it started: nodeId=" + nodeId));
+        whenOpen.completeExceptionally(
+                new IllegalStateException("the host has stopped while it started: nodeId=" + nodeId));
     }
 
     /** Closes all state machines. All threads of the host must have ended. */

@@ -82,10 +82,7 @@ public final class Host implements AutoCloseable {
         final AddressFile addressFile = new AddressFile(config, environment.disk(), environment.clock(), identity);
         addresses = new AddressExchange(config, addressFile, hasGroups);
         snapshotThread = new SnapshotThread(
-                snapshotPolicy(config),
-                config.get(NodeSetting.SNAPSHOT_SEND_BYTES),
-                environment.clock(),
-                hasGroups);
+                snapshotPolicy(config), config.get(NodeSetting.SNAPSHOT_SEND_BYTES), environment.clock(), hasGroups);
         firstMemory = PartSettings.applyMemory(config, hasGroups);
         applyPool = applyThreads == 0
                 ? null
@@ -130,7 +127,8 @@ public final class Host implements AutoCloseable {
                 loops.isEmpty() ? firstMemory : PartSettings.applyMemory(config, true),
                 applyPool,
                 hasGroups && config.get(NodeSetting.APPLY_THREAD) != 0 ? applyPool : null,
-                PartSettings.tickNs(config) * (hasGroups ? PartSettings.longestGapTicks(config.getInt(NodeSetting.ELECTION_TICKS)) : 1),
+                PartSettings.tickNs(config)
+                        * (hasGroups ? PartSettings.longestGapTicks(config.getInt(NodeSetting.ELECTION_TICKS)) : 1),
                 hasGroups ? 0 : PartSettings.initialReplyBytes(config));
         final Loop loop = new Loop(config, services, replicas, storage, bell);
         loops.add(loop);
@@ -160,7 +158,9 @@ public final class Host implements AutoCloseable {
         final NodeIdentity self = new NodeIdentity(config.clusterId(), config.nodeId(), identity.incarnation());
         final int maxLength = PartSettings.maxMessageLength(config);
         return resources.add(new ListTransport(
-                handler, networkCounters, lists -> environment.openTransport(config, self, lists, maxLength, networkCounters)));
+                handler,
+                networkCounters,
+                lists -> environment.openTransport(config, self, lists, maxLength, networkCounters)));
     }
 
     ClientPort openClientPort(final StatusSource status) {

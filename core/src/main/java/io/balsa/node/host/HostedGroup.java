@@ -60,12 +60,7 @@ public final class HostedGroup {
     @Nullable
     Impairment impairment() {
         final Replica running = isRunning ? replica : null;
-        return running == null
-                        || published
-                                .membership()
-                                .contains(running.nodeId())
-                ? published.impairment()
-                : null;
+        return running == null || published.membership().contains(running.nodeId()) ? published.impairment() : null;
     }
 
     /** A replica that is no member does not count: it waits to be added or removed. */

@@ -169,8 +169,7 @@ final class RemoteAdmin implements HostDesk {
                             if (!found.isRunning()) {
                                 throw new IllegalStateException("the replica does not run: " + problemOf(found));
                             }
-                            final Replica replica =
-                                    Objects.requireNonNull(found.replica());
+                            final Replica replica = Objects.requireNonNull(found.replica());
                             return change.apply(replica);
                         },
                         group.loop);
@@ -182,8 +181,7 @@ final class RemoteAdmin implements HostDesk {
                 : replica.adminRequests().transferLeadership(toId).thenApply(none -> DONE);
     }
 
-    private static CompletableFuture<Answer> replace(
-            final Replica replica, final HostCall call, final int[] voters) {
+    private static CompletableFuture<Answer> replace(final Replica replica, final HostCall call, final int[] voters) {
         final Raft raft = replica.raft();
         if (!raft.membership().contains(call.fromId())
                 && (call.toId() == 0 || raft.membership().isVoter(call.toId()))) {

@@ -174,7 +174,9 @@ final class Replicas implements ReplicaTable {
 
     /** See {@link Replica#drainDueInNs}. Only a replica that is alone holds entries back. */
     long drainDueInNs() {
-        return ready.isPending() ? 0 : last != null && last.isRunning() ? last.replica().drainDueInNs() : Long.MAX_VALUE;
+        return ready.isPending()
+                ? 0
+                : last != null && last.isRunning() ? last.replica().drainDueInNs() : Long.MAX_VALUE;
     }
 
     /** Returns whether no replica has anything to do. */
@@ -192,7 +194,12 @@ final class Replicas implements ReplicaTable {
      * processor's cache, and one drain then serves all its inputs of a cycle.
      */
     void onInput(final Slot slot) {
-        if (slot.isReady || slot == sole || slot.hasRequests() || slot.isWoken() || isAlone(slot) || !slot.isRunning()) {
+        if (slot.isReady
+                || slot == sole
+                || slot.hasRequests()
+                || slot.isWoken()
+                || isAlone(slot)
+                || !slot.isRunning()) {
             slot.markReady();
             return;
         }

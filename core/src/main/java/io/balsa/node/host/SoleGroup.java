@@ -80,11 +80,12 @@ public final class SoleGroup {
             state.load();
             final DirectPeers sockets = new DirectPeers(config.nodeId());
             final Membership first = Membership.ofVoters(config.firstMembers());
-            final GroupSeat seat = new GroupSeat(Replica.GROUP_ID, first, slot, sockets, published, services.stageTimes());
+            final GroupSeat seat =
+                    new GroupSeat(Replica.GROUP_ID, first, slot, sockets, published, services.stageTimes());
             final ReplicaBuilder builder = new ReplicaBuilder(config, seat, raftConfig, state, origin);
             builder.awaitLaterMembers();
-            final NodeArchive archive = resources.add(
-                    new NodeArchive(environment, config, recovery, storage.files(), origin, published, state.machine()));
+            final NodeArchive archive = resources.add(new NodeArchive(
+                    environment, config, recovery, storage.files(), origin, published, state.machine()));
             addDiskWork(builder.peerIndexes(), archive, recovery.identity(), services.stageTimes());
             replica = builder.start(host.addresses());
             resources.<AutoCloseable>add(replica::closeTurns);
@@ -99,7 +100,8 @@ public final class SoleGroup {
             final ApplyAgent apply = replica.applier();
             port.guardSessions(new SessionOwners(config, environment.clock(), apply, replica.log()));
             apply.state().users().useConnections(port::userOf);
-            final BlockedCalls blocked = host.watch(apply.state().runningCall(), hasApplyThread ? null : port::tellBusy);
+            final BlockedCalls blocked =
+                    host.watch(apply.state().runningCall(), hasApplyThread ? null : port::tellBusy);
             final AddressExchange addresses = host.addresses();
             host.connect(loop, peers, loop.newTraffic(port, null), nowNs -> addresses.tick());
             metrics = NodeMetrics.ofNode(host, status, replica, archive);
@@ -127,13 +129,17 @@ public final class SoleGroup {
         return recovery;
     }
 
-    private void addDiskWork(final PeerIndexes peerIndexes, final NodeArchive archive, final StorageIdentity identity, final StageRecorder stageTimes) {
+    private void addDiskWork(
+            final PeerIndexes peerIndexes,
+            final NodeArchive archive,
+            final StorageIdentity identity,
+            final StageRecorder stageTimes) {
         host.addDiskWork(peerIndexes);
         host.addDiskWork(archive);
         if (stageTimes.isOn()) {
             final Path file = host.config().dataDirectory().resolve(StageFile.NAME);
-            host.addDiskWork(resources.add(StageFileWriter.create(
-                    host.environment().disk(), file, identity, stageTimes)));
+            host.addDiskWork(
+                    resources.add(StageFileWriter.create(host.environment().disk(), file, identity, stageTimes)));
         }
     }
 

@@ -44,8 +44,7 @@ final class StatusReplies implements StatusSource {
         this.status = status;
         this.sync = sync;
         this.clients = clients;
-        dataDirectory =
-                config.dataDirectory().toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8);
+        dataDirectory = config.dataDirectory().toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

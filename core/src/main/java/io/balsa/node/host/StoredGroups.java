@@ -35,7 +35,9 @@ final class StoredGroups {
             final GroupStarts starts,
             final List<GroupLoop> loops,
             final CompletableFuture<Void> whenOpen) {
-        this.stored = stored.stream().sorted(Comparator.comparingInt(each -> each.group.id)).toList();
+        this.stored = stored.stream()
+                .sorted(Comparator.comparingInt(each -> each.group.id))
+                .toList();
         this.starts = starts;
         this.loops = loops;
         this.whenOpen = whenOpen;

@@ -173,7 +173,9 @@ final class CorePace {
         isLed = isResting || rest.isLed(presentMask);
         areFollowersAsleep = !isResting && rest.areFollowersAsleep(presentMask);
         isSettled = !peers.endTurn(raft.membership())
-                && (isResting || !isLed || (rest.isSteady(presentMask) && raft.status().transferTargetId() == 0));
+                && (isResting
+                        || !isLed
+                        || (rest.isSteady(presentMask) && raft.status().transferTargetId() == 0));
         if (!isSettled) {
             return 0;
         }

@@ -50,6 +50,9 @@ public record HostServices(
                 networkCounters,
                 stageTimes,
                 applyMemory,
-                applyPool, slowPool, turnGapNs, replyBytes);
+                applyPool,
+                slowPool,
+                turnGapNs,
+                replyBytes);
     }
 }

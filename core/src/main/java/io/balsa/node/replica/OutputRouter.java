@@ -41,7 +41,12 @@ final class OutputRouter extends PeerPublisher implements Rest.Output {
             final RoleChange roleChange,
             final Agenda agenda,
             final Election election) {
-        super(transport, storage.log(), seat.groupId(), maxAppendBytes, seat.peers().codecs());
+        super(
+                transport,
+                storage.log(),
+                seat.groupId(),
+                maxAppendBytes,
+                seat.peers().codecs());
         this.storage = storage;
         this.state = state;
         this.reads = reads;
@@ -69,7 +74,15 @@ final class OutputRouter extends PeerPublisher implements Rest.Output {
             final long commitTerm) {
         return (!preVote || election.mayAsk())
                 && super.sendVoteRequest(
-                        peerId, term, preVote, leadershipTransfer, priority, lastIndex, lastTerm, commitIndex, commitTerm);
+                        peerId,
+                        term,
+                        preVote,
+                        leadershipTransfer,
+                        priority,
+                        lastIndex,
+                        lastTerm,
+                        commitIndex,
+                        commitTerm);
     }
 
     @Override
@@ -120,16 +133,16 @@ final class OutputRouter extends PeerPublisher implements Rest.Output {
         final long taken = super.sendAppendRequest(
                 peerId, term, prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound);
         if (spares != null && taken > 0) {
-spares.onSent(Taken.bytes(taken));
-}
+            spares.onSent(Taken.bytes(taken));
+        }
         return taken;
     }
 
     @Override
     public boolean sendReadReply(final int peerId, final long term, final long readId, final long index) {
         if (spares != null) {
-spares.onFollowerRead();
-}
+            spares.onFollowerRead();
+        }
         return super.sendReadReply(peerId, term, readId, index);
     }
 

@@ -142,7 +142,8 @@ public final class ReplicaBuilder {
         apply.wakeWith(wakeUp);
         recovery.replay(apply, raft.status());
         snapshots = new SnapshotWork(host.snapshots(), host.addresses()::nodeIds, local, host.replies(), wakeUp);
-        snapshots.connect(new SnapshotPublisher(transport, seat.groupId(), seat.peers().codecs()), peerOrigins, onMembership);
+        snapshots.connect(
+                new SnapshotPublisher(transport, seat.groupId(), seat.peers().codecs()), peerOrigins, onMembership);
         states = new StateComparison(config, host.clock(), raft, apply, counters);
         state = newStateWork();
 
@@ -155,7 +156,8 @@ public final class ReplicaBuilder {
         statusWriter = new StatusWriter(seat, local, snapshots, host.addresses());
     }
 
-    private AdminRequests newAdminRequests(final WitnessRule witnessRule, final Features peers, final ApplyAgent agent) {
+    private AdminRequests newAdminRequests(
+            final WitnessRule witnessRule, final Features peers, final ApplyAgent agent) {
         return new AdminRequests(
                 config,
                 handOver,
@@ -229,7 +231,8 @@ public final class ReplicaBuilder {
 
     /** Lets a replica without data wait for the members that its cluster has gained. */
     public void awaitLaterMembers() {
-        agenda.add(Topic.FIRST_ELECTION, new LaterMembers(config, raft, host.addresses()::nodeIds, features::isConnected));
+        agenda.add(
+                Topic.FIRST_ELECTION, new LaterMembers(config, raft, host.addresses()::nodeIds, features::isConnected));
     }
 
     /**
@@ -237,7 +240,8 @@ public final class ReplicaBuilder {
      *
      * @param split the split that has just written the group's first snapshot, or null
      */
-    public ReplicaSplits allowSplits(final ReplicaLinks links, final SplitHost children, final @Nullable NewGroup split) {
+    public ReplicaSplits allowSplits(
+            final ReplicaLinks links, final SplitHost children, final @Nullable NewGroup split) {
         final ChildStart child = new ChildStart(local, seat, links);
         final ReplicaSplits added =
                 new ReplicaSplits(local, starting.recovery.state(), snapshots, features, seat, links, output, children);
@@ -245,7 +249,8 @@ public final class ReplicaBuilder {
         agenda.add(Topic.CHILD, child);
         agenda.add(Topic.SPLITS, added);
         if (split != null) {
-            snapshots.load(local.store().newReader(Objects.requireNonNull(local.store().latest())));
+            snapshots.load(
+                    local.store().newReader(Objects.requireNonNull(local.store().latest())));
             election.leaveToCaller();
             child.start(split);
         }
@@ -274,21 +279,35 @@ public final class ReplicaBuilder {
         final int nodeId = config.nodeId();
         final int waitTicks = PartSettings.leaderWaitTicks(config);
         final Fitness fitness = new Fitness(
-                config, raft.status(), apply, log, snapshots, reports::tellLagging, host.clock().nanoTime());
+                config,
+                raft.status(),
+                apply,
+                log,
+                snapshots,
+                reports::tellLagging,
+                host.clock().nanoTime());
         agenda.add(
                 Topic.HEALTH,
                 new Health(
                         fitness,
-                        new StuckCommits(nodeId, PartSettings.syncStallTicks(config), config.getInt(NodeSetting.ELECTION_TICKS)),
+                        new StuckCommits(
+                                nodeId, PartSettings.syncStallTicks(config), config.getInt(NodeSetting.ELECTION_TICKS)),
                         handOver,
                         requests,
                         adminRequests,
                         new StrandedReads(reads, host.networkCounters(), waitTicks),
                         new MissingLeader(nodeId, waitTicks, features::isConnected),
                         new WriteObstacles(
-                                config, raft, seat.status(), gracefulStop, reports, requests, apply.rights().machine()),
+                                config,
+                                raft,
+                                seat.status(),
+                                gracefulStop,
+                                reports,
+                                requests,
+                                apply.rights().machine()),
                         seat.status()));
-        agenda.add(Topic.SUCCESSION, new Succession(config, handOver, features, fitness, apply, requests, gracefulStop));
+        agenda.add(
+                Topic.SUCCESSION, new Succession(config, handOver, features, fitness, apply, requests, gracefulStop));
     }
 
     private PeerDispatcher newDispatcher(final AnnouncementHandler announcements) {

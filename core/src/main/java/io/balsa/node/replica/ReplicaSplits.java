@@ -102,12 +102,11 @@ public final class ReplicaSplits implements SplitHandler, Part {
             // A restored log gets its origin after the splits of the old cluster. The restore has placed their groups
             // anew.
             if (child.memberIds().contains(nodeId)
-                    && child.index()
-                            > state.readOrigin().origin().index()) {
+                    && child.index() > state.readOrigin().origin().index()) {
                 final Membership members = Membership.ofVoters(
                         child.memberIds().stream().mapToInt(id -> id).toArray());
-                host.onInvitation(new Invitation(
-                        child.groupId(), List.of(new Descent(groupId, child.index())), members, true));
+                host.onInvitation(
+                        new Invitation(child.groupId(), List.of(new Descent(groupId, child.index())), members, true));
             }
         }
     }
@@ -153,9 +152,7 @@ public final class ReplicaSplits implements SplitHandler, Part {
         }
         // A later member was added by a leader that had completed the split.
         final Membership members = replica.raft().membership();
-        if (members.contains(nodeId)
-                && !past.isComplete(index)
-                && !proceed(split, new Descent(groupId, index))) {
+        if (members.contains(nodeId) && !past.isComplete(index) && !proceed(split, new Descent(groupId, index))) {
             return 0;
         }
         open = null;
@@ -215,17 +212,18 @@ public final class ReplicaSplits implements SplitHandler, Part {
 
     private CompletableFuture<Void> store(final Split split, final Descent descent) {
         final Membership members = replica.raft().membership();
-        final SnapshotHead head = replica.store()
-                .nextHead(descent.index(), replica.apply().appliedTerm(), members);
+        final SnapshotHead head =
+                replica.store().nextHead(descent.index(), replica.apply().appliedTerm(), members);
         final CompletableFuture<Void> stored = host.store(new NewGroup(
                 split.groupId(),
                 descent,
                 Membership.ofVoters(members.members()),
                 past.mayInclude(descent.index()),
-                new NewGroup.Start(head.term(), replica.raft().isLeader(), directory -> snapshots
-                        .writeChild(split, head, directory))));
-        final CompletableFuture<Void> unused =
-                stored.whenComplete((none, error) -> schedule.wakeUp());
+                new NewGroup.Start(
+                        head.term(),
+                        replica.raft().isLeader(),
+                        directory -> snapshots.writeChild(split, head, directory))));
+        final CompletableFuture<Void> unused = stored.whenComplete((none, error) -> schedule.wakeUp());
         return stored;
     }
 

@@ -28,7 +28,8 @@ public final class StartingState {
         this.host = host;
         machine = config.isOn(NodeSetting.WITNESS) ? new WitnessMachine() : service;
         reads = host.applyMemory()
-                .newReadQueue(config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
+                .newReadQueue(
+                        config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
         apply = new ApplyAgent(
                 recovery.log().newCursor(),
                 machine,

@@ -131,7 +131,10 @@ public final class StateComparison implements StateHashHandler, Part {
 
     @Override
     public long quietTicks(final long nowNs) {
-        return exceptions.owesAnswer() || (apply.isAtHand() && apply.exceptions().isInDoubt()) ? 0 : IDLE;
+        return exceptions.owesAnswer()
+                        || (apply.isAtHand() && apply.exceptions().isInDoubt())
+                ? 0
+                : IDLE;
     }
 
     /** A received hash waits until this node has applied its index. */

@@ -109,7 +109,8 @@ final class StateWork implements Part {
             appliedTerm = apply.appliedTerm();
             agenda.onNews();
         }
-        if (apply.state().hashes().newestIndex() != hashedIndex || apply.exceptions().isInDoubt()) {
+        if (apply.state().hashes().newestIndex() != hashedIndex
+                || apply.exceptions().isInDoubt()) {
             hashedIndex = apply.state().hashes().newestIndex();
             agenda.mark(Topic.COMPARISON);
         }

@@ -79,8 +79,7 @@ final class WriteObstacles implements Supplier<String> {
     /** Returns the reason, or an empty text. */
     @Override
     public String get() {
-        final boolean leads =
-                status.get(PublishedStatus.Figure.LEADER_ID) == nodeId;
+        final boolean leads = status.get(PublishedStatus.Figure.LEADER_ID) == nodeId;
         final Impairment impairment = status.impairment();
         if (leads && impairment != null) {
             return impairment.cause().text();

@@ -40,9 +40,7 @@ class TurnsTest {
     private final TickList ticks = loop.ticks();
 
     private List<Slot> slots(final int count) {
-        return Stream.generate(loop::newSlot)
-                .limit(count)
-                .toList();
+        return Stream.generate(loop::newSlot).limit(count).toList();
     }
 
     private List<Slot> tick() {

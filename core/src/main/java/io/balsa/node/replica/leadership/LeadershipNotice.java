@@ -51,7 +51,7 @@ public final class LeadershipNotice implements Part {
             final ApplyAgent apply,
             final Features features,
             final long gapNs,
- final Schedule schedule) {
+            final Schedule schedule) {
         this.schedule = schedule;
         this.config = config;
         this.raft = raft;
@@ -67,7 +67,8 @@ public final class LeadershipNotice implements Part {
      * @throws IllegalStateException if the lease would be too short with the settings of this node
      */
     public void add(final LeadershipListener listener) {
-        if (PartSettings.leaseNs(config) <= (config.get(NodeSetting.HEARTBEAT_TICKS) + SPARE_TICKS - 1) * PartSettings.tickNs(config) + gapNs) {
+        if (PartSettings.leaseNs(config)
+                <= (config.get(NodeSetting.HEARTBEAT_TICKS) + SPARE_TICKS - 1) * PartSettings.tickNs(config) + gapNs) {
             throw new IllegalStateException(
                     "with these settings, the lease of a leader is too short for a leadership listener: election.ticks="
                             + config.get(NodeSetting.ELECTION_TICKS) + ", heartbeat.ticks="

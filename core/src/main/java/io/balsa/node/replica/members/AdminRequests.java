@@ -68,7 +68,7 @@ public final class AdminRequests {
             final IntPredicate isConnected,
             final IntPredicate isTooOld,
             final WitnessRule witnessRule,
- final Schedule schedule) {
+            final Schedule schedule) {
         this.schedule = schedule;
         nodeId = config.nodeId();
         raft = handOver.raft();
@@ -252,8 +252,8 @@ public final class AdminRequests {
     /** Handles a change of the role or term. */
     public void onRoleChange() {
         if (memberships != null) {
-memberships.onRoleChange();
-}
+            memberships.onRoleChange();
+        }
     }
 
     /** Fails all open requests, and all later ones. */
@@ -261,8 +261,8 @@ memberships.onRoleChange();
         closed = true;
         refuseRequests();
         if (memberships != null) {
-memberships.close();
-}
+            memberships.close();
+        }
         while (!transfers.isEmpty()) {
             end(transfers.remove(), false);
         }

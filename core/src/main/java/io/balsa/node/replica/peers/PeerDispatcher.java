@@ -342,7 +342,8 @@ public final class PeerDispatcher implements FrameHandler {
             return "number out of range";
         }
         if (votes != null && flags.preVote() && votes.isChosen(from)) {
-            votes.onRequestOfChosen(new VoteRequests.PreVote(from, term, priority, lastIndex, lastTerm, commitIndex, commitTerm));
+            votes.onRequestOfChosen(
+                    new VoteRequests.PreVote(from, term, priority, lastIndex, lastTerm, commitIndex, commitTerm));
         } else {
             raft.onVoteRequest(from, term, flags.preVote(), flags.leadershipTransfer(), priority, lastIndex, lastTerm);
             raft.onCommitTold(commitIndex, commitTerm);

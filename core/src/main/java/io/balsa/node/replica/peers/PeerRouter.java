@@ -477,7 +477,8 @@ public final class PeerRouter implements FrameHandler, Transport {
             replica.awaitsElection = true;
             // If all hosts served their groups in the same order, they would split the votes of each group.
             // A group goes first only once per term, or groups without a majority would keep all others waiting.
-            if (replica.wentFirstInTerm != voteRequest.term() && replica.listener().isChosen()) {
+            if (replica.wentFirstInTerm != voteRequest.term()
+                    && replica.listener().isChosen()) {
                 replica.wentFirstInTerm = voteRequest.term();
                 candidates.addFirst(replica);
             } else {

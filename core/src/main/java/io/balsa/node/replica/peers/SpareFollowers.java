@@ -116,7 +116,7 @@ public final class SpareFollowers {
      */
     private boolean mayHold() {
         return holdNs > 0
- && isAllowed
+                && isAllowed
                 && raft.role() == Role.LEADER
                 && nowNs - readsEndNs >= 0
                 && !raft.config().eagerCommit()

@@ -7,13 +7,7 @@ import io.balsa.consensus.RaftStatus;
 public interface VoteRequests {
     /** See {@link io.balsa.consensus.RaftOutput#sendVoteRequest} for the fields. */
     record PreVote(
-            int from,
-            long term,
-            int priority,
-            long lastIndex,
-            long lastTerm,
-            long commitIndex,
-            long commitTerm) {
+            int from, long term, int priority, long lastIndex, long lastTerm, long commitIndex, long commitTerm) {
         public void deliverTo(final Raft raft) {
             raft.onVoteRequest(from, term, true, false, priority, lastIndex, lastTerm);
             raft.onCommitTold(commitIndex, commitTerm);

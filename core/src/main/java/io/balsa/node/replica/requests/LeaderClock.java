@@ -78,7 +78,7 @@ public final class LeaderClock implements Part {
             final ApplyAgent apply,
             final CommandVersions versions,
             final StateMachine stateMachine,
- final int tickMs) {
+            final int tickMs) {
         this.tickMs = tickMs;
         this.machineTimeMs = machineTimeMs;
         this.raft = raft;
@@ -130,7 +130,8 @@ public final class LeaderClock implements Part {
     /** Returns the ticks until this node must append a time entry for a timer. */
     @Override
     public long quietTicks(final long nowNs) {
-        final long expiryMs = isUsed && raft.isLeader() && apply.isAtHand() ? apply.state().nextTimerMs() : Timers.NOT_SCHEDULED;
+        final long expiryMs =
+                isUsed && raft.isLeader() && apply.isAtHand() ? apply.state().nextTimerMs() : Timers.NOT_SCHEDULED;
         if (expiryMs == Timers.NOT_SCHEDULED) {
             return IDLE;
         }

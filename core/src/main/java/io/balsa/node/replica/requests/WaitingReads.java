@@ -17,7 +17,8 @@ public final class WaitingReads {
     private final StateProof proof;
     private final Agenda agenda;
 
-    public WaitingReads(final ReadQueue queries, final SnapshotRequests snapshots, final StateProof proof, final Agenda agenda) {
+    public WaitingReads(
+            final ReadQueue queries, final SnapshotRequests snapshots, final StateProof proof, final Agenda agenda) {
         this.agenda = agenda;
         this.queries = queries;
         this.snapshots = snapshots;

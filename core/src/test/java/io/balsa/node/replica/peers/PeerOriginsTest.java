@@ -47,7 +47,8 @@ class PeerOriginsTest {
     private final Raft raft = new Raft(
             RaftConfig.builder(EMPTY).build(),
             new RecoveredState(Membership.ofVoters(OLD, NEW, EMPTY), 0, 0, new TermTable(), 0, 0, 0));
-    private final PeerOrigins origins = new PeerOrigins(EMPTY, raft.origins(), directory.openOrigin(log, () -> 0), () -> {});
+    private final PeerOrigins origins =
+            new PeerOrigins(EMPTY, raft.origins(), directory.openOrigin(log, () -> 0), () -> {});
     private final PeerTranscript others = new PeerTranscript();
     private final PeerDispatcher dispatcher = new PeerDispatcher(
             raft,

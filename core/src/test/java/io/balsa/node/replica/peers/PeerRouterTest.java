@@ -265,9 +265,9 @@ class PeerRouterTest {
                     .dataDirectory(Path.of("unused"))
                     .build();
             router = new PeerRouter(config, id, AnnouncementHandler.NONE, new NetworkCounters(), (error, groupId) -> {
-failures.add(error);
-groups.get(groupId).links.leave();
-});
+                failures.add(error);
+                groups.get(groupId).links.leave();
+            });
             router.connect(this, nowNs);
         }
 
@@ -347,7 +347,7 @@ groups.get(groupId).links.leave();
         Group(final Side side, final int groupId) {
             this.side = side;
             links = side.router.newLinks(groupId);
-links.listen(this);
+            links.listen(this);
             publisher = new PeerPublisher(links, side.log, groupId, 1, links.codecs());
         }
 

@@ -22,7 +22,8 @@ class AgendaTest {
             (Schedule) Proxy.newProxyInstance(
                     Schedule.class.getClassLoader(),
                     new Class<?>[] {Schedule.class},
-                    (proxy, method, arguments) -> method.getReturnType() == long.class ? (Object) tick : (Object) false),
+                    (proxy, method, arguments) ->
+                            method.getReturnType() == long.class ? (Object) tick : (Object) false),
             true);
 
     @BeforeEach
