@@ -23,8 +23,9 @@ import org.agrona.DirectBuffer;
  * <p>Threading: stateless. Ownership: the caller keeps its buffers.
  */
 public final class MessageList {
-    /** Receives a row. Returns false if it is invalid. */
+    /** Receives the rows of a list. */
     public interface RowHandler {
+        /** Handles a row, and returns false if it is invalid. */
         boolean onRow(int peerId, DirectBuffer message, int offset, int length);
     }
 
@@ -36,6 +37,7 @@ public final class MessageList {
 
     private MessageList() {}
 
+    /** Returns whether a message is a list. */
     public static boolean isList(final DirectBuffer buffer, final int offset, final int length) {
         return length >= ROWS_OFFSET && PeerMessage.templateId(buffer, offset) == MessageListDecoder.TEMPLATE_ID;
     }

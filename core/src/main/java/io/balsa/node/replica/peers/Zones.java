@@ -34,7 +34,6 @@ public final class Zones {
      * Returns the zone of a node with these settings, 0 for none. Also returns 0 if the settings limit the node to a protocol version
      * without zones.
      */
-    /** Returns the zone of this node, 0 for none. */
     public static int of(final NodeConfig config) {
         return PartSettings.uses(config, Feature.ZONES) ? config.getInt(NodeSetting.ZONE) : 0;
     }
