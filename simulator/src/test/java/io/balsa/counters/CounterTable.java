@@ -1,5 +1,6 @@
 package io.balsa.counters;
 
+import io.balsa.simulation.scale.GroupCosts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -84,9 +85,9 @@ final class CounterTable {
     private void put(final String scenario, final Map<String, Long> counts, final int count) {
         final BigDecimal requests = BigDecimal.valueOf(count);
         // Throws if the quotient is not an exact decimal number.
-        counts.forEach((counter, count) -> values.put(
+        counts.forEach((counter, total) -> values.put(
                 new Key(scenario, counter),
-                BigDecimal.valueOf(count).divide(requests).setScale(DECIMALS)));
+                BigDecimal.valueOf(total).divide(requests).setScale(DECIMALS)));
     }
 
     /** Returns the values of one scenario. */
