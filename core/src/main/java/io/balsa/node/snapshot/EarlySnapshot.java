@@ -31,7 +31,7 @@ final class EarlySnapshot {
     EarlySnapshot(final SnapshotThread thread, final Runnable wakeReplica, final long lengthBytes) {
         this.thread = thread;
         this.wakeReplica = wakeReplica;
-        isAwaitedByStop = lengthBytes / LastSnapshots.TIMEOUT_SECONDS < thread.policy.writeBytesPerSecond()
+        isAwaitedByStop = lengthBytes <= LastSnapshots.MOST_BYTES
                 && thread.lastSnapshots().tryAdd(wakeReplica);
     }
 

@@ -6,11 +6,16 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Lets the replicas of a host take a snapshot before it stops, so that the next start replays little. It knows only the replicas for which
- * that is worthwhile. Threading: thread-safe.
+ * that is worthwhile. These snapshots are written at full speed, because the stop waits for them.
+ *
+ * <p>Threading: thread-safe.
  */
 public final class LastSnapshots {
     /** A stop waits at most this long for all replicas together. */
-    static final int TIMEOUT_SECONDS = 5;
+    private static final int TIMEOUT_SECONDS = 8;
+
+    /** A longer snapshot could not end in that time. */
+    static final long MOST_BYTES = 4L << 30;
 
     /** The actions that wake the replicas. */
     private final Set<Runnable> awaited = new HashSet<>();

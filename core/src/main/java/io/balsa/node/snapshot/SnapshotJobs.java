@@ -272,17 +272,19 @@ final class SnapshotJobs {
             }
             return 0;
         }
-        final int work = transfer()
-                + loader.doWork()
-                + freeSpace()
-                + thread.budget.write(writer, thread.clock.nanoTime())
-                + read();
+        final int work = transfer() + loader.doWork() + freeSpace() + write() + read();
         if (work > 0) {
             workedNs = thread.clock.nanoTime();
             thread.budget.reserveAfter(replica.store().latest());
         }
         isUnderWay = writer.hasSnapshot() || (transfer != null && transfer.isUnderWay());
         return work;
+    }
+
+    private int write() {
+        return thread.lastSnapshots().isAsked()
+                ? writer.doWork()
+                : thread.budget.write(writer, thread.clock.nanoTime());
     }
 
     private int transfer() {

@@ -151,6 +151,18 @@ class SnapshotThreadTest {
     }
 
     @Test
+    void shouldIgnoreTheBandwidthWhenTheHostStops() throws IOException {
+        final Group group = new Group(false);
+        group.work.want(0);
+        group.work.doWork();
+
+        thread.lastSnapshots().take();
+        IntStream.range(0, 20).forEach(cycle -> thread.doWork());
+
+        assertThat(group.store.newestIndex()).isOne();
+    }
+
+    @Test
     void shouldNotWriteALargeStateAgainForFewEntries() throws IOException {
         final Group group = new Group(false);
         final int lengthBytes = 12_000 * EarlySnapshot.MOST_BYTES_PER_ENTRY;
