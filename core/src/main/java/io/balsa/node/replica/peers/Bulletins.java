@@ -20,8 +20,8 @@ final class Bulletins {
     private static final int FIRST_REPORTS_PER_TICK = 256;
 
     private static final int COMMITS_PER_TICK = 16;
-    /** More commits are announced per tick if the queue would take longer than this. */
-    private static final int LONGEST_COMMIT_TICKS = 200;
+    /** A commit that has waited this long is announced in any case. */
+    static final int LONGEST_COMMIT_TICKS = 200;
 
     /** Groups in the order of their arrival. Each waits for a fixed time at least. */
     private static final class Line {
@@ -73,8 +73,9 @@ final class Bulletins {
 
     void tick(final int ticks) {
         tick += ticks;
-        final int perTick = Math.max(COMMITS_PER_TICK, commits.groupIds.size() / LONGEST_COMMIT_TICKS);
-        for (int left = ticks * perTick; left > 0 && commits.isDue(tick); left--) {
+        for (int left = ticks * COMMITS_PER_TICK;
+                commits.isDue(left > 0 ? tick : tick - LONGEST_COMMIT_TICKS);
+                left--) {
             final ReplicaLinks replica = replicas.apply(commits.remove());
             if (replica != null && replica.owesCommit) {
                 replica.owesCommit = false;

@@ -120,6 +120,19 @@ class PeerRouterTest {
     }
 
     @Test
+    void shouldAnnounceEachCommitOnceAndInTimeHoweverManyWait() {
+        addOnBoth(10_000);
+        one.groups.values().forEach(group -> group.links.onCommitOwed());
+        one.groups.values().forEach(group -> group.links.onCommitOwed());
+
+        one.tick();
+        assertThat(one.groups.values().stream().filter(group -> group.announcements > 0))
+                .hasSizeBetween(1, 100);
+        run(Bulletins.LONGEST_COMMIT_TICKS);
+        assertThat(one.groups.values()).allMatch(group -> group.announcements == 1);
+    }
+
+    @Test
     void shouldStartElectionsInTurn() {
         link(2 * PeerRouter.ELECTIONS_PER_TICK);
         final Set<Group> admitted = new HashSet<>();
@@ -338,6 +351,7 @@ class PeerRouterTest {
         private final ReplicaLinks links;
         private final PeerPublisher publisher;
         private long peerSerial;
+        private int announcements;
         private boolean isOpen;
         private boolean hasReported;
         private boolean isReady;
@@ -425,6 +439,7 @@ class PeerRouterTest {
 
         @Override
         public boolean tryAnnounceCommit() {
+            announcements++;
             return true;
         }
 
