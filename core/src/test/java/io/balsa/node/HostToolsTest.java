@@ -84,6 +84,21 @@ class HostToolsTest {
     }
 
     @Test
+    void shouldBackUpAGroupThatKeepsReplacingItsSmallSnapshot() {
+        try (TestHosts hosts = start("old", 1, config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 10))) {
+            fill(hosts, 1);
+            final CompletableFuture<Void> backups = Background.run(() -> IntStream.range(0, 10)
+                    .forEach(i -> backup(0, "create --group 0 --to ROOT/" + i + " --at " + hosts.clientAddresses())));
+            try (KvClient client = client(hosts, 0)) {
+                while (!backups.isDone()) {
+                    client.put("key", "value");
+                }
+            }
+            backups.join();
+        }
+    }
+
+    @Test
     void shouldRefuseEveryMixtureOfTwoBackups() throws IOException {
         backUpTwice();
         Files.writeString(root.resolve("ids"), "0\n1\n2\n3\n4\n5\nend\n");

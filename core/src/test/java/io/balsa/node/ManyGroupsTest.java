@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Background;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +79,27 @@ class ManyGroupsTest extends CountingHosts {
         assertThat(events.linesWith(""))
                 .hasSizeLessThan(100)
                 .anyMatch(line -> line.contains("more events of this kind"));
+    }
+
+    @Test
+    void shouldCountTheGroupsThatAreNotOpenYetAsWithoutLeader() throws IOException {
+        final int port = Ports.free();
+        start(1, config -> config.set(NodeSetting.MONITORING_PORT, port));
+        hosts.create(IntStream.range(0, 3), 1);
+        hosts.stop(1);
+        final CompletableFuture<Void> isOpening = new CompletableFuture<>();
+        final CompletableFuture<Void> mayOpen = new CompletableFuture<>();
+        beforeMachine = groupId -> {
+            isOpening.complete(null);
+            await(mayOpen);
+        };
+        final CompletableFuture<Void> launched = Background.run(() -> hosts.start(1));
+        await(isOpening);
+
+        final String metrics = get(port, "/metrics");
+        mayOpen.complete(null);
+        await(launched);
+        assertThat(metrics).containsPattern("(?m)^balsa_groups_without_leader\\S* 3\\b");
     }
 
     private static String get(final int port, final String path) throws IOException {

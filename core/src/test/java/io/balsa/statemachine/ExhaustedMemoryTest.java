@@ -75,6 +75,8 @@ class ExhaustedMemoryTest {
         final SnapshotStore store = storeOf(1);
         final SnapshotFile snapshot;
         try (SnapshotWriter writer = SnapshotWriter.create(store, store.nextHead(1, 1, Membership.ofVoters(1)))) {
+            // The buffer of a shorter snapshot may still fit.
+            writer.write(new UnsafeBuffer(new byte[2 * BLOCK_BYTES]), 0, 2 * BLOCK_BYTES);
             snapshot = writer.publish();
         }
         final SnapshotReceiver receiver = new SnapshotReceiver(storeOf(2));

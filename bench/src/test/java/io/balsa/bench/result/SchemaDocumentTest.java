@@ -12,6 +12,7 @@ import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.peers.trial.CollectionCourse;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
@@ -110,6 +111,8 @@ class SchemaDocumentTest {
             Map.entry(PeersRecord.Missing.class, "missing peers"),
             Map.entry(PeerTrial.class, "peer trials"),
             Map.entry(LoadFigures.class, "peer figures"),
+            Map.entry(CollectionCourse.class, "collection"),
+            Map.entry(CollectionCourse.Interval.class, "collection intervals"),
             Map.entry(HistoryRecord.class, "history.ndjson"),
             Map.entry(Figure.class, "figures"),
             Map.entry(ElectionRecord.class, "elections.json"),

@@ -73,10 +73,7 @@ record GroupPages(Host host, Groups groups, List<Metric> metrics) {
         final long failed =
                 groups.all().filter(group -> group.failure() != null).count();
         final long leaderless =
-                groups.running().filter(HostedGroup::lacksLeader).count()
-                        + groups.all()
-                                .filter(group -> group.replica() == null && group.failure() == null)
-                                .count();
+                groups.all().filter(HostedGroup::lacksLeader).count();
         final String counts =
                 ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed + obstacles();
         return 2 * (failed + leaderless) > count

@@ -63,10 +63,13 @@ public final class HostedGroup {
         return running == null || published.membership().contains(running.nodeId()) ? published.impairment() : null;
     }
 
-    /** A replica that is no member does not count: it waits to be added or removed. */
-    static boolean lacksLeader(final Replica replica) {
-        return replica.status().get(Figure.LEADER_ID) == 0
-                && replica.status().membership().contains(replica.nodeId());
+    /** A group that is not open yet counts. A replica that is no member does not: it waits to be added or removed. */
+    boolean lacksLeader() {
+        final Replica running = replica();
+        return failure() == null
+                && (running == null
+                        || (running.status().get(Figure.LEADER_ID) == 0
+                                && running.status().membership().contains(running.nodeId())));
     }
 
     public Membership firstMembers() {

@@ -96,11 +96,10 @@ final class NodeMetrics {
                 "Messages and syncs that only the consensus core of a replica has handled, without a turn.",
                 sum(groups.loops(), loop -> loop.replicas().drainCount()));
         count("balsa_groups_led", "Groups that this host leads.", groups, HostedGroup::leads);
-        count(
+        gauge(
                 "balsa_groups_without_leader",
                 "Groups of which this host is a member, but knows no leader.",
-                groups,
-                HostedGroup::lacksLeader);
+                () -> groups.all().filter(HostedGroup::lacksLeader).count());
         count(
                 "balsa_groups_rejecting_writes",
                 "Groups that this host leads, and that reject writes because disks are full or broken.",

@@ -93,10 +93,8 @@ final class ClusterBackup {
                         disk,
                         SnapshotReader.of(
                                 disk,
-                                new RemoteFile(
-                                        promise.address(),
-                                        probe(promise.address(), clusterId, credentials),
-                                        status.snapshotIndex())),
+                                RemoteFile.openNewest(
+                                        promise.address(), probe(promise.address(), clusterId, credentials), timeout)),
                         to,
                         headOfCopy,
                         progress());

@@ -5,6 +5,7 @@ import io.balsa.client.SnapshotPiece;
 import io.balsa.client.StatusProbe;
 import io.balsa.disk.ReadOnlyFile;
 import io.balsa.tools.ClusterException;
+import io.balsa.tools.Polling;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -27,17 +28,40 @@ final class RemoteFile implements ReadOnlyFile {
     private @Nullable SnapshotPiece piece;
     private long pieceOffset;
 
-    /**
-     * Creates a reader for the file.
-     *
-     * @param address client address of the node
-     * @param node a probe with the credentials to read snapshots; it is closed with this file
-     * @param index log index of the snapshot
-     */
-    RemoteFile(final String address, final StatusProbe node, final long index) {
+    private RemoteFile(final String address, final StatusProbe node, final long index) {
         this.address = address;
         this.index = index;
         this.node = node;
+    }
+
+    /**
+     * Opens the node's newest snapshot. The node keeps it open from the first read on. Until then, a newer one may replace it.
+     *
+     * @param address client address of the node
+     * @param node a probe with the credentials to read snapshots; it is closed with the file, or if this method throws
+     * @param patience for how long to try newer snapshots
+     */
+    static RemoteFile openNewest(final String address, final StatusProbe node, final Duration patience) {
+        final long startNs = System.nanoTime();
+        try {
+            long failedIndex = -1;
+            while (true) {
+                final RemoteFile file = new RemoteFile(address, node, node.ask(TIMEOUT).snapshotIndex());
+                try {
+                    file.pieceAt(0);
+                    return file;
+                } catch (final ClusterException e) {
+                    if (file.index == failedIndex || System.nanoTime() - startNs >= patience.toNanos()) {
+                        throw e;
+                    }
+                    failedIndex = file.index;
+                    Polling.pause();
+                }
+            }
+        } catch (final RuntimeException e) {
+            node.close();
+            throw e;
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.balsa.node.replica.peers;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.IntArrayQueue;
+import org.agrona.collections.IntHashSet;
 
 /**
  * The current connection to another host, as one loop sees it: which loops of that host are running, and how the groups share its queue.
@@ -54,10 +55,21 @@ final class PeerHost {
     /** For how many more ticks the recovered replicas wait for the reports of this host before they vote. */
     int awaitedTicks;
 
+    /** The groups of which the peer has said during that wait that it runs no replica, so that no report will come. */
+    final IntHashSet absentGroups = new IntHashSet();
+
     private final List<Pulse> pulses = new ArrayList<>();
 
     PeerHost(final int id) {
         this.id = id;
+    }
+
+    /** Counts one tick of the wait for reports. */
+    void shortenWait() {
+        if (awaitedTicks > 0 && --awaitedTicks == 0) {
+            absentGroups.clear();
+            absentGroups.compact();
+        }
     }
 
     /** Restarts the wait for reports, unless it has ended. */

@@ -55,6 +55,9 @@ public final class PeerRouter implements FrameHandler, Transport {
 
     private static final int MAX_LOOPS = 1024;
 
+    /** In place of the receiver's token: the sender waits for a report, so a receiver without a replica must say so. */
+    private static final long AWAITED = -1;
+
     private final Int2ObjectHashMap<ReplicaLinks> replicas = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<PeerHost> hostById = new Int2ObjectHashMap<>();
     private final List<PeerHost> hosts = new ArrayList<>();
@@ -256,11 +259,12 @@ public final class PeerRouter implements FrameHandler, Transport {
      * Returns whether a replica must stay out of elections. Its disk may be an old copy, which it learns from the reports of the others. The
      * core waits one election timeout for them, but many links take longer to open. So that wait counts from the last of these links.
      */
-    private boolean awaitsReport(final ReplicaLinks replica) {
+    boolean awaitsReport(final ReplicaLinks replica) {
         for (int i = 0; i < hosts.size() && replica.token <= lastRecoveredToken; i++) {
             final PeerHost host = hosts.get(i);
             final ReplicaLinks.Link link = replica.find(host.id);
-            if (host.awaitedTicks > 0 && (link == null || !link.hasHeardReport)) {
+            if (host.awaitedTicks > 0
+                    && (link == null ? !host.absentGroups.contains(replica.groupId) : !link.hasHeardReport)) {
                 return true;
             }
         }
@@ -340,10 +344,14 @@ public final class PeerRouter implements FrameHandler, Transport {
         if (fault == null && replica != null) {
             if (message.senderToken() == 0) {
                 replica.end(host.id);
+                if (host.awaitedTicks > 0) {
+                    host.absentGroups.add(replica.groupId);
+                }
             } else {
                 replica.onLink(host, host.pulse(message.loop()), message.senderToken(), message.receiverToken());
             }
-        } else if (fault == null && !notices.tryTellDissolved(host.id, message.groupId())) {
+        } else if (fault == null
+                && (message.receiverToken() == AWAITED || !notices.tryTellDissolved(host.id, message.groupId()))) {
             host.untoldGroups.addInt(message.groupId());
         }
         return fault;
@@ -405,7 +413,9 @@ public final class PeerRouter implements FrameHandler, Transport {
         sinceBeatNs %= beatNs;
         for (int i = hosts.size() - 1; i >= 0; i--) {
             final PeerHost host = hosts.get(i);
-            host.awaitedTicks = Math.max(0, host.awaitedTicks - (isRecovering() ? 0 : 1));
+            if (!isRecovering()) {
+                host.shortenWait();
+            }
             if (isBeatDue) {
                 codecs.hostBeatOut
                         .wrap(
@@ -454,7 +464,7 @@ public final class PeerRouter implements FrameHandler, Transport {
                         PeerMessage.BLOCK_OFFSET)
                 .loop(loop)
                 .senderToken(replica == null ? 0 : replica.token)
-                .receiverToken(link == null ? 0 : link.peerToken);
+                .receiverToken(link != null ? link.peerToken : replica != null && host.awaitedTicks > 0 ? AWAITED : 0);
         final boolean isSent = codecs.sender.send(this, host.id);
         if (link != null) {
             link.isTold = isSent;

@@ -120,6 +120,19 @@ class PeerRouterTest {
     }
 
     @Test
+    void shouldNotAwaitTheReportOfAHostWithoutTheGroupWhileOtherGroupsStillOpen() {
+        one.router.onRecovering(2 * PeerRouter.LINKS_PER_TICK);
+        connect();
+        one.add(0);
+        assertThat(one.router.awaitsReport(one.groups.get(0).links)).isTrue();
+
+        run(3);
+        assertThat(one.router.awaitsReport(one.groups.get(0).links)).isFalse();
+        assertThat(one.queue).isEmpty();
+        assertThat(two.queue).isEmpty();
+    }
+
+    @Test
     void shouldAnnounceEachCommitOnceAndInTimeHoweverManyWait() {
         addOnBoth(10_000);
         one.groups.values().forEach(group -> group.links.onCommitOwed());
