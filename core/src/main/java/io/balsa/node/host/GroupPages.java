@@ -72,8 +72,7 @@ record GroupPages(Host host, Groups groups, List<Metric> metrics) {
         final long count = groups.all().count();
         final long failed =
                 groups.all().filter(group -> group.failure() != null).count();
-        final long leaderless =
-                groups.all().filter(HostedGroup::lacksLeader).count();
+        final long leaderless = groups.all().filter(HostedGroup::lacksLeader).count();
         final String counts =
                 ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed + obstacles();
         return 2 * (failed + leaderless) > count

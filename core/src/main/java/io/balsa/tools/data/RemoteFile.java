@@ -46,7 +46,8 @@ final class RemoteFile implements ReadOnlyFile {
         try {
             long failedIndex = -1;
             while (true) {
-                final RemoteFile file = new RemoteFile(address, node, node.ask(TIMEOUT).snapshotIndex());
+                final RemoteFile file =
+                        new RemoteFile(address, node, node.ask(TIMEOUT).snapshotIndex());
                 try {
                     file.pieceAt(0);
                     return file;
