@@ -179,7 +179,12 @@ final class CorePace {
         if (!isSettled) {
             return 0;
         }
-        return isResting ? Part.IDLE : isLed ? Math.min(rest.quietTicks(), heartbeatTicks - 1) : election.quietTicks();
+        return isResting ? Part.IDLE : isLed ? Math.min(ledTicks(), heartbeatTicks - 1) : election.quietTicks();
+    }
+
+    /** A follower that cannot rest also wakes up when the lease of its leader no longer binds it. */
+    private long ledTicks() {
+        return mayRest || raft.isLeader() ? rest.quietTicks() : raft.status().quietTicks();
     }
 
     /** Sends the commit index to the resting followers. Returns false if a full queue has refused it. */
