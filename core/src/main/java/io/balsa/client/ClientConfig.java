@@ -185,7 +185,8 @@ public final class ClientConfig {
         return clusterId;
     }
 
-    long requestTimeoutNs() {
+    /** Returns the {@linkplain Builder#requestTimeout request timeout} in nanoseconds. */
+    public long requestTimeoutNs() {
         return requestTimeoutNs;
     }
 

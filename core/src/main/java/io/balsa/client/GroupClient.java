@@ -121,6 +121,11 @@ public final class GroupClient implements AutoCloseable {
         }
     }
 
+    /** Returns whether the calling thread may wait for an answer. The client's thread and the threads of a host in this process must not. */
+    public boolean mayBlock() {
+        return Thread.currentThread() != thread && !config.isOnNodeThread();
+    }
+
     @Nullable
     BalsaClient find(final int groupId) {
         synchronized (clients) {

@@ -79,6 +79,14 @@ public interface DiskStateMachine extends StateMachine {
     }
 
     /**
+     * Returns whether the last {@link #writeBatch} has deleted a large part of the state. The node then takes a snapshot soon, so that the files
+     * of an older one are freed. The answer may differ between nodes.
+     */
+    default boolean hasShrunk() {
+        return false;
+    }
+
+    /**
      * Migrates a service that kept its state in memory: reads a snapshot of that earlier build into the empty state. The node then calls
      * {@link #writeBatch}. A service that has always been on disk does not need this method.
      *

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
@@ -33,6 +34,7 @@ final class CallBatch implements Batch {
     private @Nullable CommittedCommand command;
 
     private boolean isChanging;
+    private int openCursors;
 
     void use(final Database opened) {
         database = opened;
@@ -127,6 +129,22 @@ final class CallBatch implements Batch {
         return view != null
                 ? view.scan(from, untilExclusive, limit)
                 : borrowed().scan(null, from, untilExclusive, limit);
+    }
+
+    @Override
+    public <T extends @Nullable Object> T withCursor(
+            final byte[] from, final byte @Nullable [] untilExclusive, final Function<Cursor, T> reader) {
+        final View view = lateView.get();
+        if (view != null) {
+            return view.withCursor(from, untilExclusive, reader);
+        }
+        final Database open = borrowed();
+        openCursors++;
+        try {
+            return open.withCursor(null, from, untilExclusive, reader);
+        } finally {
+            openCursors--;
+        }
     }
 
     @Override
@@ -236,6 +254,10 @@ final class CallBatch implements Batch {
             throw new IllegalStateException(
                     "only a command, a timer or a session callback may change the state; do not keep the batch");
         }
+        if (openCursors > 0) {
+            throw new IllegalStateException(
+                    "the state is changed while a cursor is open; collect the changes, and make them after withCursor");
+        }
     }
 
     private final class View implements StateReader {
@@ -272,6 +294,12 @@ final class CallBatch implements Batch {
         public List<Map.Entry<byte[], byte[]>> scan(
                 final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
             return source.scan(heldSnapshot(), from, untilExclusive, limit);
+        }
+
+        @Override
+        public <T extends @Nullable Object> T withCursor(
+                final byte[] from, final byte @Nullable [] untilExclusive, final Function<Cursor, T> reader) {
+            return source.withCursor(heldSnapshot(), from, untilExclusive, reader);
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ final class Database {
     private BatchPool.@Nullable Lent batch;
     /** The keys that a split has handed over. The next write deletes them. */
     private GroupCopies.@Nullable Range handedOver;
+
+    /** Whether the space of deleted keys is reclaimed after the next write. */
+    private boolean reclaims;
+
+    private boolean hasShrunk;
 
     private long index;
     private long deletedUntilIndex;
@@ -181,25 +187,45 @@ final class Database {
             final byte[] from,
             final byte @Nullable [] until,
             final BiPredicate<byte[], byte[]> found) {
-        checkIntact();
-        if (until != null && Arrays.compareUnsigned(from, until) >= 0) {
-            return;
-        }
-        final byte[] storedEnd = space.end(until);
-        try (Slice end = storedEnd == null ? null : new Slice(storedEnd);
-                ReadOptions range = Engine.newReading();
-                RocksIterator keys = newIterator(snapshot, end == null ? range : range.setIterateUpperBound(end))) {
-            keys.seek(space.stored(from));
-            while (keys.isValid() && found.test(space.plain(keys.key()), keys.value())) {
-                keys.next();
+        withCursor(snapshot, from, until, keys -> {
+            boolean isOnKey = keys.seek(from);
+            while (isOnKey && found.test(keys.key(), keys.value())) {
+                isOnKey = keys.next();
             }
-            keys.status();
-        } catch (final RocksDBException e) {
-            throw fail(e);
+            return isOnKey;
+        });
+    }
+
+    <T extends @Nullable Object> T withCursor(
+            final @Nullable Snapshot snapshot,
+            final byte[] from,
+            final byte @Nullable [] until,
+            final Function<Cursor, T> reader) {
+        checkIntact();
+        final byte[] first = from.clone();
+        final byte[] last = until == null ? null : Arrays.compareUnsigned(from, until) < 0 ? until.clone() : first;
+        final byte[] storedFirst = space.stored(first);
+        final byte[] storedEnd = space.end(last);
+        try (Slice start = storedFirst.length == 0 ? null : new Slice(storedFirst);
+                Slice end = storedEnd == null ? null : new Slice(storedEnd);
+                ReadOptions range = Engine.newReading();
+                NativeCursor cursor =
+                        new NativeCursor(newIterator(snapshot, range, start, end), space, first, last, this::fail)) {
+            return reader.apply(cursor);
         }
     }
 
-    private RocksIterator newIterator(final @Nullable Snapshot snapshot, final ReadOptions range) {
+    private RocksIterator newIterator(
+            final @Nullable Snapshot snapshot,
+            final ReadOptions range,
+            final @Nullable Slice start,
+            final @Nullable Slice end) {
+        if (start != null) {
+            range.setIterateLowerBound(start);
+        }
+        if (end != null) {
+            range.setIterateUpperBound(end);
+        }
         final RocksIterator written = rocks.newIterator(range.setSnapshot(snapshot));
         return snapshot != null || batch == null
                 ? written
@@ -322,10 +348,20 @@ final class Database {
         rocks.write(engine.writing, unwritten());
         releaseBatch();
         index = newIndex;
-        if (handedOver != null) {
-            handedOver = null;
-            Objects.requireNonNull(shared).reclaimer.mark(space);
+        if ((reclaims || handedOver != null) && shared != null) {
+            shared.reclaimer.mark(space);
         }
+        handedOver = null;
+        hasShrunk = reclaims;
+        reclaims = false;
+    }
+
+    boolean hasShrunk() {
+        return hasShrunk;
+    }
+
+    void reclaimSpace() {
+        reclaims = true;
     }
 
     byte @Nullable [] readRecord(final long fromIndex) {

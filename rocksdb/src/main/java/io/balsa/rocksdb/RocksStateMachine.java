@@ -21,7 +21,8 @@ import org.rocksdb.Options;
  * A state machine that keeps its state in RocksDB. A subclass applies commands to a {@link Batch}, and answers queries. This class writes the
  * batches, takes checkpoints and recovers. {@link TypedRocksStateMachine} does the same with objects instead of buffers.
  *
- * <p>Keep all replicated state in the database. Fields of a subclass are not restored after a restart, and not sent to other nodes.
+ * <p>Keep all replicated state in the database. Fields of a subclass are not restored after a restart, and not sent to other nodes. They may
+ * hold a copy of a part of the database, see {@link #loadCache}.
  *
  * <p>To use timers, declare {@link TimedStateMachine} in the subclass. To use sessions and events, declare {@link SessionStateMachine}. This
  * class has the methods of both interfaces, and calls their overloads with a batch.
@@ -73,6 +74,12 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     protected abstract void query(
             DirectBuffer query, int offset, int length, StateReader state, ResponseWriter response);
 
+    /**
+     * Sets the fields that copy a part of the database. Called whenever the state has changed in another way than by a successful callback:
+     * after it was opened, restored or migrated, and after the changes of a callback were discarded. The default does nothing.
+     */
+    protected void loadCache(final StateReader state) {}
+
     /** Handles an expired timer, see {@link TimedStateMachine#onTimer}. The default does nothing. */
     protected void onTimer(final long timerId, final long expiryMs, final Batch batch) {}
 
@@ -110,6 +117,19 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         calls.later(response, answer);
     }
 
+    /**
+     * Frees the disk space of deleted keys soon. Call it in a command that completes the deletion of a large part of the state. The node
+     * takes a snapshot, and a {@link SharedDatabase} compacts the keys of the group. Replicas need not agree on this call.
+     */
+    protected final void reclaimSpace() {
+        calls.database().reclaimSpace();
+    }
+
+    @Override
+    public final boolean hasShrunk() {
+        return calls.database().hasShrunk();
+    }
+
     /** Returns the state that the running callback got as an argument. Anywhere else, its methods throw an {@link IllegalStateException}. */
     protected final StateReader state() {
         return calls;
@@ -118,13 +138,15 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     @Override
     public final void apply(final CommittedCommand command, final ResponseWriter response) {
         synchronized (calls) {
+            boolean isKept = false;
             calls.begin(command);
             try {
                 apply(command, calls, response);
                 calls.commit();
                 calls.database().afterCommand(command.version());
+                isKept = true;
             } finally {
-                calls.end();
+                endCall(isKept);
             }
         }
     }
@@ -169,17 +191,33 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     @Override
     public final void loadSnapshot(final SnapshotSource source) {
         atomically(() -> calls.database().writeInParts(() -> migrate(source, calls)));
+        reloadCache();
     }
 
     private void atomically(final Runnable call) {
         synchronized (calls) {
+            boolean isKept = false;
             calls.begin(null);
             try {
                 call.run();
                 calls.commit();
+                isKept = true;
             } finally {
-                calls.end();
+                endCall(isKept);
             }
+        }
+    }
+
+    private void endCall(final boolean isKept) {
+        calls.end();
+        if (!isKept) {
+            reloadCache();
+        }
+    }
+
+    private void reloadCache() {
+        synchronized (calls) {
+            loadCache(calls);
         }
     }
 
@@ -244,6 +282,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
                         : new Database(new Engine(folder, memoryBytes, false, this::configure), keys, null));
         stateFolder = folder;
         reserve = new DiskReserve(calls.database().folder().toFile(), System.nanoTime());
+        reloadCache();
         return calls.database().index();
     }
 

@@ -2,6 +2,7 @@ package io.balsa.rocksdb;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,18 @@ public interface StateReader {
      * @param limit maximum number of keys, at least 0
      */
     List<Map.Entry<byte[], byte[]>> scan(byte[] from, byte @Nullable [] untilExclusive, int limit);
+
+    /**
+     * Lends a cursor, which moves through a range in both directions and can skip keys. The state must not change meanwhile.
+     *
+     * @param untilExclusive end of the range; null for no end
+     * @return the result of {@code reader}
+     */
+    default <T extends @Nullable Object> T withCursor(
+            final byte[] from, final byte @Nullable [] untilExclusive, final Function<Cursor, T> reader) {
+        throw new UnsupportedOperationException(
+                "this state has no cursors: class=" + getClass().getName());
+    }
 
     /** Returns the {@linkplain io.balsa.statemachine.Timers#timeMs time of the cluster}, or 0 if the state machine does not use the clock. */
     long timeMs();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The node's side of a {@link DiskStateMachine}: writes the record of each batch, and replays the records at a start. The description of the
  * package explains the order of the steps.
  *
- * <p>Threading: as the state machine. Any thread may call {@link #recordBytes} and {@link #isWritten}.
+ * <p>Threading: as the state machine. Any thread may call {@link #recordBytes}, {@link #shrunkIndex} and {@link #isWritten}.
  */
 public final class DiskState {
     /** Name of the folder of the state, in the data directory. */
@@ -58,6 +58,7 @@ public final class DiskState {
     private long entriesHash;
     private long deletedUntilIndex;
     private volatile long recordBytes;
+    private volatile long shrunkIndex;
     private volatile boolean isWritten = true;
     private @Nullable SingleFinish checkpoint;
 
@@ -202,6 +203,9 @@ public final class DiskState {
         BatchRecord.seal(effects, checksum, identity, writtenIndex + 1, index, entriesHash);
         machine.writeBatch(index, effects.bytes(), 0, effects.position());
         recordBytes = recordBytes() + effects.position();
+        if (machine.hasShrunk()) {
+            shrunkIndex = index;
+        }
         startBatch(index);
     }
 
@@ -215,6 +219,11 @@ public final class DiskState {
     /** Returns the length of the records since the last checkpoint. Only a snapshot lets the node delete them. */
     public long recordBytes() {
         return recordBytes;
+    }
+
+    /** Returns the index of the last batch after which the state {@linkplain DiskStateMachine#hasShrunk had shrunk}, or 0. */
+    public long shrunkIndex() {
+        return shrunkIndex;
     }
 
     /** Returns the length of the state's files at the start, or at the last restore. */

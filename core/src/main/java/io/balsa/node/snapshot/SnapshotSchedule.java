@@ -73,7 +73,15 @@ final class SnapshotSchedule {
     }
 
     private long wantedIndex() {
-        return early != null && early.isDue() ? Math.min(plannedAfter + 1, neededIndex()) : neededIndex();
+        return (early != null && early.isDue()) || hasShrunk()
+                ? Math.min(plannedAfter + 1, neededIndex())
+                : neededIndex();
+    }
+
+    /** Returns whether a new snapshot would free the space of deleted data. */
+    boolean hasShrunk() {
+        final DiskState state = replica.apply().diskState();
+        return state != null && state.shrunkIndex() > plannedAfter && nextIndex != NEVER;
     }
 
     private long neededIndex() {

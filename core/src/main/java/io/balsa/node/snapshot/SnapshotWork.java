@@ -153,7 +153,7 @@ public final class SnapshotWork {
 
     /** Returns false if applying entries up to this index cannot have made a snapshot due. */
     public boolean mayBeDue(final long appliedIndex) {
-        return appliedIndex >= dueIndex;
+        return appliedIndex >= dueIndex || schedule.hasShrunk();
     }
 
     private void plan() {
