@@ -189,6 +189,11 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
+        <artifactId>balsa-ranges</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
         <artifactId>balsa-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

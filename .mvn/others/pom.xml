@@ -33,6 +33,7 @@
         <module>../../simulator</module>
         <module>../../testkit</module>
         <module>../../rocksdb</module>
+        <module>../../ranges</module>
         <module>../../examples</module>
         <module>../../protobuf</module>
         <module>../../codecs</module>

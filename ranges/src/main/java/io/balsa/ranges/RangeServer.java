@@ -1,0 +1,104 @@
+package io.balsa.ranges;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.RaftHost;
+import io.balsa.ranges.client.ConnectedGroups;
+import io.balsa.ranges.keeper.Keeper;
+import io.balsa.ranges.keeper.KeeperRules;
+import io.balsa.ranges.server.Founding;
+import io.balsa.ranges.server.HostSettings;
+import io.balsa.ranges.server.Machines;
+import io.balsa.rocksdb.SharedDatabase;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+
+/**
+ * One host of the range store, in this process. The first three hosts of {@link NodeConfig#members} found the store when all members run.
+ *
+ * <p>Threading: any thread.
+ */
+public final class RangeServer implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger("io.balsa.ranges");
+
+    private final SharedDatabase database;
+    private final RaftHost host;
+    private final ConnectedGroups groups;
+    private final Keeper keeper;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final Thread thread = new Thread(this::keep, "balsa-ranges-keeper");
+
+    private RangeServer(final SharedDatabase database, final NodeConfig config, final RangeSettings settings) {
+        this.database = database;
+        final Machines machines = new Machines(database);
+        host = RaftHost.launch(HostSettings.adapt(config), machines::create);
+        groups = new ConnectedGroups(ClientConfig.of(host));
+        keeper = new Keeper(
+                groups,
+                machines.on(host),
+                new KeeperRules(
+                        settings.splitBytes(),
+                        settings.splitRate(),
+                        TimeUnit.MILLISECONDS.toNanos(settings.quietMs())));
+    }
+
+    /**
+     * Opens the data directory and the ports, and starts the host. Returns without waiting for the other hosts.
+     *
+     * @param config the settings of the host; the limits for commands and responses are raised to what the store needs
+     * @throws IOException if the database cannot be opened
+     */
+    public static RangeServer launch(final NodeConfig config, final RangeSettings settings) throws IOException {
+        final SharedDatabase database =
+                SharedDatabase.open(config.dataDirectory().resolve("rocksdb"), settings.memoryBytes());
+        try {
+            final RangeServer server = new RangeServer(database, config, settings);
+            server.thread.start();
+            return server;
+        } catch (final RuntimeException | Error e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    /** Returns the host, for its status and its metrics, and for clients in this process. Do not create or remove its groups. */
+    public RaftHost host() {
+        return host;
+    }
+
+    private void keep() {
+        final Founding founding = new Founding(host);
+        String awaited = "";
+        try {
+            do {
+                try {
+                    final String before = awaited;
+                    awaited = awaited == null ? null : founding.advance();
+                    if (awaited != null && !awaited.equals(before)) {
+                        LOG.log(Level.INFO, awaited);
+                    }
+                    keeper.tick();
+                } catch (final RuntimeException e) {
+                    LOG.log(Level.WARNING, "the keeper tries again after an error", e);
+                }
+            } while (host.failure() == null && !closing.await(Keeper.TICK_NS, TimeUnit.NANOSECONDS));
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Hands over the groups that this host leads, and closes it. */
+    @Override
+    public void close() {
+        closing.countDown();
+        try {
+            thread.join();
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        CloseHelper.closeAll(groups, host, database);
+    }
+}

@@ -1,0 +1,120 @@
+package io.balsa.ranges;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
+import io.balsa.client.IndeterminateOutcomeException;
+import io.balsa.ranges.client.ConnectedGroups;
+import io.balsa.ranges.client.StoreClient;
+import io.balsa.ranges.protocol.Key;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client of the range store: sorted keys with values, and strictly serializable transactions over any of them.
+ *
+ * <pre>{@code
+ * try (RangeStore store = RangeStore.open("a:8001,b:8001")) {
+ *     store.run(tx -> {                 // may run again; commits once
+ *         tx.put(to, tx.get(from));
+ *         tx.delete(from);
+ *         return null;
+ *     });
+ * }
+ * }</pre>
+ *
+ * <p>Threading: any thread; one client serves a whole process. The futures complete on a thread of the client, where code must not block.
+ */
+public final class RangeStore implements AutoCloseable {
+    /** Length of the longest key. */
+    public static final int MAX_KEY_BYTES = Key.MAX_BYTES;
+
+    /** Length of the longest value. */
+    public static final int MAX_VALUE_BYTES = 256 << 10;
+
+    /** Most bytes of a transaction that writes: its keys and values, the keys of its gets, the bounds of its scans, and up to 8 for each. */
+    public static final int MAX_TRANSACTION_BYTES = 1_000_000;
+
+    /** Longest time of one run of a function, in milliseconds. */
+    public static final int MAX_TRANSACTION_MS = 5_000;
+
+    private static final long CLOSE_MS = 1_000;
+
+    private final ConnectedGroups groups;
+    private final StoreClient client;
+
+    private RangeStore(final ClientConfig config) {
+        groups = new ConnectedGroups(config);
+        client = new StoreClient(groups, groups::mayBlock);
+    }
+
+    /**
+     * Creates a client with default settings. It connects at the first request.
+     *
+     * @param hosts client addresses of some hosts, {@code host:port,host:port}
+     */
+    public static RangeStore open(final String hosts) {
+        return open(ClientConfig.of(hosts));
+    }
+
+    /** Creates a client, which connects at the first request. For a host in this process, pass {@code ClientConfig.of(server.host())}. */
+    public static RangeStore open(final ClientConfig config) {
+        return new RangeStore(config);
+    }
+
+    /**
+     * Runs a function as a transaction, on the calling thread. The transaction takes effect at one moment during this call, as if no other
+     * ran. After a conflict or a fault, the function runs again, so it must have no other effects. It commits at most once.
+     *
+     * <p>If the function throws an exception, nothing is written, and this method throws it. Even a run that does not commit reads a
+     * consistent state.
+     *
+     * @return the result of the run that has committed
+     * @throws IndeterminateOutcomeException if the transaction may or may not be committed. This happens only if the client closes, or cannot
+     *     reach a majority of the register for four request timeouts
+     * @throws ClientException for any other failure, such as a {@link LimitExceededException}; nothing was written
+     */
+    public <T extends @Nullable Object> T run(final Function<Transaction, T> function) {
+        return client.run(function);
+    }
+
+    /** Like {@link #run}, but does not wait. The function runs on a thread of the client, so it may only use the reads that do not wait. */
+    public <T extends @Nullable Object> CompletableFuture<T> runAsync(
+            final Function<Transaction, CompletableFuture<T>> function) {
+        return client.runAsync(function);
+    }
+
+    /** Returns the current value of a key, or null. This is a transaction of one read, and usually needs only one request. */
+    public byte @Nullable [] get(final byte[] key) {
+        return client.await(() -> getAsync(key));
+    }
+
+    /** Like {@link #get}, but does not wait. */
+    public CompletableFuture<byte @Nullable []> getAsync(final byte[] key) {
+        return client.getAsync(key);
+    }
+
+    /** Returns the store as it is now, for as long as the caller needs. */
+    public Snapshot snapshot() {
+        return client.await(client::snapshotAsync);
+    }
+
+    /** Returns all ranges, in the order of their keys. */
+    public List<RangeStatus> ranges() {
+        return client.await(client::rangesAsync);
+    }
+
+    /** Waits up to a second until the locks of ended transactions are gone, and closes the connections. Running calls fail. */
+    @Override
+    public void close() {
+        if (groups.mayBlock()) {
+            client.cleanUp()
+                    .completeOnTimeout(null, CLOSE_MS, TimeUnit.MILLISECONDS)
+                    .exceptionally(leftToKeeper -> null)
+                    .join();
+        }
+        groups.close();
+    }
+}

@@ -1,0 +1,163 @@
+package io.balsa.ranges.client;
+
+import io.balsa.client.ClientException;
+import io.balsa.ranges.RangeStatus;
+import io.balsa.ranges.RangeStore;
+import io.balsa.ranges.Snapshot;
+import io.balsa.ranges.Transaction;
+import io.balsa.ranges.protocol.Key;
+import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.RangeOperation;
+import io.balsa.ranges.protocol.Read;
+import io.balsa.ranges.protocol.Route;
+import io.balsa.ranges.protocol.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The inside of a {@link RangeStore}. Only {@link #await} and {@link #run} block. Threading: any thread. */
+public final class StoreClient {
+    final Groups groups;
+    final RegisterClient register;
+    final Router router;
+    final VersionReader reader;
+    final KeyQueues queues;
+
+    private final BooleanSupplier mayBlock;
+    private final Set<CompletableFuture<?>> background = ConcurrentHashMap.newKeySet();
+
+    /** @param mayBlock says whether the calling thread may wait for an answer */
+    public StoreClient(final Groups groups, final BooleanSupplier mayBlock) {
+        this.groups = groups;
+        this.mayBlock = mayBlock;
+        register = new RegisterClient(groups);
+        router = new Router(groups, register);
+        reader = new VersionReader(router, register);
+        queues = new KeyQueues(groups);
+    }
+
+    public <T extends @Nullable Object> CompletableFuture<T> runAsync(
+            final Function<Transaction, CompletableFuture<T>> function) {
+        return Call.run(this, function);
+    }
+
+    /** Runs the function on the calling thread. An interrupt prevents further attempts, but the caller still learns the outcome. */
+    public <T extends @Nullable Object> T run(final Function<Transaction, T> function) {
+        checkMayBlock();
+        final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+        final CompletableFuture<T> result = runAsync(transaction -> CompletableFuture.supplyAsync(
+                () -> {
+                    if (Thread.currentThread().isInterrupted()) {
+                        throw new ClientException("the transaction was not committed: the thread is interrupted");
+                    }
+                    return function.apply(transaction);
+                },
+                tasks::add));
+        Futures.ignore(result.whenComplete((value, error) -> tasks.add(() -> {})));
+        while (!result.isDone()) {
+            take(tasks).run();
+        }
+        return await(() -> result);
+    }
+
+    private static Runnable take(final BlockingQueue<Runnable> tasks) {
+        try {
+            return tasks.take();
+        } catch (final InterruptedException e) {
+            try {
+                return take(tasks);
+            } finally {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** A key without a lock has its newest version in its range, so this usually needs no register. */
+    public CompletableFuture<byte @Nullable []> getAsync(final byte[] key) {
+        final Key checked = Arguments.key(key);
+        return Futures.then(
+                reader.read(Span.of(checked), false, 1, Read.NEWEST),
+                found -> CompletableFuture.completedFuture(found.get(checked)),
+                error -> error instanceof TooOld ? getAsync(checked.bytes()) : CompletableFuture.failedFuture(error));
+    }
+
+    public CompletableFuture<Snapshot> snapshotAsync() {
+        return PinnedSnapshot.open(this);
+    }
+
+    public CompletableFuture<List<RangeStatus>> rangesAsync() {
+        final List<RangeStatus> ranges = new ArrayList<>();
+        final Key[] next = {Key.FIRST};
+        return Futures.repeat(() -> router.lookUp(next[0]).thenCompose(routes -> {
+                    final List<CompletableFuture<RangeStatus>> asked = routes.stream()
+                            .filter(route -> next[0].isBelow(route.span().until()))
+                            .map(this::statusOf)
+                            .toList();
+                    next[0] = routes.get(routes.size() - 1).span().until();
+                    return Futures.all(asked).thenApply(none -> {
+                        asked.forEach(status -> ranges.add(status.join()));
+                        return !next[0].isEnd();
+                    });
+                }))
+                .thenApply(none -> ranges);
+    }
+
+    private CompletableFuture<RangeStatus> statusOf(final Route route) {
+        final byte[] from = route.span().from().bytes().clone();
+        final byte[] until = route.span().until().isEnd()
+                ? null
+                : route.span().until().bytes().clone();
+        return groups.query(route.groupId(), Out.of(RangeOperation.SIZE).toBytes())
+                .thenApply(bytes -> Router.Reply.of(bytes).body())
+                .handle((in, error) -> error == null
+                        ? new RangeStatus(route.groupId(), from, until, in.number(), in.number(), in.integer(), "")
+                        : new RangeStatus(
+                                route.groupId(),
+                                from,
+                                until,
+                                0,
+                                0,
+                                0,
+                                String.valueOf(Futures.causeOf(error).getMessage())));
+    }
+
+    /** Keeps track of work whose failure a keeper makes up for. */
+    void inBackground(final CompletableFuture<?> work) {
+        background.add(work);
+        Futures.ignore(work.whenComplete((result, error) -> background.remove(work)));
+    }
+
+    /** Completes when the locks and records of the ended calls are gone. */
+    public CompletableFuture<Void> cleanUp() {
+        return Futures.all(List.copyOf(background)).thenCompose(none -> register.flushReleases());
+    }
+
+    /** Sends a request and waits for its answer, which comes or fails within a few request timeouts. */
+    public <T extends @Nullable Object> T await(final Supplier<CompletableFuture<T>> request) {
+        checkMayBlock();
+        try {
+            return request.get().join();
+        } catch (final CompletionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private void checkMayBlock() {
+        if (!mayBlock.getAsBoolean()) {
+            throw new IllegalStateException(
+                    "a blocking call is not allowed on a thread of the client or of a host; use the async method there");
+        }
+    }
+}

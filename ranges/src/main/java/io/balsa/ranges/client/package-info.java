@@ -1,0 +1,17 @@
+/**
+ * The client, which runs the protocol of a transaction. Apart from the blocking fronts, it is a chain of futures without a thread of its own.
+ *
+ * <pre>
+ *   StoreClient      the entry
+ *   Call             runs a function until it commits; KeyQueues orders the calls that lose
+ *   Attempt          one run: reads at a version with the VersionReader, and collects writes
+ *   Committer        prepare, commit, finish
+ *   Router           finds the range of a key
+ *   RegisterClient   shares queries for the version, and collects releases
+ *   Groups           the cluster and the clock
+ * </pre>
+ */
+@NullMarked
+package io.balsa.ranges.client;
+
+import org.jspecify.annotations.NullMarked;

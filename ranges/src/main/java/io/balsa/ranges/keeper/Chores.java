@@ -1,0 +1,135 @@
+package io.balsa.ranges.keeper;
+
+import io.balsa.ranges.client.Futures;
+import io.balsa.ranges.client.Groups;
+import io.balsa.ranges.client.RegisterClient;
+import io.balsa.ranges.client.Router;
+import io.balsa.ranges.protocol.Change;
+import io.balsa.ranges.protocol.Commit;
+import io.balsa.ranges.protocol.In;
+import io.balsa.ranges.protocol.Key;
+import io.balsa.ranges.protocol.Lock;
+import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.RangeOperation;
+import io.balsa.ranges.protocol.RegisterOperation;
+import io.balsa.ranges.protocol.Status;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Does each {@link Chore} from its first request to its last. A chore may fail at any step, and another keeper may do the same one at the same
+ * time: each step can be repeated, and none is undone.
+ *
+ * <p>Threading: any thread.
+ */
+final class Chores {
+    private final Groups groups;
+    private final RegisterClient register;
+    private final Router router;
+    private final Consumer<Chore> onDone;
+
+    Chores(final Groups groups, final Consumer<Chore> onDone) {
+        this.groups = groups;
+        this.onDone = onDone;
+        register = new RegisterClient(groups);
+        router = new Router(groups, register);
+    }
+
+    RegisterClient register() {
+        return register;
+    }
+
+    CompletableFuture<Void> splitInHalf(final int groupId) {
+        return groups.query(groupId, Out.of(RangeOperation.MIDDLE).toBytes())
+                .thenApply(Router.Reply::of)
+                .thenCompose(reply -> reply.status() == Status.OK
+                        ? split(groupId, reply.body().key())
+                        : Futures.done());
+    }
+
+    CompletableFuture<Void> split(final int groupId, final Key key) {
+        return begin(Out.of(RegisterOperation.BEGIN_SPLIT).number(groupId).key(key));
+    }
+
+    CompletableFuture<Void> merge(final int groupId, final Key start) {
+        return begin(Out.of(RegisterOperation.BEGIN_MERGE).number(groupId).key(start));
+    }
+
+    private CompletableFuture<Void> begin(final Out request) {
+        return register.command(request)
+                .thenCompose(in -> Futures.all(
+                        in.list(Change::read).stream().map(this::complete).toList()));
+    }
+
+    CompletableFuture<Void> complete(final Change change) {
+        if (change.isSplit()) {
+            return send(change.leftGroupId(), change.writeTo(Out.of(RangeOperation.SPLIT)))
+                    .thenCompose(reply -> end(change, true));
+        }
+        return send(change.rightGroupId(), change.writeTo(Out.of(RangeOperation.FREEZE)))
+                .thenCompose(frozen -> frozen.status() != Status.OK
+                        ? end(change, false)
+                        : send(
+                                        change.leftGroupId(),
+                                        change.writeTo(Out.of(RangeOperation.ABSORB))
+                                                .bytes(frozen.body().bytes()))
+                                .thenCompose(reply -> end(change, true)));
+    }
+
+    private CompletableFuture<Void> end(final Change change, final boolean hasHappened) {
+        return register.command(
+                        Out.of(RegisterOperation.END_CHANGE).number(change.id()).flag(hasHappened))
+                .thenRun(() -> {
+                    if (hasHappened) {
+                        onDone.accept(change.isSplit() ? Chore.SPLIT : Chore.MERGE);
+                    }
+                    if (hasHappened && !change.isSplit()) {
+                        groups.forget(change.rightGroupId());
+                    }
+                });
+    }
+
+    /** Deletes old versions, unless the horizon is still at {@code sweptHorizon}. Returns the horizon. */
+    CompletableFuture<Long> sweep(final int groupId, final long sweptHorizon) {
+        return register.command(Out.of(RegisterOperation.HORIZON))
+                .thenApply(In::number)
+                .thenCompose(horizon -> horizon <= sweptHorizon
+                        ? CompletableFuture.completedFuture(horizon)
+                        : Futures.repeat(() -> send(
+                                                groupId,
+                                                Out.of(RangeOperation.SWEEP).number(horizon))
+                                        .thenApply(reply -> reply.status() == Status.OK
+                                                && reply.body().flag()))
+                                .thenApply(none -> {
+                                    onDone.accept(Chore.SWEEP);
+                                    return horizon;
+                                }));
+    }
+
+    /** A record outlives its locks, so a lock whose attempt is forgotten was not committed. */
+    CompletableFuture<Void> settle(final Lock lock) {
+        return register.settle(lock.id())
+                .thenCompose(version -> router.finish(
+                        lock.id(),
+                        version == Commit.FORGOTTEN ? Commit.NONE : version,
+                        lock.footprint().hull()))
+                .thenRun(() -> onDone.accept(Chore.SETTLE));
+    }
+
+    CompletableFuture<Router.Reply> dropClaim(final int groupId, final Lock claim) {
+        return send(groupId, Out.of(RangeOperation.DROP_CLAIM).id(claim.call()).id(claim.id()));
+    }
+
+    CompletableFuture<Void> finish(final Commit commit) {
+        return Futures.all(commit.spans().stream()
+                        .map(span -> router.finish(commit.id(), commit.version(), span))
+                        .toList())
+                .thenCompose(none ->
+                        register.command(Out.of(RegisterOperation.FINISHED).id(commit.id())))
+                .thenRun(() -> onDone.accept(Chore.FINISH));
+    }
+
+    private CompletableFuture<Router.Reply> send(final int groupId, final Out command) {
+        return groups.command(groupId, command.toBytes()).thenApply(Router.Reply::of);
+    }
+}

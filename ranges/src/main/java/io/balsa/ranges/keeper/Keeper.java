@@ -1,0 +1,176 @@
+package io.balsa.ranges.keeper;
+
+import io.balsa.client.ClientException;
+import io.balsa.client.RequestRejectedException;
+import io.balsa.ranges.client.Futures;
+import io.balsa.ranges.client.Groups;
+import io.balsa.ranges.protocol.Change;
+import io.balsa.ranges.protocol.Commit;
+import io.balsa.ranges.protocol.In;
+import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.RegisterOperation;
+import io.balsa.ranges.protocol.Route;
+import io.balsa.ranges.range.Range;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keeper of one host. It looks after the ranges that the host leads, and after the register if the host leads that. No safety depends on
+ * that leadership: two keepers that do the same chore only waste work.
+ *
+ * <p>Threading: one thread calls {@link #tick}. Any thread may call {@link #count}.
+ */
+public final class Keeper {
+    public static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** A client or another keeper has this long to complete its own commit or change. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long REMOVAL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final int MAX_ASKED_GROUPS = 50_000;
+
+    /** Splits, merges and sweeps read whole ranges, so only a few run at a time. */
+    private static final int MAX_RUNNING = 4;
+
+    private static final System.Logger LOG = System.getLogger("io.balsa.ranges");
+
+    /** What a keeper needs from its host. */
+    public interface Host {
+        /** Returns the ids of the host's groups. */
+        int[] groups();
+
+        boolean leads(int groupId);
+
+        /** Returns the state machine of a range, or null if the host has none. */
+        @Nullable
+        Range range(int groupId);
+
+        /** Deletes the host's replica of a group. */
+        CompletableFuture<?> remove(int groupId);
+    }
+
+    private final Groups groups;
+    private final Host host;
+    private final KeeperRules rules;
+    private final Chores chores;
+    private final AtomicLongArray counts = new AtomicLongArray(Chore.values().length);
+    private final Overdue<Commit> commits = new Overdue<>();
+    private final Overdue<Change> changes = new Overdue<>();
+    private Map<Integer, RangeWatch> watches = Map.of();
+    private CompletableFuture<In> registerWork = CompletableFuture.failedFuture(new IllegalStateException());
+    private CompletableFuture<?> removal = Futures.done();
+    private long removalNs;
+
+    public Keeper(final Groups groups, final Host host, final KeeperRules rules) {
+        this.groups = groups;
+        this.host = host;
+        this.rules = rules;
+        chores = new Chores(groups, chore -> counts.incrementAndGet(chore.ordinal()));
+        removalNs = groups.nanoTime();
+    }
+
+    /** Returns how often this keeper has completed a chore. */
+    public long count(final Chore chore) {
+        return counts.get(chore.ordinal());
+    }
+
+    /** Starts the chores that are due. Call it every {@link #TICK_NS}. */
+    public void tick() {
+        final long nowNs = groups.nanoTime();
+        final int[] groupIds = host.groups();
+        watchLedRanges(groupIds, nowNs);
+        for (final RangeWatch watch : watches.values()) {
+            watch.clearLocks(chores, Keeper::reported, nowNs);
+            watch.measureLoad(nowNs);
+        }
+        start(watch -> watch.reshape(chores, nowNs));
+        start(watch -> watch.sweep(chores, nowNs));
+        if (registerWork.isDone() && host.leads(Route.REGISTER_GROUP)) {
+            watchRegister(nowNs);
+        }
+        if (removal.isDone() && groupIds.length > 0 && nowNs - removalNs >= REMOVAL_INTERVAL_NS) {
+            removalNs = nowNs;
+            removal = reported(removeEnded(groupIds));
+        }
+    }
+
+    private void watchLedRanges(final int[] groupIds, final long nowNs) {
+        final Map<Integer, RangeWatch> led = new LinkedHashMap<>();
+        for (final int groupId : groupIds) {
+            final Range range = host.range(groupId);
+            if (range != null && host.leads(groupId)) {
+                final RangeWatch known = watches.get(groupId);
+                led.put(
+                        groupId,
+                        known != null && known.watches(range) ? known : new RangeWatch(groupId, range, rules, nowNs));
+            }
+        }
+        watches = led;
+    }
+
+    /** Begins at a random range, so that none waits for ever. */
+    private void start(final Function<RangeWatch, @Nullable CompletableFuture<?>> chore) {
+        final List<RangeWatch> idle = new ArrayList<>(watches.values());
+        idle.removeIf(RangeWatch::isWorking);
+        int running = watches.size() - idle.size();
+        Collections.rotate(idle, (int) groups.random());
+        for (int i = 0; i < idle.size() && running < MAX_RUNNING; i++) {
+            final CompletableFuture<?> work = chore.apply(idle.get(i));
+            if (work != null) {
+                Futures.ignore(reported(work));
+                running++;
+            }
+        }
+    }
+
+    private void watchRegister(final long nowNs) {
+        long lastVersion = 0;
+        if (!registerWork.isCompletedExceptionally()) {
+            final In work = registerWork.join();
+            lastVersion = work.number();
+            for (final Commit commit : work.list(Commit::read)) {
+                commits.see(commit, nowNs, PATIENCE_NS, () -> reported(chores.finish(commit)));
+            }
+            for (final Change change : work.list(Change::read)) {
+                changes.see(change, nowNs, PATIENCE_NS, () -> reported(chores.complete(change)));
+            }
+            commits.endRound();
+            changes.endRound();
+        }
+        registerWork = chores.register().query(Out.of(RegisterOperation.WORK).number(lastVersion));
+    }
+
+    /** Each host removes its own replicas of merged ranges, so this needs no rights on other hosts, and covers a host that was down. */
+    private CompletableFuture<?> removeEnded(final int[] groupIds) {
+        final List<Integer> asked =
+                new ArrayList<>(Arrays.stream(groupIds).boxed().toList());
+        Collections.rotate(asked, (int) groups.random());
+        return chores.register()
+                .query(Out.of(RegisterOperation.ENDED)
+                        .list(asked.subList(0, Math.min(asked.size(), MAX_ASKED_GROUPS)), Out::integer))
+                .thenCompose(in -> Futures.all(
+                        in.list(In::integer).stream().map(host::remove).toList()));
+    }
+
+    /** Each chore is tried again. Faults of the cluster are expected, and the status of the hosts shows them. */
+    private static CompletableFuture<?> reported(final CompletableFuture<?> work) {
+        return work.whenComplete((result, error) -> {
+            if (error != null) {
+                final Throwable cause = Futures.causeOf(error);
+                final boolean isExpected =
+                        cause instanceof ClientException && !(cause instanceof RequestRejectedException);
+                LOG.log(isExpected ? Level.DEBUG : Level.WARNING, () -> "a chore of the keeper has failed: " + cause);
+            }
+        });
+    }
+}

@@ -1,0 +1,142 @@
+package io.balsa.ranges.keeper;
+
+import io.balsa.ranges.client.Futures;
+import io.balsa.ranges.protocol.Id;
+import io.balsa.ranges.protocol.Key;
+import io.balsa.ranges.protocol.Lock;
+import io.balsa.ranges.protocol.Route;
+import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.range.Head;
+import io.balsa.ranges.range.Locks;
+import io.balsa.ranges.range.Range;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which chores one range needs, while its leader is on this host. Threading: the keeper. */
+final class RangeWatch {
+    /** A lock is settled after this time if another attempt needs its keys. */
+    private static final long BLOCKING_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Any other lock is settled when its attempt can no longer commit. */
+    private static final long ABANDONED_NS = TimeUnit.SECONDS.toNanos(6);
+
+    /** Least time between two sweeps, and between two tries to split or merge a range that has not changed. */
+    private static final long AGAIN_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** A sweep reads the whole range. So it is due when a quarter is old, or when a smaller share has been old for a long time. */
+    private static final int OLD_SHARE = 4;
+
+    private static final long CHEAP_SWEEP_BYTES = 64 << 10;
+    private static final double OLD_SHARE_SECONDS = 600;
+    private static final int SWEEPS_PER_REPEAT = 10;
+    private static final int QUIET_RATE_SHARE = 20;
+
+    private final int groupId;
+    private final Range range;
+    private final KeeperRules rules;
+    private final Overdue<Id> locks = new Overdue<>();
+    private final Overdue<Id> claims = new Overdue<>();
+    private CompletableFuture<?> work = Futures.done();
+    private Span triedSpan = Span.NONE;
+    private long triedNs;
+    private long sweptNs;
+    private volatile long sweptHorizon;
+    private int sweeps;
+    private long countedNs;
+    private long countedRequests;
+    private long busySinceNs;
+    private long quietSinceNs;
+
+    RangeWatch(final int groupId, final Range range, final KeeperRules rules, final long nowNs) {
+        this.groupId = groupId;
+        this.range = range;
+        this.rules = rules;
+        countedRequests = range.load().requests();
+        triedNs = nowNs;
+        sweptNs = nowNs;
+        countedNs = nowNs;
+        busySinceNs = nowNs;
+        quietSinceNs = nowNs;
+    }
+
+    boolean watches(final Range other) {
+        return range.equals(other);
+    }
+
+    boolean isWorking() {
+        return !work.isDone();
+    }
+
+    void clearLocks(final Chores chores, final UnaryOperator<CompletableFuture<?>> reported, final long nowNs) {
+        for (final Locks.Held held : range.locks().locks()) {
+            final long patienceNs = held.isInTheWay() ? BLOCKING_NS : ABANDONED_NS;
+            locks.see(held.lock().id(), nowNs, patienceNs, () -> reported.apply(chores.settle(held.lock())));
+        }
+        for (final Locks.Held held : range.locks().claims()) {
+            final Lock claim = held.lock();
+            final long patienceNs = TimeUnit.MILLISECONDS.toNanos(claim.claimMs());
+            claims.see(claim.id(), nowNs, patienceNs, () -> reported.apply(chores.dropClaim(groupId, claim)));
+        }
+        locks.endRound();
+        claims.endRound();
+    }
+
+    void measureLoad(final long nowNs) {
+        if (nowNs - countedNs < TimeUnit.SECONDS.toNanos(1)) {
+            return;
+        }
+        final long requests = range.load().requests();
+        final double rate = (requests - countedRequests) * 1e9 / (nowNs - countedNs);
+        busySinceNs = rate > rules.splitRate() ? busySinceNs : nowNs;
+        quietSinceNs = rate * QUIET_RATE_SHARE < rules.splitRate() ? quietSinceNs : nowNs;
+        countedNs = nowNs;
+        countedRequests = requests;
+    }
+
+    /** Starts a split or a merge if one is due, and returns it. */
+    @Nullable
+    CompletableFuture<?> reshape(final Chores chores, final long nowNs) {
+        final Head head = range.head();
+        if (head.isFrozen() || (head.span().equals(triedSpan) && nowNs - triedNs < AGAIN_NS)) {
+            return null;
+        }
+        final Key busyMiddle =
+                countedNs - busySinceNs >= rules.quietNs() / 3 ? range.load().middle(head.span()) : null;
+        if (head.bytes() > rules.splitBytes()) {
+            work = chores.splitInHalf(groupId);
+        } else if (busyMiddle != null) {
+            busySinceNs = countedNs;
+            work = chores.split(groupId, busyMiddle);
+        } else if (head.bytes() <= rules.mergeBytes()
+                && countedNs - quietSinceNs >= rules.quietNs()
+                && groupId != Route.FIRST_GROUP) {
+            work = chores.merge(groupId, head.span().from());
+        } else {
+            return null;
+        }
+        triedSpan = head.span();
+        triedNs = nowNs;
+        return work;
+    }
+
+    /** Starts a sweep if one is due, and returns it. */
+    @Nullable
+    CompletableFuture<?> sweep(final Chores chores, final long nowNs) {
+        final Head head = range.head();
+        final long sinceNs = nowNs - sweptNs;
+        if (head.oldBytes() == 0
+                || head.isFrozen()
+                || sinceNs < AGAIN_NS
+                || ((head.oldBytes() + CHEAP_SWEEP_BYTES) * OLD_SHARE < head.liveBytes()
+                        && head.oldBytes() * (sinceNs / 1e9) < head.liveBytes() * OLD_SHARE_SECONDS)) {
+            return null;
+        }
+        sweptNs = nowNs;
+        // A late finish, a merge or an interrupted sweep can leave rows below the horizon. So it repeats at times.
+        final long skipped = ++sweeps % SWEEPS_PER_REPEAT == 0 ? -1 : sweptHorizon;
+        work = chores.sweep(groupId, skipped).thenAccept(horizon -> sweptHorizon = horizon);
+        return work;
+    }
+}

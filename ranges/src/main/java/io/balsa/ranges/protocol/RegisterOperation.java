@@ -1,0 +1,55 @@
+package io.balsa.ranges.protocol;
+
+/** Begins each request to the register. The position of a constant is its code. An arrow leads to the answer. */
+public enum RegisterOperation {
+    /** Query &rarr; the version of the last commit. */
+    VERSION,
+
+    /** Query: version, ids &rarr; the ids with a record at or below the version. */
+    COMMITTED,
+
+    /** Query: key, or null for the end &rarr; the {@link Route}s around it, in order. */
+    ROUTES,
+
+    /** Query: version &rarr; the current version, some unfinished {@link Commit}s at or below the given one, and some open {@link Change}s. */
+    WORK,
+
+    /** Query: group ids &rarr; those of ranges that were merged away. */
+    ENDED,
+
+    /** Id, spans, ids to release &rarr; the version, or {@link Commit#NONE} if the attempt is too old or settled. */
+    COMMIT,
+
+    /** Ids whose callers know the outcome, and whose locks are gone. Deletes their records. */
+    RELEASE,
+
+    /** Id &rarr; its version, {@link Commit#NONE} or {@link Commit#FORGOTTEN}. The attempt cannot commit afterwards. */
+    SETTLE,
+
+    /** Id of a commit whose locks a keeper has finished. Only its version is kept, for its caller. */
+    FINISHED,
+
+    /** Nonce, whether a version follows, version &rarr; whether it is pinned, and the version. Without one, pins the current version. */
+    PIN,
+
+    /** Id of a pin. */
+    UNPIN,
+
+    /** &rarr; the horizon. It is a command, so that the register's time advances. */
+    HORIZON,
+
+    /** Group id, key &rarr; a list with the {@link Change}, or an empty one. */
+    BEGIN_SPLIT,
+
+    /** Group id, the start of its span &rarr; as for a split. */
+    BEGIN_MERGE,
+
+    /** Id of a change, whether it has happened. */
+    END_CHANGE;
+
+    private static final RegisterOperation[] ALL = values();
+
+    public static RegisterOperation read(final In in) {
+        return in.code(ALL);
+    }
+}

@@ -1,0 +1,102 @@
+package io.balsa.ranges;
+
+import static io.balsa.ranges.Texts.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Ranges on three real hosts manage themselves. */
+@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+class GrowthTest {
+    private static final int KEYS = 400;
+    private static final int VALUE_BYTES = 60_000;
+
+    @TempDir
+    Path folder;
+
+    private static void until(final BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertThat(Thread.interrupted()).as("interrupted by the timeout").isFalse();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+        }
+    }
+
+    private static void writeEach(
+            final RangeStore store, final IntPredicate keys, final BiConsumer<Transaction, byte[]> write) {
+        IntStream.range(0, KEYS)
+                .filter(keys)
+                .forEach(i -> store.run(tx -> {
+                    write.accept(tx, bytes(1000 + i));
+                    return null;
+                }));
+    }
+
+    private static long bytesOutsideTheLog(final File file) {
+        final File[] files = file.listFiles(child -> !child.getName().equals("loops"));
+        return files == null
+                ? file.length()
+                : Arrays.stream(files).mapToLong(GrowthTest::bytesOutsideTheLog).sum();
+    }
+
+    @Test
+    void shouldSplitAndThenFreeTheSpaceOfDeletedData() throws IOException {
+        final Random random = new Random(1);
+        try (LocalStore hosts = new LocalStore(folder, 3, new RangeSettings(16 << 20, 8 << 20, 1_000_000, 1_000));
+                RangeStore store = hosts.open()) {
+            writeEach(store, i -> true, (tx, key) -> {
+                final byte[] value = new byte[VALUE_BYTES];
+                random.nextBytes(value);
+                tx.put(key, value);
+            });
+            until(() -> store.ranges().stream().allMatch(range -> range.liveBytes() <= 8 << 20));
+            assertThat(store.ranges()).hasSizeGreaterThan(2);
+
+            // A tenth stays in each range, so no merge frees this space.
+            writeEach(store, i -> i % 10 != 0, Transaction::delete);
+            until(() -> store.ranges().stream().allMatch(range -> range.oldBytes() == 0));
+            until(() -> bytesOutsideTheLog(hosts.folderOf(3).toFile()) < KEYS * VALUE_BYTES / 3);
+
+            writeEach(store, i -> i % 200 != 0, Transaction::delete);
+            until(() -> store.ranges().size() == 1 && hosts.server(2).host().groups().length == 2);
+
+            IntStream.of(1, 2, 3).forEach(hosts::stop);
+            hosts.start(1);
+            hosts.start(3);
+            assertThat(store.<List<Map.Entry<byte[], byte[]>>>run(tx -> tx.scan(new byte[0], null, KEYS)))
+                    .extracting(Map.Entry::getKey)
+                    .containsExactly(bytes(1000), bytes(1200));
+        }
+    }
+
+    @Test
+    void shouldSplitUnderLoadAndMergeAfterIt() throws IOException {
+        try (LocalStore hosts = new LocalStore(folder, 1, new RangeSettings(16 << 20, 8 << 20, 100, 3_000));
+                RangeStore store = hosts.open()) {
+            until(() -> {
+                IntStream.range(0, KEYS)
+                        .mapToObj(i -> store.getAsync(bytes(i)))
+                        .toList()
+                        .forEach(CompletableFuture::join);
+                return store.ranges().size() > 1;
+            });
+
+            until(() -> store.ranges().size() == 1);
+        }
+    }
+}

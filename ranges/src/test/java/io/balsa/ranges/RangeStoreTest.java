@@ -1,0 +1,192 @@
+package io.balsa.ranges;
+
+import static io.balsa.ranges.Texts.bytes;
+import static io.balsa.ranges.Texts.number;
+import static io.balsa.ranges.Texts.text;
+import static io.balsa.ranges.Texts.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.GroupClient;
+import io.balsa.client.RequestRejectedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The rules of a transaction, as a caller sees them. All tests share one host, and each has its own keys. */
+class RangeStoreTest {
+    private static LocalStore hosts;
+    private static RangeStore store;
+    private static RangeStore other;
+
+    @BeforeAll
+    static void start(@TempDir final Path folder) throws IOException {
+        hosts = new LocalStore(folder, 1, new RangeSettings(16 << 20, 32 << 20, 1_000_000, 30_000));
+        store = hosts.open();
+        other = hosts.open();
+    }
+
+    @AfterAll
+    static void stop() {
+        CloseHelper.closeAll(store, other, hosts);
+    }
+
+    private static void put(final RangeStore client, final String key, final Object value) {
+        client.run(tx -> {
+            tx.put(bytes(key), bytes(value));
+            return null;
+        });
+    }
+
+    /** Runs a transaction whose first run is overtaken by another client's write. Returns the number of its runs. */
+    private static int runsWhenOvertaken(final Consumer<Transaction> read, final String overtakenKey) {
+        final AtomicInteger runs = new AtomicInteger();
+        store.run(tx -> {
+            read.accept(tx);
+            if (runs.incrementAndGet() == 1) {
+                put(other, overtakenKey, "new");
+            }
+            tx.put(bytes("elsewhere"), bytes("x"));
+            return null;
+        });
+        return runs.get();
+    }
+
+    @Test
+    void shouldSeeOwnWritesInScansOfBothDirections() {
+        List.of("a1", "a2", "a3", "a4").forEach(key -> put(store, key, "old"));
+
+        store.run(tx -> {
+            tx.delete(bytes("a1"));
+            tx.delete(bytes("a4"));
+            tx.put(bytes("a25"), bytes("new"));
+            assertThat(tx.get(bytes("a1"))).isNull();
+            assertThat(texts(tx.scan(bytes("a"), bytes("b"), 2))).containsExactly("a2=old", "a25=new");
+            assertThat(texts(tx.scanBackward(bytes("a"), bytes("b"), 2))).containsExactly("a3=old", "a25=new");
+            return null;
+        });
+
+        assertThat(texts(other.run(tx -> tx.scan(bytes("a"), bytes("b"), 9))))
+                .containsExactly("a2=old", "a25=new", "a3=old");
+        assertThat(other.get(bytes("a4"))).isNull();
+    }
+
+    @Test
+    void shouldRunAgainOnlyWhenWhatItReadHasChanged() {
+        put(store, "b5", "old");
+
+        assertThat(runsWhenOvertaken(tx -> tx.get(bytes("b1")), "b1"))
+                .as("write skew")
+                .isEqualTo(2);
+        assertThat(runsWhenOvertaken(tx -> tx.scan(bytes("b2"), bytes("b4"), 9), "b3"))
+                .as("phantom")
+                .isEqualTo(2);
+        assertThat(runsWhenOvertaken(tx -> tx.scan(bytes("b5"), bytes("c"), 1), "b6"))
+                .as("beyond the limit")
+                .isOne();
+        assertThat(runsWhenOvertaken(tx -> {}, "elsewhere")).as("nothing read").isOne();
+    }
+
+    @Test
+    void shouldWriteNothingWhenTheFunctionThrows() {
+        final IllegalStateException thrown = new IllegalStateException("no funds");
+
+        assertThatThrownBy(() -> store.run(tx -> {
+                    tx.put(bytes("c"), bytes("x"));
+                    throw thrown;
+                }))
+                .isSameAs(thrown);
+        assertThat(store.get(bytes("c"))).isNull();
+    }
+
+    @Test
+    void shouldKeepASnapshotWhileOthersWrite() {
+        put(store, "d1", "old");
+        try (Snapshot snapshot = store.snapshot()) {
+            put(other, "d1", "new");
+            put(other, "d2", "new");
+
+            assertThat(texts(snapshot.scanBackward(bytes("d"), bytes("e"), 9))).containsExactly("d1=old");
+        }
+    }
+
+    @Test
+    void shouldFinishAllTransactionsOnOneHotKey() {
+        final List<CompletableFuture<Object>> calls = IntStream.range(0, 200)
+                .mapToObj(i -> (i % 2 == 0 ? store : other)
+                        .runAsync(tx -> tx.getAsync(bytes("hot")).thenApply(value -> {
+                            tx.put(bytes("hot"), bytes(number(value) + 1));
+                            return null;
+                        })))
+                .toList();
+
+        calls.forEach(CompletableFuture::join);
+
+        assertThat(text(store.get(bytes("hot")))).isEqualTo("200");
+    }
+
+    @Test
+    void shouldStoreATransactionAtAllItsLimits() {
+        final int rest =
+                RangeStore.MAX_TRANSACTION_BYTES - 3 * RangeStore.MAX_VALUE_BYTES - 4 * (RangeStore.MAX_KEY_BYTES + 8);
+        final IntFunction<byte[]> key = i -> Arrays.copyOf(bytes("f" + i), RangeStore.MAX_KEY_BYTES);
+        final IntFunction<Function<Transaction, Object>> write = lastBytes -> tx -> {
+            IntStream.range(0, 4)
+                    .forEach(i -> tx.put(key.apply(i), new byte[i < 3 ? RangeStore.MAX_VALUE_BYTES : lastBytes]));
+            return null;
+        };
+
+        store.run(write.apply(rest - 1));
+
+        assertThat(other.<List<Map.Entry<byte[], byte[]>>>run(tx -> tx.scan(bytes("f"), bytes("g"), 9)))
+                .hasSize(4);
+        assertThatThrownBy(() -> store.run(write.apply(rest)))
+                .isInstanceOf(LimitExceededException.class)
+                .hasMessageContaining("bytes=1000001, max=1000000");
+    }
+
+    @Test
+    void shouldRefuseLongKeysAndValues() {
+        assertThatThrownBy(() -> store.get(new byte[RangeStore.MAX_KEY_BYTES + 1]))
+                .isInstanceOf(LimitExceededException.class)
+                .hasMessageContaining("key is too long: length=4097, max=4096");
+        assertThatThrownBy(() -> put(store, "g", "x".repeat(RangeStore.MAX_VALUE_BYTES + 1)))
+                .isInstanceOf(LimitExceededException.class)
+                .hasMessageContaining("value is too long");
+    }
+
+    @Test
+    void shouldRefuseMisuseOfATransaction() {
+        final Transaction kept = store.run(tx -> tx);
+
+        assertThatThrownBy(() -> kept.put(bytes("h"), bytes("x"))).hasMessageContaining("after its function has ended");
+        assertThatThrownBy(() -> store.run(tx -> tx.scanBackward(bytes("z"), bytes("a"), 1)))
+                .hasMessageContaining("pass the lower key first");
+    }
+
+    @Test
+    void shouldRefuseForeignBytesWithoutHarm() {
+        try (GroupClient raw = GroupClient.open(hosts.addresses())) {
+            put(store, "i", "kept");
+            for (final int groupId : new int[] {0, 1}) {
+                assertThatThrownBy(() -> raw.group(groupId).command(bytes("hello")))
+                        .isInstanceOf(RequestRejectedException.class)
+                        .hasMessageContaining("use RangeStore");
+            }
+        }
+        assertThat(text(store.get(bytes("i")))).isEqualTo("kept");
+    }
+}
