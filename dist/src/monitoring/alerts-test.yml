@@ -150,3 +150,150 @@ tests:
       - eval_time: 90m
         alertname: BalsaArchiveGap
         exp_alerts: []
+
+  - name: a node that is down, and one that is behind
+    interval: 1m
+    input_series:
+      - series: 'up{job="balsa", instance="a:1"}'
+        values: '1x5 0x40'
+      - series: 'balsa_state_age_seconds{job="balsa", node_id="1"}'
+        values: '0x5 20x40'
+      - series: 'balsa_impaired_seconds{job="balsa", node_id="1"}'
+        values: '0x5 60+60x40'
+    alert_rule_test:
+      - { eval_time: 4m, alertname: BalsaNodeDown }
+      - eval_time: 40m
+        alertname: BalsaNodeDown
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa", instance: "a:1" }
+            exp_annotations:
+              summary: "a:1 of balsa does not answer"
+              description: "The cluster works as long as a majority runs. Start the node again, or replace it."
+      - { eval_time: 4m, alertname: BalsaNodeBehind }
+      - eval_time: 40m
+        alertname: BalsaNodeBehind
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "Node 1 of balsa is 20s behind"
+              description: "The node is catching up, is too slow, or reaches no leader. Do not restart another node meanwhile."
+      - { eval_time: 4m, alertname: BalsaCannotServe }
+      - eval_time: 40m
+        alertname: BalsaCannotServe
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "A replica on node 1 of balsa has not served for 35m 0s"
+              description: "It is catching up, hangs, or has a full disk. `balsa cluster status --at HOST:PORT` names the cause."
+
+  - name: a node without room, and with many elections
+    interval: 1m
+    input_series:
+      - series: 'balsa_writes_rejected{job="balsa", node_id="1"}'
+        values: '0x5 1x40'
+      - series: 'balsa_snapshot_failed{job="balsa", node_id="1"}'
+        values: '0x5 1x40'
+      - series: 'balsa_state_memory_free_bytes{job="balsa", node_id="1"}'
+        values: '1000000000x5 1048576x40'
+      - series: 'balsa_elections_won_total{job="balsa", node_id="1"}'
+        values: '1x5 2+1x40'
+    alert_rule_test:
+      - { eval_time: 4m, alertname: BalsaWritesRejected }
+      - eval_time: 40m
+        alertname: BalsaWritesRejected
+        exp_alerts:
+          - exp_labels: { severity: critical, job: "balsa" }
+            exp_annotations:
+              summary: "balsa rejects writes"
+              description: "The disk of the leader, or the disks of a majority, are full or broken. Writes continue when there is space again."
+      - { eval_time: 4m, alertname: BalsaSnapshotFailed }
+      - eval_time: 40m
+        alertname: BalsaSnapshotFailed
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "Node 1 of balsa cannot write snapshots"
+              description: "The log grows until a snapshot succeeds. The node's event log says why it failed."
+      - { eval_time: 4m, alertname: BalsaMemoryLow }
+      - eval_time: 40m
+        alertname: BalsaMemoryLow
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "Node 1 of balsa has 1MiB left outside the Java heap"
+              description: "The leader rejects writes that need more memory. Raise MaxDirectMemorySize on all nodes, or delete data."
+      - { eval_time: 4m, alertname: BalsaManyElections }
+      - eval_time: 40m
+        alertname: BalsaManyElections
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa" }
+            exp_annotations:
+              summary: "balsa had 15 elections in 15 minutes"
+              description: "Each election interrupts writes for about a second. The usual causes are slow disks, long pauses of a process, and a network that loses packets."
+
+  - name: a host whose groups have problems
+    interval: 1m
+    input_series:
+      - series: 'balsa_groups_without_leader{job="balsa", node_id="1"}'
+        values: '0x5 2x40'
+      - series: 'balsa_groups_rejecting_writes{job="balsa", node_id="1"}'
+        values: '0x5 3x40'
+      - series: 'balsa_groups_failed{job="balsa", node_id="1"}'
+        values: '0x5 4x40'
+      - series: 'balsa_groups_state_differs{job="balsa", node_id="1"}'
+        values: '0x5 5x40'
+      - series: 'balsa_groups_snapshot_failed{job="balsa", node_id="1"}'
+        values: '0x5 6x40'
+      - series: 'balsa_groups_led{job="balsa", node_id="1"}'
+        values: '100x45'
+      - series: 'balsa_group_elections_won_total{job="balsa", node_id="1"}'
+        values: '0 100x4 200+100x40'
+    alert_rule_test:
+      - { eval_time: 4m, alertname: BalsaGroupsWithoutLeader }
+      - eval_time: 40m
+        alertname: BalsaGroupsWithoutLeader
+        exp_alerts:
+          - exp_labels: { severity: critical, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "Host 1 of balsa knows no leader for 2 groups"
+              description: "These groups lack a majority, or the host is cut off. `balsa cluster hosts groups --unhealthy --at HOST:PORT` lists them."
+      - { eval_time: 4m, alertname: BalsaGroupsRejectWrites }
+      - eval_time: 40m
+        alertname: BalsaGroupsRejectWrites
+        exp_alerts:
+          - exp_labels: { severity: critical, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "Host 1 of balsa rejects the writes of 3 groups"
+              description: "Its disk, or the disks of a majority, are full or broken. Writes continue when there is space again."
+      - { eval_time: 4m, alertname: BalsaGroupsFailed }
+      - eval_time: 40m
+        alertname: BalsaGroupsFailed
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "Host 1 of balsa has 4 stopped replicas"
+              description: "The host's event log says why. `balsa cluster hosts groups --unhealthy --at HOST:PORT` lists them."
+      - { eval_time: 4m, alertname: BalsaGroupStatesDiffer }
+      - eval_time: 40m
+        alertname: BalsaGroupStatesDiffer
+        exp_alerts:
+          - exp_labels: { severity: critical, job: "balsa" }
+            exp_annotations:
+              summary: "The replicas of at least 5 groups of balsa have different data"
+              description: "The event log names the groups. `balsa cluster status --group ID --at HOST:PORT` shows which replica to replace."
+      - { eval_time: 4m, alertname: BalsaGroupSnapshotsFailed }
+      - eval_time: 40m
+        alertname: BalsaGroupSnapshotsFailed
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "Host 1 of balsa cannot write the snapshots of 6 groups"
+              description: "The log grows until they succeed. The host's event log says why they failed."
+      - { eval_time: 4m, alertname: BalsaManyGroupElections }
+      - eval_time: 40m
+        alertname: BalsaManyGroupElections
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa" }
+            exp_annotations:
+              summary: "The groups of balsa had 1.5k elections in 15 minutes"
+              description: "That is more than three for each group. The usual causes are slow disks, long pauses of a process, and a network that loses packets."

@@ -122,3 +122,66 @@ groups:
         annotations:
           summary: "The archive of node {{ $labels.node_id }} of {{ $labels.job }} has a new gap"
           description: "It cannot restore some times. `balsa backup verify ARCHIVE` shows which times the archive of each node covers."
+
+      - alert: BalsaCannotServe
+        expr: balsa_impaired_seconds > 300
+        labels:
+          severity: warning
+        annotations:
+          summary: "A replica on node {{ $labels.node_id }} of {{ $labels.job }} has not served for {{ $value | humanizeDuration }}"
+          description: "It is catching up, hangs, or has a full disk. `balsa cluster status --at HOST:PORT` names the cause."
+
+  # A RaftHost has these alerts in place of those about the leader, the state and the snapshots of a node.
+  - name: balsa-hosts
+    rules:
+      - alert: BalsaGroupsWithoutLeader
+        expr: balsa_groups_without_leader > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Host {{ $labels.node_id }} of {{ $labels.job }} knows no leader for {{ $value }} groups"
+          description: "These groups lack a majority, or the host is cut off. `balsa cluster hosts groups --unhealthy --at HOST:PORT` lists them."
+
+      - alert: BalsaGroupsRejectWrites
+        expr: balsa_groups_rejecting_writes > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Host {{ $labels.node_id }} of {{ $labels.job }} rejects the writes of {{ $value }} groups"
+          description: "Its disk, or the disks of a majority, are full or broken. Writes continue when there is space again."
+
+      - alert: BalsaGroupsFailed
+        expr: balsa_groups_failed > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Host {{ $labels.node_id }} of {{ $labels.job }} has {{ $value }} stopped replicas"
+          description: "The host's event log says why. `balsa cluster hosts groups --unhealthy --at HOST:PORT` lists them."
+
+      - alert: BalsaGroupStatesDiffer
+        expr: max by (job) (balsa_groups_state_differs) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "The replicas of at least {{ $value }} groups of {{ $labels.job }} have different data"
+          description: "The event log names the groups. `balsa cluster status --group ID --at HOST:PORT` shows which replica to replace."
+
+      - alert: BalsaGroupSnapshotsFailed
+        expr: balsa_groups_snapshot_failed > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Host {{ $labels.node_id }} of {{ $labels.job }} cannot write the snapshots of {{ $value }} groups"
+          description: "The log grows until they succeed. The host's event log says why they failed."
+
+      - alert: BalsaManyGroupElections
+        expr: sum by (job) (increase(balsa_group_elections_won_total[15m])) > 3 * sum by (job) (max_over_time(balsa_groups_led[15m]))
+        labels:
+          severity: warning
+        annotations:
+          summary: "The groups of {{ $labels.job }} had {{ $value | humanize }} elections in 15 minutes"
+          description: "That is more than three for each group. The usual causes are slow disks, long pauses of a process, and a network that loses packets."

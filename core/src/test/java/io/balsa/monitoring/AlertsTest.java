@@ -8,11 +8,24 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs the tests of the alerts with a tool of Prometheus. Skipped without it. */
 class AlertsTest {
+
+    @Test
+    void shouldEachFireInATest() throws IOException {
+        final String tests = Files.readString(Path.of("../dist/src/monitoring/alerts-test.yml"));
+
+        assertThat(Pattern.compile("- alert: (\\w+)")
+                        .matcher(Files.readString(Path.of("../dist/src/monitoring/alerts.yml")))
+                        .results())
+                .isNotEmpty()
+                .allSatisfy(
+                        alert -> assertThat(tests).containsPattern(alert.group(1) + "\\s+exp_alerts:\\s+- exp_labels"));
+    }
 
     @Test
     void shouldPassTheirTests() throws IOException, InterruptedException {

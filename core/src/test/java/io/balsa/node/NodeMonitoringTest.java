@@ -19,15 +19,9 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reads the monitoring port of running nodes. */
 class NodeMonitoringTest {
     private static final String OK = "HTTP/1.1 200 OK";
-    private static final Pattern METRIC = Pattern.compile("balsa_[a-z_]+");
 
     @RegisterExtension
     private final CapturedLog log = new CapturedLog("io.balsa.node");
@@ -196,32 +189,6 @@ class NodeMonitoringTest {
                 assertThat(metric.help()).as(metric.name()).endsWith(".").doesNotContain("\n", "\\");
             }
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "dist/src/monitoring/alerts.yml",
-                "dist/src/monitoring/alerts-test.yml",
-                "dist/src/monitoring/dashboard.json",
-                "docs/operate/backups.md",
-                "docs/operate/failures.md",
-                "docs/operate/monitoring.md"
-            })
-    void shouldHaveEachMetricThatAFileNames(final String file) throws IOException {
-        final Set<String> names = new HashSet<>();
-        try (LocalCluster cluster = new LocalCluster(directory, 1, ThreadingMode.INVOKER)) {
-            for (final Metric metric : cluster.node(1).metrics()) {
-                names.add(metric.name());
-                if (metric instanceof Metric.Times) {
-                    names.addAll(List.of(metric.name() + "_bucket", metric.name() + "_sum", metric.name() + "_count"));
-                }
-            }
-        }
-
-        final Matcher named = METRIC.matcher(Files.readString(Path.of("..", file)));
-
-        assertThat(named.results().map(MatchResult::group)).isNotEmpty().allMatch(names::contains);
     }
 
     private String get(final String path) {

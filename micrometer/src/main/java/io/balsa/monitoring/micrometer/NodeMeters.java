@@ -4,6 +4,7 @@ import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.TimeDistribution;
 import io.balsa.monitoring.TimeHistogram;
 import io.balsa.node.Library;
+import io.balsa.node.RaftHost;
 import io.balsa.node.RaftNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -19,7 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers the metrics of a node in a Micrometer registry.
+ * Registers the metrics of a node or a host in a Micrometer registry.
  *
  * <pre>{@code
  * new NodeMeters(node).bindTo(registry);
@@ -46,10 +47,19 @@ public final class NodeMeters implements MeterBinder, AutoCloseable {
 
     /** Creates the meters of a node. Call {@link #bindTo} to add them to a registry. */
     public NodeMeters(final RaftNode node) {
+        this(node.config().nodeId(), node.metrics());
+    }
+
+    /** Creates the meters of a host. They are sums over its groups, so their number is fixed. */
+    public NodeMeters(final RaftHost host) {
+        this(host.config().nodeId(), host.metrics());
+    }
+
+    private NodeMeters(final int nodeId, final List<Metric> metrics) {
         new Library("NodeMeters", "io.micrometer:micrometer-core", "1.13")
                 .check(Meter.class.getClassLoader(), "META-INF/micrometer-core.properties", "Implementation-Version");
-        tags = Tags.of("node_id", Integer.toString(node.config().nodeId()));
-        metrics = node.metrics();
+        tags = Tags.of("node_id", Integer.toString(nodeId));
+        this.metrics = metrics;
     }
 
     @Override

@@ -7,12 +7,14 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.monitoring.Metric;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.RaftHost;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ThreadingMode;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +38,23 @@ class NodeMetersTest {
             assertThat(text)
                     .contains("\nbalsa_commit_histogram{le=\"0.005\",node_id=\"1\"} 0")
                     .contains("\nbalsa_commit_histogram{le=\"+Inf\",node_id=\"1\"} 0");
+        }
+    }
+
+    @Test
+    void shouldHaveAllMetricsOfAHost() {
+        try (RaftHost host = RaftHost.launch(config(), groupId -> new KvStateMachine());
+                NodeMeters meters = new NodeMeters(host)) {
+            meters.bindTo(registry);
+            final CompletableFuture<Void> created = host.create(7, 1);
+            while (!created.isDone()) {
+                host.doWork();
+            }
+
+            final String text = registry.scrape();
+            assertThat(host.metrics()).allSatisfy(metric -> assertThat(text)
+                    .contains("\n" + metric.name() + (metric instanceof Metric.Times ? "_count{" : "{")));
+            assertThat(text).contains("\nbalsa_groups{node_id=\"1\"} 1", "\nbalsa_commit_histogram{");
         }
     }
 
