@@ -9,6 +9,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.node.NodeRestore;
+import io.balsa.node.restore.LogReplay;
 import io.balsa.statemachine.StateMachine;
 import java.nio.file.Path;
 import java.time.Instant;

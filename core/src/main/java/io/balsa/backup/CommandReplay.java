@@ -11,6 +11,7 @@ import io.balsa.codec.sbe.entry.TimeEntryEncoder;
 import io.balsa.codec.sbe.entry.VersionEntryEncoder;
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.node.restore.LogReplay;
 import io.balsa.statemachine.TimedStateMachine;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;

@@ -3,6 +3,7 @@ package io.balsa.backup;
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.LogInspector;
+import io.balsa.node.restore.LogReplay;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.statemachine.StateMachine;

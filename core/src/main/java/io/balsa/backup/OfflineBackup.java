@@ -5,6 +5,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.log.EntryConsumer;
 import io.balsa.log.directory.LogSalvage;
 import io.balsa.node.NodeRestore;
+import io.balsa.node.restore.LogReplay;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.statemachine.StateMachine;

@@ -5,6 +5,7 @@ import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.EntryConsumer;
+import io.balsa.node.restore.LogReplay;
 import org.agrona.DirectBuffer;
 
 /**

@@ -1,20 +1,17 @@
 package io.balsa.backup;
 
-import io.balsa.apply.AppliedSnapshot;
-import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
+import io.balsa.disk.FileDisk;
 import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.node.NodeRestore;
-import io.balsa.node.snapshot.SnapshotAgent;
-import io.balsa.node.snapshot.SnapshotResult;
-import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.node.restore.LogReplay;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
-import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.SessionSummary;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.typed.Codecs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +19,8 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
- * A state that {@link OfflineBackup} or {@link ArchiveBackup} has replayed. The caller can examine it before it becomes a backup.
+ * The state in a backup, or one that {@link OfflineBackup} or {@link ArchiveBackup} has replayed. The caller can query it, and write it as a
+ * backup.
  *
  * <p>A {@link io.balsa.statemachine.DiskStateMachine} works in a folder in {@code java.io.tmpdir}, which must have room for the state.
  *
@@ -46,6 +44,19 @@ public final class ReplayedState implements AutoCloseable {
     }
 
     /**
+     * Loads a backup into an empty state machine, which this object closes.
+     *
+     * @throws StorageException if the file is no backup
+     * @throws io.balsa.statemachine.ApplyException if the state machine cannot load it
+     */
+    public static ReplayedState of(final Path backup, final StateMachine stateMachine) {
+        final Disk disk = new FileDisk();
+        final LogReplay replay = LogReplay.of(disk, backup, stateMachine);
+        return new ReplayedState(
+                disk, replay, SnapshotCopy.describe(disk, backup).head().writer(), bytes -> {});
+    }
+
+    /**
      * Loads a backup into a state machine.
      *
      * @hidden only the command line uses it
@@ -66,6 +77,16 @@ public final class ReplayedState implements AutoCloseable {
      */
     public void skipEntries(final long count) {
         skippedEntries = count;
+    }
+
+    /** Answers a query as a node would for a client without a user. An exception of the state machine is passed on. */
+    public byte[] query(final byte[] query) {
+        return replay.query(query);
+    }
+
+    /** Like {@link #query(byte[])}, for a typed service. */
+    public <Q, R> R query(final Codecs<?, Q, R> codecs, final Q query) {
+        return codecs.results().decode(query(codecs.queries().encode(query)));
     }
 
     /** Returns the index of the last entry in the state. */
@@ -112,10 +133,11 @@ public final class ReplayedState implements AutoCloseable {
         final Path workFolder = replay.workFolder();
         try {
             if (workFolder != null) {
-                return SnapshotCopy.copy(disk, writeIn(workFolder).path(), to, progress);
+                return SnapshotCopy.copy(
+                        disk, replay.writeIn(workFolder, writer, skippedEntries).path(), to, progress);
             }
             try {
-                final SnapshotFile written = writeIn(folder);
+                final SnapshotFile written = replay.writeIn(folder, writer, skippedEntries);
                 SnapshotCopy.verify(disk, written.path(), progress);
                 SnapshotCopy.requireFree(disk, to);
                 disk.rename(written.path(), to);
@@ -127,29 +149,6 @@ public final class ReplayedState implements AutoCloseable {
         } catch (final IOException e) {
             throw StorageException.of("backup cannot be written", to, e);
         }
-    }
-
-    private SnapshotFile writeIn(final Path folder) throws IOException {
-        final SnapshotStore store =
-                SnapshotStore.open(disk, folder, writer, SnapshotConfig.defaults(), SnapshotStore.NO_LOG);
-        // A restored cluster gets new members, so the backup lists only one member: the node that the state comes from.
-        final AppliedSnapshot state = replay.beginSnapshot(
-                store.nextHead(replay.appliedIndex(), replay.appliedTerm(), Membership.ofVoters(writer.nodeId())));
-        if (state == null) {
-            throw new IllegalArgumentException("the state machine does not support snapshots, so it has no backups");
-        }
-        state.skipEntries(skippedEntries);
-        final SnapshotAgent agent = new SnapshotAgent(store, () -> {});
-        agent.offer(state);
-        SnapshotResult result = agent.poll();
-        while (result == null) {
-            agent.doWork();
-            result = agent.poll();
-        }
-        if (result.file() == null) {
-            throw new IOException("the state could not be written: cause=" + result.error(), result.error());
-        }
-        return result.file();
     }
 
     @Override

@@ -63,6 +63,10 @@ final class DatabaseFiles {
 
     /** Replaces the files of a closed database. RocksDB syncs the folder when it opens the database. */
     static void restore(final Path checkpoint, final Path folder) throws IOException {
+        if (GroupCheckpoint.headIn(checkpoint) != null) {
+            throw new IOException("the checkpoint is from a group of a shared database: folder=" + checkpoint
+                    + "; create the RocksStateMachine with a SharedDatabase, which may be new, and any group id");
+        }
         for (final Path file : list(folder)) {
             Files.delete(file);
         }

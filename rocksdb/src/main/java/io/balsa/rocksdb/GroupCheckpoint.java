@@ -10,9 +10,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+import org.rocksdb.SstFileReaderIterator;
 import org.rocksdb.SstFileWriter;
 
 /**
@@ -93,28 +97,60 @@ final class GroupCheckpoint implements AutoCloseable {
         CloseHelper.closeAll(table, environment);
     }
 
-    /** Returns the head, or no bytes for an empty folder. Refuses other checkpoints, whose keys would end up in other groups. */
-    static byte[] readHead(final Path checkpoint, final KeySpace keys) throws IOException {
-        final Path head = checkpoint.resolve(HEAD + keys.groupId());
-        final List<Path> files = DatabaseFiles.list(checkpoint);
-        if (!files.isEmpty() && !files.contains(head)) {
-            throw new IOException("the checkpoint is not from this group of a shared database: missing=" + head
-                    + "; all replicas of a group must use the same constructor of RocksStateMachine");
-        }
-        return files.isEmpty() ? new byte[0] : Files.readAllBytes(head);
+    /** Returns the file with the head, or null if the checkpoint is not from a shared database. */
+    static @Nullable Path headIn(final Path checkpoint) throws IOException {
+        return DatabaseFiles.list(checkpoint).stream()
+                .filter(file -> String.valueOf(file.getFileName()).startsWith(HEAD))
+                .findAny()
+                .orElse(null);
     }
 
-    /** Adds the table of a checkpoint to the database. RocksDB removes the name that it gets, so it gets a link. */
-    static void addTable(final Path checkpoint, final Path linkFolder, final Engine engine)
+    /** Returns the head, or no bytes for an empty folder. Refuses the checkpoint of a whole database, whose keys name no group. */
+    static byte[] readHead(final Path checkpoint) throws IOException {
+        final Path head = headIn(checkpoint);
+        if (head == null && !DatabaseFiles.list(checkpoint).isEmpty()) {
+            throw new IOException("the checkpoint is not from a shared database: folder=" + checkpoint
+                    + "; create the RocksStateMachine without a SharedDatabase, as on the replica that wrote it");
+        }
+        return head == null ? new byte[0] : Files.readAllBytes(head);
+    }
+
+    /**
+     * Adds the table of a checkpoint to the database. RocksDB removes the name that it gets, so it gets a link. The table of another group
+     * is copied, because each key begins with the id of its group.
+     */
+    static void addTable(final Path checkpoint, final Path linkFolder, final Engine engine, final KeySpace keys)
             throws IOException, RocksDBException {
-        if (Files.notExists(checkpoint.resolve(TABLE))) {
+        final Path table = checkpoint.resolve(TABLE);
+        if (Files.notExists(table)) {
             return;
         }
-        final Path link = Files.createLink(linkFolder.resolve(TABLE), checkpoint.resolve(TABLE));
+        final Path link = linkFolder.resolve(TABLE);
         try (IngestExternalFileOptions options = new IngestExternalFileOptions()) {
+            if (Files.exists(checkpoint.resolve(HEAD + keys.groupId()))) {
+                Files.createLink(link, table);
+            } else {
+                copyTable(table, linkFolder, engine, keys);
+            }
             engine.rocks.ingestExternalFile(engine.ofService, List.of(link.toString()), options.setMoveFiles(true));
         } finally {
             Files.deleteIfExists(link);
+        }
+    }
+
+    private static void copyTable(final Path table, final Path folder, final Engine engine, final KeySpace keys)
+            throws IOException, RocksDBException {
+        try (SstFileReader source = new SstFileReader(engine.options.ofTables());
+                GroupCheckpoint target = new GroupCheckpoint(engine, keys, folder, List.of())) {
+            source.open(table.toString());
+            try (ReadOptions reading = Engine.newReading().setFillCache(false);
+                    SstFileReaderIterator rows = source.newIterator(reading)) {
+                for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+                    target.add(keys.plain(rows.key()), rows.value());
+                }
+                rows.status();
+            }
+            target.table.finish();
         }
     }
 }

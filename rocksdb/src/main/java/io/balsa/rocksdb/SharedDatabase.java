@@ -175,7 +175,7 @@ public final class SharedDatabase implements AutoCloseable {
 
     /** Replaces the stored state of an open group with a {@link GroupCheckpoint}. */
     void restore(final KeySpace keys, final Path checkpoint, final Path stateFolder) throws IOException {
-        final byte[] head = GroupCheckpoint.readHead(checkpoint, keys);
+        final byte[] head = GroupCheckpoint.readHead(checkpoint);
         try {
             // An added table is durable at once. After a crash, it must not appear under the old head.
             clear(
@@ -184,7 +184,7 @@ public final class SharedDatabase implements AutoCloseable {
                             .putLong(head.length == 0 ? 0 : Database.INCOMPLETE)
                             .array());
             engine.flush(true);
-            GroupCheckpoint.addTable(checkpoint, stateFolder, engine);
+            GroupCheckpoint.addTable(checkpoint, stateFolder, engine, keys);
             // If a crash loses this write, the node restores the checkpoint again.
             if (head.length > 0) {
                 engine.rocks.put(engine.ofNode, engine.writing, keys.first(), head);

@@ -97,11 +97,16 @@ class SharedDatabaseTest {
             assertThat(group.readRecord(2)).isNull();
         }
         assertThat(files.resolve("keys.sst")).hasBinaryContent(table);
-        assertThatThrownBy(() -> other.restore(files)).hasMessageContaining("not from this group");
+        final DrivenMachine copy = group(3).put("c").write(1);
+        assertThat(copy.restore(files)).isOne();
         assertThat(group.restore(Files.createDirectory(folder.resolve("empty"))))
                 .isZero();
         assertThat(group.keys()).isEmpty();
         assertThat(other.keys()).containsExactly("b");
+        assertThat(copy.keys()).containsExactly("a");
+        assertThat(copy.quickHash()).isEqualTo(hash);
+        Files.delete(files.resolve("head-1"));
+        assertThatThrownBy(() -> other.restore(files)).hasMessageContaining("not from a shared database");
     }
 
     @Test

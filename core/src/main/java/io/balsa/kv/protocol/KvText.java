@@ -6,25 +6,33 @@ import org.agrona.DirectBuffer;
 
 /** Formats requests as readable text. */
 public final class KvText {
+    private static final int SHOWN_COMMAND_BYTES = 200;
+
     private KvText() {}
 
     /** Describes a request to the store. Bytes that are not a valid request are shown as quoted text or hexadecimal digits. */
     public static String request(final DirectBuffer source, final int offset, final int length) {
-        final KvRequest request = new KvRequest();
-        if (request.wrap(source, offset, length) != KvStatus.OK) {
-            return PrintableText.bytes(source, offset, length);
-        }
-        if (request.operation() != KvRequestLayout.AS_USER) {
-            return text(request);
-        }
-        final boolean isValid = request.wrap(source, request.valueOffset(), request.valueLength()) == KvStatus.OK;
-        return isValid ? "AS USER " + text(request) : "AS USER";
+        return request(source, offset, length, false);
     }
 
-    private static String text(final KvRequest request) {
+    /** @param isFull whether to shorten nothing; secrets are still left out */
+    public static String request(final DirectBuffer source, final int offset, final int length, final boolean isFull) {
+        final KvRequest request = new KvRequest();
+        if (request.wrap(source, offset, length) != KvStatus.OK) {
+            return PrintableText.command(source, offset, length, isFull ? length : SHOWN_COMMAND_BYTES);
+        }
+        if (request.operation() != KvRequestLayout.AS_USER) {
+            return text(request, isFull);
+        }
+        final boolean isValid = request.wrap(source, request.valueOffset(), request.valueLength()) == KvStatus.OK;
+        return isValid ? "AS USER " + text(request, isFull) : "AS USER";
+    }
+
+    private static String text(final KvRequest request, final boolean isFull) {
+        final int limit = isFull ? Integer.MAX_VALUE : PrintableText.SHOWN_LENGTH;
         final DirectBuffer buffer = request.buffer();
-        final String key = PrintableText.bytes(buffer, request.keyOffset(), request.keyLength());
-        final String value = PrintableText.bytes(buffer, request.valueOffset(), request.valueLength());
+        final String key = PrintableText.bytes(buffer, request.keyOffset(), request.keyLength(), limit);
+        final String value = PrintableText.bytes(buffer, request.valueOffset(), request.valueLength(), limit);
         return switch (request.operation()) {
             case KvRequestLayout.PUT -> "PUT " + key + " " + value;
             case KvRequestLayout.APPEND -> "APPEND " + key + " " + value;
@@ -33,8 +41,9 @@ public final class KvText {
             case KvRequestLayout.DELETE_IF_VALUE -> "DELETE " + key + " value=" + value;
             case KvRequestLayout.COMPARE_VERSION -> "CAS " + key + " version=" + request.argument() + " " + value;
             case KvRequestLayout.COMPARE_VALUE ->
-                "CAS " + key + " " + PrintableText.bytes(buffer, request.expectedOffset(), request.expectedLength())
-                        + " " + value;
+                "CAS " + key + " "
+                        + PrintableText.bytes(buffer, request.expectedOffset(), request.expectedLength(), limit) + " "
+                        + value;
             // Omit the contents of these requests, because tokens and passwords are secret.
             case KvRequestLayout.AS_USER -> "AS USER";
             case KvRequestLayout.LOGIN -> "LOGIN " + PrintableText.name(loginName(request));
@@ -46,7 +55,7 @@ public final class KvText {
             case KvRequestLayout.TRANSACTION ->
                 "TRANSACTION "
                         + (KvBlockCheck.isTransaction(buffer, request.valueOffset(), request.valueLength())
-                                ? KvTxnText.of(buffer, request.valueOffset())
+                                ? KvTxnText.of(buffer, request.valueOffset(), isFull)
                                 : value);
             case KvRequestLayout.RAISE_ALARM -> "RAISE ALARM member=" + request.argument();
             case KvRequestLayout.DISARM_ALARM -> "DISARM ALARM member=" + request.argument();

@@ -16,16 +16,18 @@ final class KvTxnText {
     private static final int SHOWN_ITEMS = 8;
 
     private final DirectBuffer buffer;
+    private final boolean isFull;
     private int nextOffset;
 
-    private KvTxnText(final DirectBuffer buffer, final int offset) {
+    private KvTxnText(final DirectBuffer buffer, final int offset, final boolean isFull) {
+        this.isFull = isFull;
         this.buffer = buffer;
         nextOffset = offset + KvItemLayout.BLOCK_HEADER_LENGTH;
     }
 
     /** Describes the transaction at an offset. */
-    static String of(final DirectBuffer buffer, final int offset) {
-        final KvTxnText text = new KvTxnText(buffer, offset);
+    static String of(final DirectBuffer buffer, final int offset, final boolean isFull) {
+        final KvTxnText text = new KvTxnText(buffer, offset, isFull);
         final String conditions = text.next(KvItemLayout.conditions(buffer, offset), text::condition);
         final String operations = text.next(KvItemLayout.operations(buffer, offset), text::operation);
         final String otherwise = text.next(KvItemLayout.otherwise(buffer, offset), text::operation);
@@ -39,11 +41,11 @@ final class KvTxnText {
         final KvItem item = new KvItem();
         for (int i = 0; i < count; i++) {
             nextOffset = item.wrap(buffer, nextOffset).end();
-            if (i < SHOWN_ITEMS) {
+            if (isFull || i < SHOWN_ITEMS) {
                 items.add(describe.apply(item));
             }
         }
-        return items + (count > SHOWN_ITEMS ? ", " + (count - SHOWN_ITEMS) + " more" : "");
+        return items + (!isFull && count > SHOWN_ITEMS ? ", " + (count - SHOWN_ITEMS) + " more" : "");
     }
 
     private String condition(final KvItem item) {
@@ -59,19 +61,21 @@ final class KvTxnText {
                 "PUT " + keys(item) + " " + (item.has(KvItemLayout.KEEP_VALUE) ? "same value" : value(item))
                         + (item.number() == 0 ? "" : " lease=" + item.number());
             case KvItemLayout.DELETE -> "DELETE " + keys(item);
-            case KvItemLayout.TRANSACTION -> "(" + of(buffer, item.valueOffset()) + ")";
+            case KvItemLayout.TRANSACTION -> "(" + of(buffer, item.valueOffset(), isFull) + ")";
             default -> "GET " + keys(item);
         };
     }
 
     private String keys(final KvItem item) {
-        return PrintableText.bytes(buffer, item.keyOffset(), item.keyLength())
-                + (item.isOneKey()
-                        ? ""
-                        : ".." + PrintableText.bytes(buffer, item.rangeEndOffset(), item.rangeEndLength()));
+        return bytes(item.keyOffset(), item.keyLength())
+                + (item.isOneKey() ? "" : ".." + bytes(item.rangeEndOffset(), item.rangeEndLength()));
+    }
+
+    private String bytes(final int offset, final int length) {
+        return PrintableText.bytes(buffer, offset, length, isFull ? length : PrintableText.SHOWN_LENGTH);
     }
 
     private String value(final KvItem item) {
-        return item.valueLength() == 0 ? "\"\"" : PrintableText.bytes(buffer, item.valueOffset(), item.valueLength());
+        return item.valueLength() == 0 ? "\"\"" : bytes(item.valueOffset(), item.valueLength());
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The service that the scripts run. The programs use it for the few steps that must understand commands or a state. */
 public interface BundledService {
     /** Describes a command in one line. The command may belong to another state machine. The buffer is borrowed. */
-    String describe(DirectBuffer buffer, int offset, int length);
+    String describe(DirectBuffer buffer, int offset, int length, boolean isFull);
 
     /** Returns an empty state machine, which the caller must close. */
     StateMachine newStateMachine();

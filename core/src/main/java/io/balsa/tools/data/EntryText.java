@@ -31,8 +31,15 @@ final class EntryText {
     private final TimeEntryDecoder time = new TimeEntryDecoder();
     private final MembershipCodec membership = new MembershipCodec();
     private final BundledService service;
+    private final boolean isFull;
 
     EntryText(final BundledService service) {
+        this(service, false);
+    }
+
+    /** @param isFull whether to show long commands whole */
+    EntryText(final BundledService service, final boolean isFull) {
+        this.isFull = isFull;
         this.service = service;
     }
 
@@ -89,7 +96,7 @@ final class EntryText {
         command.wrapAndApplyHeader(buffer, offset, header);
         final int at = offset + headLength;
         final int commandLength = length - headLength;
-        final String what = service.describe(buffer, at, commandLength);
+        final String what = service.describe(buffer, at, commandLength, isFull);
         return "session=" + command.sessionId() + " sequence=" + command.sequence() + " " + what;
     }
 

@@ -141,12 +141,14 @@ public final class LogProgram {
                             paramLabel = "N",
                             defaultValue = "1000",
                             description = "Maximum number of entries; default: 1000.")
-                    final long limit) {
+                    final long limit,
+            @Option(names = "--full", description = "Print each command whole, however long it is.")
+                    final boolean isFull) {
         if (limit < 1 || fromIndex < 1 || toIndex < fromIndex) {
             throw new IllegalArgumentException("invalid range of entries: --from=" + fromIndex + ", --to=" + toIndex
                     + ", --limit=" + limit + "; use at least 1 for each; --to must not be below --from");
         }
-        final EntryDump dump = new EntryDump(new EntryText(service), out, asJson, limit);
+        final EntryDump dump = new EntryDump(new EntryText(service, isFull), out, asJson, limit);
         final HostCommands host = hostAt(directory);
         final int exitCode = readLog(
                 directory,

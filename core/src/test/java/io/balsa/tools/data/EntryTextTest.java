@@ -1,5 +1,6 @@
 package io.balsa.tools.data;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryType;
@@ -7,6 +8,8 @@ import io.balsa.codec.sbe.entry.CommandEntryEncoder;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
 import io.balsa.codec.sbe.entry.VersionEntryEncoder;
 import io.balsa.kv.KvHarness;
+import io.balsa.kv.KvPut;
+import io.balsa.kv.KvTxn;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.tools.data.StoreService;
@@ -33,6 +36,34 @@ class EntryTextTest {
     void shouldSayUnderWhichConditionAKeyIsDeleted() {
         assertThat(command(KvRequestLayout.DELETE_IF_VERSION, 7, "")).endsWith(" DELETE \"lock\" version=7");
         assertThat(command(KvRequestLayout.DELETE_IF_VALUE, 0, "me")).endsWith(" DELETE \"lock\" value=\"me\"");
+    }
+
+    @Test
+    void shouldShowTextAsTextAndInFullOnRequest() {
+        final String json = "{\n\t\"city\": \"" + "ü".repeat(150) + "\"}";
+
+        assertThat(described("\0\0" + json, false))
+                .startsWith("0x0000 \"{\\n\\t\"city\": \"üü")
+                .endsWith("ü\"... (316 bytes)");
+        assertThat(described(json, true)).isEqualTo("\"" + json.replace("\n\t", "\\n\\t") + "\"");
+        assertThat(described("abc\033[2J", true)).isEqualTo("0x6162631b5b324a");
+        assertThat(described("\1".repeat(300), true)).isEqualTo("0x" + "01".repeat(300));
+    }
+
+    @Test
+    void shouldShowAllOfATransactionOnRequest() {
+        final String value = "v".repeat(100);
+        final byte[] command = KvTxn.create()
+                .then(KvPut.of("key".getBytes(UTF_8), value.getBytes(UTF_8)))
+                .toCommand();
+
+        assertThat(new StoreService().describe(new UnsafeBuffer(command), 0, command.length, true))
+                .contains(value);
+    }
+
+    private static String described(final String command, final boolean isFull) {
+        final byte[] bytes = command.getBytes(UTF_8);
+        return new StoreService().describe(new UnsafeBuffer(bytes), 0, bytes.length, isFull);
     }
 
     private String command(final int operation, final long argument, final String value) {

@@ -17,8 +17,8 @@ import org.agrona.DirectBuffer;
 /** The key-value store, as {@code scripts/log} and {@code scripts/backup} see it. */
 public final class StoreService implements BundledService {
     @Override
-    public String describe(final DirectBuffer buffer, final int offset, final int length) {
-        return KvText.request(buffer, offset, length);
+    public String describe(final DirectBuffer buffer, final int offset, final int length, final boolean isFull) {
+        return KvText.request(buffer, offset, length, isFull);
     }
 
     @Override

@@ -1,23 +1,31 @@
-package io.balsa.backup;
+package io.balsa.node.restore;
 
 import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
+import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.client.EgressRing;
+import io.balsa.client.ResponseStatus;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
+import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.Folders;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.EntryConsumer;
 import io.balsa.log.LogCursor;
 import io.balsa.node.NodeSetting;
-import io.balsa.snapshot.SnapshotHead;
+import io.balsa.node.snapshot.SnapshotAgent;
+import io.balsa.node.snapshot.SnapshotResult;
+import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;
+import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.agrona.CloseHelper;
@@ -31,16 +39,24 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner, which must close this object. Closing it also closes the state machine. Errors: an
  * {@link io.balsa.statemachine.ApplyException} if an entry cannot be applied.
  */
-final class LogReplay implements EntryConsumer, AutoCloseable {
+public final class LogReplay implements EntryConsumer, AutoCloseable {
     private final NextEntry entry = new NextEntry();
     private final SessionTable sessions = new SessionTable(0);
     private final ApplyAgent apply;
+    private final StateMachine machine;
     private final Disk disk;
+    private @Nullable ResponseBuffer response;
     private @Nullable Path workFolder;
     private long timeIndex;
 
-    LogReplay(final Disk disk, final StateMachine stateMachine) {
+    public LogReplay(final Disk disk, final StateMachine stateMachine) {
+        this(disk, stateMachine, Path.of(System.getProperty("java.io.tmpdir"), "balsa-replay-" + UUID.randomUUID()));
+    }
+
+    /** @param folder a new folder, which only a state machine on disk uses */
+    LogReplay(final Disk disk, final StateMachine stateMachine, final Path folder) {
         this.disk = disk;
+        machine = stateMachine;
         apply = new ApplyAgent(
                 entry,
                 stateMachine,
@@ -52,13 +68,13 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
                 0,
                 1,
                 (int) NodeSetting.MAX_RESPONSE_BYTES.defaultValue());
-        if (stateMachine instanceof DiskStateMachine machine) {
-            workFolder = Path.of(System.getProperty("java.io.tmpdir"), "balsa-replay-" + UUID.randomUUID());
+        if (stateMachine instanceof DiskStateMachine onDisk) {
+            workFolder = folder;
             try {
                 // A restored node replays none of these records, so they need not name a real node.
                 apply.snapshots()
-                        .keepOnDisk(new DiskState(
-                                machine, disk, workFolder, new StorageIdentity(1, 1, 1), apply::appliedIndex));
+                        .keepOnDisk(
+                                new DiskState(onDisk, disk, folder, new StorageIdentity(1, 1, 1), apply::appliedIndex));
             } catch (final Throwable e) {
                 close();
                 throw e;
@@ -67,13 +83,12 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     }
 
     /** Returns the temporary data directory of a state machine on disk, or null for one in memory. */
-    @Nullable
-    Path workFolder() {
+    public @Nullable Path workFolder() {
         return workFolder;
     }
 
     /** Creates a replay that begins with the state in a snapshot. Closes the state machine if the snapshot cannot be loaded. */
-    static LogReplay of(final Disk disk, final Path snapshot, final StateMachine stateMachine) {
+    public static LogReplay of(final Disk disk, final Path snapshot, final StateMachine stateMachine) {
         final LogReplay replay = new LogReplay(disk, stateMachine);
         try (SnapshotReader reader = SnapshotReader.open(disk, snapshot)) {
             replay.restore(reader);
@@ -85,7 +100,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     }
 
     /** Loads a snapshot. The next entry must directly follow the snapshot. */
-    void restore(final SnapshotReader snapshot) {
+    public void restore(final SnapshotReader snapshot) {
         apply.snapshots().restore(snapshot);
     }
 
@@ -106,36 +121,71 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     }
 
     /** Returns the index of the last applied entry, or 0 if none is applied yet. */
-    long appliedIndex() {
+    public long appliedIndex() {
         return apply.appliedIndex();
     }
 
     /** Returns the term of the last applied entry, or 0 if none is applied yet. */
-    long appliedTerm() {
+    public long appliedTerm() {
         return apply.appliedTerm();
     }
 
     /** Returns the index of the last entry that has set the clock, 0 if none was replayed. */
-    long timeIndex() {
+    public long timeIndex() {
         return timeIndex;
     }
 
-    SessionTable sessions() {
+    public SessionTable sessions() {
         return sessions;
     }
 
     /** Returns the time of the cluster in milliseconds since 1970, 0 if the state machine has not used the clock. */
-    long timeMs() {
+    public long timeMs() {
         return apply.state().timeMs();
     }
 
+    /** Answers a query. An exception of the state machine is passed on. */
+    public byte[] query(final byte[] query) {
+        final ResponseBuffer answer = response == null ? new ResponseBuffer(1) : response;
+        response = answer;
+        answer.open(SessionTable.MAX_RESPONSE_BYTES);
+        machine.query("", new UnsafeBuffer(query), 0, query.length, answer);
+        if (answer.status() != ResponseStatus.OK) {
+            throw new IllegalArgumentException(
+                    "the response is too long: maxBytes=" + answer.capacity() + "; ask for less");
+        }
+        final byte[] bytes = new byte[answer.sendLength()];
+        answer.bytes().getBytes(0, bytes);
+        return bytes;
+    }
+
     /**
-     * Returns a view of the state, which can be written to a snapshot. Returns null if the state machine does not support
-     * snapshots.
+     * Writes the state as a snapshot into a data directory, which must be the {@link #workFolder} if there is one.
+     *
+     * @param skippedEntries is added to the index of the snapshot
      */
-    @Nullable
-    AppliedSnapshot beginSnapshot(final SnapshotHead head) {
-        return apply.snapshots().beginSnapshot(head);
+    public SnapshotFile writeIn(final Path folder, final StorageIdentity writer, final long skippedEntries)
+            throws IOException {
+        final SnapshotStore store =
+                SnapshotStore.open(disk, folder, writer, SnapshotConfig.defaults(), SnapshotStore.NO_LOG);
+        // A restored cluster gets new members, so the backup lists only one member: the node that the state comes from.
+        final AppliedSnapshot state = apply.snapshots()
+                .beginSnapshot(store.nextHead(appliedIndex(), appliedTerm(), Membership.ofVoters(writer.nodeId())));
+        if (state == null) {
+            throw new IllegalArgumentException("the state machine does not support snapshots, so it has no backups");
+        }
+        state.skipEntries(skippedEntries);
+        final SnapshotAgent agent = new SnapshotAgent(store, () -> {});
+        agent.offer(state);
+        SnapshotResult result = agent.poll();
+        while (result == null) {
+            agent.doWork();
+            result = agent.poll();
+        }
+        if (result.file() == null) {
+            throw new IOException("the state could not be written: cause=" + result.error(), result.error());
+        }
+        return result.file();
     }
 
     @Override
