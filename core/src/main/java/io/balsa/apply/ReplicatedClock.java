@@ -187,6 +187,11 @@ final class ReplicatedClock implements Timers {
         return timers.size();
     }
 
+    @Override
+    public long[] ids() {
+        return timers.ids();
+    }
+
     private TimerSet ownTimers() {
         if (timers == NO_TIMERS) {
             timers = new TimerSet();

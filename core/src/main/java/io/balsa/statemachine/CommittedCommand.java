@@ -1,5 +1,6 @@
 package io.balsa.statemachine;
 
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 
 /**
@@ -69,7 +70,22 @@ public interface CommittedCommand {
         throw new CommandRejectedException("only a group of a RaftHost can split");
     }
 
-    /** Like {@link #split}, for a state on disk. The new group gets the files with {@link DiskStateMachine#restore}. */
+    /**
+     * Like {@link #split(int, StateSnapshot, long...)}, with the part as a state machine of its own, such as a new typed one that holds the
+     * moved items. The node only takes a snapshot of it, and neither runs nor closes it. On each host, the factory creates the machine that
+     * loads this snapshot.
+     */
+    default void split(final int groupId, final StateMachine part, final long... timerIds) {
+        final StateSnapshot state = Objects.requireNonNull(part.beginSnapshot(), "the part has no snapshot");
+        try {
+            split(groupId, state, timerIds);
+        } catch (final RuntimeException e) {
+            state.close();
+            throw e;
+        }
+    }
+
+    /** Like {@link #split(int, StateSnapshot, long...)}, for a state on disk. The new group gets the files with {@link DiskStateMachine#restore}. */
     default void splitFiles(final int groupId, final DiskStateMachine.Part part, final long... timerIds) {
         throw new CommandRejectedException("only a group of a RaftHost can split");
     }

@@ -9,7 +9,7 @@ package io.balsa.statemachine;
  * The clock of the cluster then runs at 9/10 of the normal speed until the machine's clock has caught up.
  *
  * <p>Threading: the apply thread. The state machine may call the methods only while it handles a command, an expired timer, or the start or
- * end of a session. During a query or {@link StateMachine#canTake}, it may also call {@link #timeMs}, {@link #count} and
+ * end of a session. During a query or {@link StateMachine#canTake}, it may also call {@link #timeMs}, {@link #count}, {@link #ids} and
  * {@link #expiryMs}, but no other method.
  */
 public interface Timers {
@@ -45,4 +45,13 @@ public interface Timers {
 
     /** Returns the number of timers that have not expired. */
     int count();
+
+    /**
+     * Returns the ids of the timers that have not expired, in ascending order, for example to choose those that a
+     * {@linkplain CommittedCommand#split(int, StateMachine, long...) split} moves. The call copies and sorts them all.
+     */
+    default long[] ids() {
+        throw new UnsupportedOperationException(
+                "these timers cannot be listed: class=" + getClass().getName());
+    }
 }

@@ -2,6 +2,8 @@ package io.balsa.apply.timer;
 
 import io.balsa.statemachine.Timers;
 import java.util.Arrays;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Timers in the order of expiry and id: a hierarchical timing wheel (Varghese and Lauck, 1987), and a map from each id to its place.
@@ -190,6 +192,12 @@ public final class TimerQueue {
     public TimerBuckets copyOfTimers() {
         indexNewTimers();
         return buckets.copyOfTimers();
+    }
+
+    LongStream ids() {
+        indexNewTimers();
+        return IntStream.iterate(buckets.nextOfAll(NONE), place -> place != NONE, buckets::nextOfAll)
+                .mapToLong(buckets::idAt);
     }
 
     /** Returns a hash that depends only on the ids and their expiries. */

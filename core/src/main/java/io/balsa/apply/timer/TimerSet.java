@@ -3,6 +3,7 @@ package io.balsa.apply.timer;
 import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.Timers;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,6 +127,13 @@ public final class TimerSet {
             copy.add(0, idAt(slot), expiryAt(slot));
         }
         return copy;
+    }
+
+    /** Returns the ids in ascending order. Their places differ between replicas. */
+    public long[] ids() {
+        return (many == null ? IntStream.range(0, count).mapToLong(this::idAt) : many.ids())
+                .sorted()
+                .toArray();
     }
 
     /** Returns the same hash in both forms. */

@@ -37,6 +37,7 @@ class TimerSetTest {
                 }
             }
             assertThat(set.hash()).isEqualTo(wheel.hash());
+            assertThat(set.ids()).isEqualTo(wheel.ids().sorted().toArray()).hasSize(set.size());
         }
         set.clear();
         wheel.clear();
