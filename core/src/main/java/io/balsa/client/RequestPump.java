@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.request.RejectionText;
 import io.balsa.client.request.Request;
 import io.balsa.client.request.RequestQueue;
 import java.lang.System.Logger.Level;
@@ -363,7 +364,8 @@ final class RequestPump implements Runnable, ReplyHandler {
                 request.fail(
                         status,
                         length > 0
-                                ? new RequestRejectedException(buffer.getStringWithoutLengthUtf8(offset, length))
+                                ? new RequestRejectedException(
+                                        RejectionText.explained(buffer.getStringWithoutLengthUtf8(offset, length)))
                                 : new ClientException(
                                         "the state machine threw an exception while applying the command, so the"
                                                 + " command may be partly applied; see the logs of the nodes"));

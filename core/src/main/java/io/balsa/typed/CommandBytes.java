@@ -1,5 +1,6 @@
 package io.balsa.typed;
 
+import io.balsa.client.request.RejectionText;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.StateMachine;
@@ -47,8 +48,7 @@ final class CommandBytes {
         }
         final int version = Short.toUnsignedInt(entry.buffer().getShort(entry.offset(), ByteOrder.LITTLE_ENDIAN));
         if (version > entry.version()) {
-            throw new CommandRejectedException("not all nodes can apply this command yet: neededVersion=" + version
-                    + ", versionInForce=" + entry.version() + "; repeat it when all nodes are upgraded");
+            throw new CommandRejectedException(RejectionText.ofVersion(version, entry.version()));
         }
         final byte[] encoded = new byte[entry.length() - HEAD_LENGTH];
         entry.buffer().getBytes(entry.offset() + HEAD_LENGTH, encoded);

@@ -54,6 +54,18 @@ class TypedClientTest {
     }
 
     @Test
+    void shouldNameTheMistakeWhenACommandConsistsOfRawBytes() {
+        assertThatThrownBy(
+                        () -> node.submit(Codec.STRING.encode("{\"note\":1}")).join())
+                .cause()
+                .isInstanceOf(RequestRejectedException.class)
+                .hasMessageStartingWith("a TypedStateMachine got raw bytes")
+                .hasMessageContaining("new TypedClient<>(client, codecs)");
+        assertThatThrownBy(() -> node.submit(Codec.LONG.encode(5L << 56 | 5)).join())
+                .hasMessageContainingAll("neededVersion=5", "TypedClient if it consists of raw bytes");
+    }
+
+    @Test
     void shouldTellWhyTheServiceRejectedARequest() {
         assertThatThrownBy(() -> client.command(""))
                 .isInstanceOf(RequestRejectedException.class)
