@@ -329,6 +329,7 @@
             <include>io/balsa/node/ChangeException.java</include>
             <include>io/balsa/node/CommandStage.java</include>
             <include>io/balsa/node/FatalErrorPolicy.java</include>
+            <include>io/balsa/node/GroupListener.java</include>
             <include>io/balsa/node/LeadershipListener.java</include>
             <include>io/balsa/node/Member.java</include>
             <include>io/balsa/node/NodeConfig.java</include>

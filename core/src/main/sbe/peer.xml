@@ -229,11 +229,11 @@
     </sbe:message>
 
     <sbe:message name="Link" id="29" sinceVersion="8" blockLength="24"
-                 description="Names the two replicas between which the following messages of a group pass, until the next Link">
+                 description="Names the two replicas between which the following messages of a group pass, until the next Link. From version 9, group -1 says that the loop has named all its groups">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="loop" id="2" type="int32" description="Number of the loop that runs the sender's replica"/>
         <field name="senderToken" id="3" type="int64" description="Changes with each start of the sender's replica; 0 if none runs"/>
-        <field name="receiverToken" id="4" type="int64" description="The last senderToken that this replica has received, 0 for none; -1 for none, if a receiver without a replica should answer"/>
+        <field name="receiverToken" id="4" type="int64" description="The last senderToken that this replica has received, 0 for none; -1 for none, if a receiver without a replica should answer; -2 if the sender has a replica that does not run"/>
     </sbe:message>
 
     <sbe:message name="Rest" id="30" sinceVersion="8" blockLength="24"

@@ -1,6 +1,7 @@
 package io.balsa.client;
 
 import io.balsa.client.connection.Welcome;
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.link.MemberAddress;
 import java.util.List;
@@ -102,6 +103,17 @@ final class LeaderConnection extends MemberConnection {
             search.onFound();
         }
         return listener.onMessage(header, buffer, offset, length);
+    }
+
+    @Override
+    void onWhereabouts(final String text) {
+        search.onHosts(line.otherHosts());
+        final List<MemberAddress> hosts = membersOf(text.substring(1));
+        if (text.startsWith(ClientFrame.PRESENT_ON) && !hosts.isEmpty()) {
+            search.onGroupPresent(hosts);
+        } else if (text.startsWith(ClientFrame.ABSENT_ON)) {
+            search.onGroupAbsent(node(), hosts);
+        }
     }
 
     /** Until the first leader is found, a wrong cluster, version or port causes an exception. Later, the client just tries another node. */

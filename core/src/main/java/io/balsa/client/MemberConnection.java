@@ -116,6 +116,9 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
 
     void onLeaderChange(final int leaderId, final String leaderAddress) {}
 
+    /** Called before {@link #onRefused}, if a host without the group says which other hosts have or lack it. */
+    void onWhereabouts(final String text) {}
+
     /** Called after a node has refused the client, and the connection has left it. */
     void onRefused(final boolean isMismatch, final boolean isGroupUnknown, final String text) {}
 
@@ -198,7 +201,9 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
             throws IOException {
         final int templateId = header.templateId();
         if (templateId == ClientRefusedDecoder.TEMPLATE_ID) {
-            onRefusal(new ClientRefusedDecoder().wrap(buffer, offset, header.blockLength(), header.version()));
+            onRefusal(
+                    new ClientRefusedDecoder().wrap(buffer, offset, header.blockLength(), header.version()),
+                    offset + length);
             return true;
         }
         if (header.version() != MessageHeaderDecoder.SCHEMA_VERSION) {
@@ -253,13 +258,16 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
         onFound(membersOf(welcome.members()));
     }
 
-    private List<MemberAddress> membersOf(final String text) {
+    final List<MemberAddress> membersOf(final String text) {
         return wiring.scratch().addresses.members(text);
     }
 
-    private void onRefusal(final ClientRefusedDecoder refused) {
+    private void onRefusal(final ClientRefusedDecoder refused, final int end) {
         final int reason = refused.reasonRaw();
         final String text = refused.reasonText();
+        if (reason == RefusalReason.UNKNOWN_GROUP.value() && refused.limit() < end) {
+            onWhereabouts(refused.buffer().getStringWithoutLengthUtf8(refused.limit(), end - refused.limit()));
+        }
         fail("refused: " + text, nowNs);
         if (reason == RefusalReason.OVERLOADED.value()) {
             sendLimit = Objects.requireNonNullElseGet(sendLimit, SendLimit::new);

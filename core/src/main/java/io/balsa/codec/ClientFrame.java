@@ -35,6 +35,12 @@ public final class ClientFrame {
     /** Stands for the group of a client that names none. Such a client uses version 0, which all releases know. */
     public static final int NO_GROUP = -2;
 
+    /** After the refusal of a group, this begins a list of hosts that have the group. */
+    public static final String PRESENT_ON = "+";
+
+    /** After the refusal of a group, this begins a list of hosts that lack the group. */
+    public static final String ABSENT_ON = "-";
+
     private ClientFrame() {}
 
     /** Returns an upper limit for the length of any message, in bytes. */

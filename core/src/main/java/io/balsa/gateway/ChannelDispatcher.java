@@ -215,7 +215,7 @@ final class ChannelDispatcher {
         return Verdict.TAKEN;
     }
 
-    /** This refusal is not logged, because a client finds a group by asking one host after the other. */
+    /** This refusal is not logged, because a client finds a group by asking any host. */
     private void refuseGroup(final GatewayChannel channel, final int version, final int groupId) {
         if (version > 0) {
             writer.changedMembers(channel.connection());
@@ -233,7 +233,8 @@ final class ChannelDispatcher {
                 channel,
                 RefusalReason.UNKNOWN_GROUP,
                 "the host has no replica of the group: groupId=" + groupId + ", nodeId=" + config.nodeId()
-                        + (version == 0 ? "; this host runs many groups, so the client must name one" : ""));
+                        + (version == 0 ? "; this host runs many groups, so the client must name one" : ""),
+                version == 0 ? "" : host.whereabouts(groupId));
     }
 
     /**

@@ -93,7 +93,7 @@ public final class ClientGateway implements ClientPort {
         writer = new ReplyWriter(config, addresses, connections, counters);
         router = new ReplyRouter(config.gatewayId(), connections, groups, writer);
         localPort = new GatewayLocalPort(config, addresses, wakeUp);
-        hostRequests = new HostRequests(config, connections, writer, localPort::signal);
+        hostRequests = new HostRequests(config, addresses, connections, writer, localPort::signal);
         dispatcher = new ChannelDispatcher(config, groups, connections, writer, counters, refusalLog, hostRequests);
         reader = new RequestReader(
                 config.connectionBufferBytes(), connections, dispatcher, writer, counters, refusalLog);

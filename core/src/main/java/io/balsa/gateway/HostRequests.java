@@ -24,6 +24,7 @@ final class HostRequests {
 
     private final Queue<Runnable> finished = new ConcurrentLinkedQueue<>();
     private final Set<GatewayChannel> waiting = new HashSet<>();
+    private final ClientAddresses addresses;
     private final ConnectionTable connections;
     private final ReplyWriter writer;
     private final Runnable wakeUp;
@@ -33,9 +34,11 @@ final class HostRequests {
 
     HostRequests(
             final GatewayConfig config,
+            final ClientAddresses addresses,
             final ConnectionTable connections,
             final ReplyWriter writer,
             final Runnable wakeUp) {
+        this.addresses = addresses;
         this.connections = connections;
         this.writer = writer;
         this.wakeUp = wakeUp;
@@ -48,6 +51,19 @@ final class HostRequests {
 
     boolean hasGroups() {
         return desk != null;
+    }
+
+    /** Returns the other hosts that have a group, or else those that lack it. The text follows a refusal; see {@code client.xml}. */
+    String whereabouts(final int groupId) {
+        final HostDesk known = desk;
+        if (known == null || groupId < 0) {
+            return "";
+        }
+        final String holders = addresses.otherMembers(id -> known.presence(id, groupId) == HostDesk.Presence.PRESENT);
+        return holders.isEmpty()
+                ? ClientFrame.ABSENT_ON
+                        + addresses.otherMembers(id -> known.presence(id, groupId) == HostDesk.Presence.ABSENT)
+                : ClientFrame.PRESENT_ON + holders;
     }
 
     /** See {@link HostDesk#whyNotServed}. */

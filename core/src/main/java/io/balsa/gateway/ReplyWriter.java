@@ -98,12 +98,18 @@ final class ReplyWriter {
 
     /** Ends a channel, and tells the client why. */
     void refused(final GatewayChannel channel, final RefusalReason reason, final String text) {
+        refused(channel, reason, text, "");
+    }
+
+    /** @param body follows the text; both together have at most {@link ClientFrame#MAX_TEXT_LENGTH} bytes */
+    void refused(final GatewayChannel channel, final RefusalReason reason, final String text, final String body) {
         final int at = claim(channel, ClientFrame.MAX_CONTROL_LENGTH);
         if (at != SendBuffer.FULL) {
             refused.wrapAndApplyHeader(bufferOf(channel), at + WireFrame.HEADER_LENGTH, header)
                     .reason(reason)
                     .reasonText(text);
-            commit(channel.connection(), refused.limit() - at);
+            final int bodyLength = bufferOf(channel).putStringWithoutLengthUtf8(refused.limit(), body);
+            commit(channel.connection(), refused.limit() + bodyLength - at);
         }
         connections.end(channel);
     }

@@ -169,6 +169,11 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
         return new RaftGroup(this, groupId, group);
     }
 
+    /** Adds a listener. It first learns of the replicas that the host already has, and then of each change. */
+    public void addGroupListener(final GroupListener listener) {
+        parts.groups().watch(new GroupWatch(this, Objects.requireNonNull(listener, "listener")));
+    }
+
     /** Returns the settings of the host. */
     public NodeConfig config() {
         return config;

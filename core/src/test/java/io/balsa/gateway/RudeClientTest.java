@@ -62,7 +62,7 @@ class RudeClientTest {
                 writer,
                 counters,
                 new RefusalLog(),
-                new HostRequests(config, table, writer, () -> {}));
+                new HostRequests(config, new ClientAddresses(config), table, writer, () -> {}));
         final GatewayConnection.Events nothing = new NoEvents();
         try (Selector selector = Selector.open();
                 ServerSocketChannel listener = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));

@@ -3,16 +3,14 @@ package io.balsa.client.connection;
 import io.balsa.link.MemberAddress;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which node the client tries next: the node that others report as the leader. Without such a hint, the client
- * tries each member in turn.
+ * follows the leads of its {@link GroupSearch}, or tries each member in turn.
  *
  * <p>The client knows the members from its settings and from the last leader that it reached. So the client can find the cluster even if
  * all the nodes in its settings have been replaced.
@@ -36,14 +34,10 @@ public final class LeaderSearch {
     private static final int MOST_DOUBLINGS = 2;
 
     private final List<MemberAddress> configured;
+    private final GroupSearch group = new GroupSearch();
     private List<MemberAddress> members;
     private int nextMember;
 
-    /** For each host that was tried since the first denial of the group, whether it has denied it. Null without a denial. */
-    private @Nullable Map<MemberAddress, Boolean> denials;
-
-    private @Nullable MemberAddress lastWithGroup;
-    private long withoutGroupSinceNs;
     private @Nullable MemberAddress hint;
     private int hintsFollowed;
     private @Nullable MemberAddress failed;
@@ -61,6 +55,7 @@ public final class LeaderSearch {
     public void onMembers(final MemberAddress leader, final Collection<MemberAddress> others) {
         members = union(union(configured, others), List.of(leader));
         nextMember %= members.size();
+        group.dropLeads();
     }
 
     /** Puts the members of a group before the other hosts, which may be many. */
@@ -86,8 +81,21 @@ public final class LeaderSearch {
         return List.copyOf(all);
     }
 
+    /** Records the hosts that have the group, according to a host that denies it. */
+    public void onGroupPresent(final List<MemberAddress> hosts) {
+        onHosts(hosts);
+        group.onPresent(hosts);
+    }
+
+    /** Records the hosts that lack the group, according to a host that denies it. The next round asks the same host for news. */
+    public void onGroupAbsent(final MemberAddress reporter, final List<MemberAddress> hosts) {
+        if (group.onAbsent(reporter, hosts, members)) {
+            nextMember = Math.max(0, members.indexOf(reporter));
+        }
+    }
+
     /**
-     * Records that a host has no replica of the group. The group is unknown if all hosts have said so, or if the rest stay silent. The count
+     * Records that a host has no replica of the group. The group is unknown if that is known of all hosts, or if the rest stay silent. The count
      * then starts again. But the client always waits for the host on which it has last seen the group.
      *
      * @param askedNs time at which the client asked this host
@@ -96,33 +104,17 @@ public final class LeaderSearch {
      */
     public @Nullable List<MemberAddress> onGroupDenied(
             final MemberAddress host, final long askedNs, final long patienceNs) {
-        if (denials == null) {
-            denials = new HashMap<>();
-            withoutGroupSinceNs = askedNs;
-        }
-        final Map<MemberAddress, Boolean> tried = denials;
-        tried.put(host, true);
-        lastWithGroup = host.equals(lastWithGroup) ? null : lastWithGroup;
-        final boolean waitsForSilent = lastWithGroup != null || askedNs - withoutGroupSinceNs < patienceNs;
-        final List<MemberAddress> silent = members.stream()
-                .filter(member -> !tried.getOrDefault(member, false))
-                .toList();
-        if (!silent.isEmpty() && (waitsForSilent || !tried.keySet().containsAll(silent))) {
-            return null;
-        }
-        denials = null;
-        return silent;
+        return group.onDenied(host, members, askedNs, patienceNs);
     }
 
     /** Called when a host has a replica of the group. */
     public void onGroupKnown(final MemberAddress host) {
-        denials = null;
-        lastWithGroup = host;
+        group.onKnown(host);
     }
 
     /** Returns when the client asked the first of the hosts that have denied the group. */
     public long withoutGroupSinceNs() {
-        return withoutGroupSinceNs;
+        return group.withoutGroupSinceNs();
     }
 
     public List<MemberAddress> members() {
@@ -148,9 +140,7 @@ public final class LeaderSearch {
     public void onFailed(final MemberAddress address, final long nowNs) {
         failed = address;
         failedNs = nowNs;
-        if (denials != null) {
-            denials.putIfAbsent(address, false);
-        }
+        group.onFailed(address);
     }
 
     /** Called when a node has not answered the handshake in time. */
@@ -186,11 +176,11 @@ public final class LeaderSearch {
     }
 
     /**
-     * Returns the time to wait before the next attempt. The client pauses only after it has tried all members, and each pause is longer
+     * Returns the time to wait before the next attempt. The client pauses only after it has tried all members or all leads, and each pause is longer
      * than the last, up to a limit.
      */
     public long pauseNs() {
-        if (hint != null || attempts < members.size()) {
+        if (hint != null || group.hasLead() || (attempts < members.size() && !group.isRoundOver())) {
             return 0;
         }
         attempts = 0;
@@ -208,6 +198,10 @@ public final class LeaderSearch {
             return hinted;
         }
         attempts++;
+        final MemberAddress lead = group.nextLead();
+        if (lead != null) {
+            return lead;
+        }
         final MemberAddress member = members.get(nextMember);
         nextMember = nextMember + 1 < members.size() ? nextMember + 1 : 0;
         return member;

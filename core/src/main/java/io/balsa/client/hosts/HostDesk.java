@@ -36,4 +36,14 @@ public interface HostDesk {
     /** Returns why a group is not served although the host has a replica of it; null if the host has none. */
     @Nullable
     String whyNotServed(int groupId);
+
+    /** What a host knows about the replica of a group on another host. It may be a few ticks old. */
+    enum Presence {
+        PRESENT,
+        ABSENT,
+        UNKNOWN
+    }
+
+    /** Returns whether another host has a replica of a group. */
+    Presence presence(int hostId, int groupId);
 }

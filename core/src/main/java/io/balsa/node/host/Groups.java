@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -77,6 +78,9 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     private final int nodeId;
     /** Only the worker uses this. */
     private int unclosedRemovals;
+
+    /** Only the worker uses this. */
+    private final List<IntConsumer> watchers = new ArrayList<>();
 
     Groups(
             final Host host,
@@ -267,7 +271,20 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                             return serve;
                         },
                         group.loop)
-                .thenAcceptAsync(Runnable::run, loops.get(0));
+                .thenAcceptAsync(Runnable::run, loops.get(0))
+                .thenRun(() -> worker.execute(() -> tellWatchers(group.id)));
+    }
+
+    /** Passes the id of each group to a watcher, on the worker: now, and whenever its replica has started or was removed. */
+    public void watch(final IntConsumer watcher) {
+        worker.execute(() -> {
+            watchers.add(watcher);
+            listed.keySet().forEach(watcher::accept);
+        });
+    }
+
+    private void tellWatchers(final int groupId) {
+        watchers.forEach(watcher -> watcher.accept(groupId));
     }
 
     /** Ends an addition that has failed. If the log already has the group, it stays as a failed group. */
@@ -383,6 +400,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                         () -> {
                             unclosedRemovals--;
                             unlist(group);
+                            group.loop.execute(() -> group.loop.router().onAbsent(group.id));
+                            worker.execute(() -> tellWatchers(group.id));
                             deleteMachine(group);
                         },
                         worker);

@@ -29,6 +29,11 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
                 .toArray();
     }
 
+    @Override
+    public boolean isListed(final int groupId) {
+        return groups.find(groupId) != null;
+    }
+
     /** Without {@code admin.users}, only the host's own process may remove a replica. */
     @Override
     public void onDissolved(final int groupId, final long origin) {

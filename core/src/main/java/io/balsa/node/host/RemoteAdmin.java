@@ -51,6 +51,14 @@ final class RemoteAdmin implements HostDesk {
         return group == null ? null : problemOf(group);
     }
 
+    @Override
+    public Presence presence(final int hostId, final int groupId) {
+        final GroupLoop loop = groups.loopOf(groupId);
+        return loop.fitness().isBlocked()
+                ? Presence.UNKNOWN
+                : loop.router().peerGroups().presence(hostId, groupId);
+    }
+
     /** Every client may read this text. So it omits the message of the exception, which may contain the data of a service. */
     private static String problemOf(final HostedGroup group) {
         final Throwable failure = group.failure();

@@ -149,6 +149,11 @@ final class ScaleCluster {
         calls.add(client.client().group(groupId).commandAsync(command));
     }
 
+    /** Adds a call of a host; see {@link #awaitCalls}. */
+    void call(final CompletableFuture<?> call) {
+        calls.add(call);
+    }
+
     /** Stops the client for good, so that it wakes no group. */
     void stopClient() {
         program.end();

@@ -16,6 +16,7 @@ import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.tcp.SimTcp;
+import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 /** One process of a host. Its duty cycle and its syncs take a fixed time, whatever their work. Threading: one thread. */
 final class ScaleHost {
     static final long CYCLE_NS = 100_000;
+
+    /** The command that stops each replica of its group. */
+    static final byte[] POISON = {1};
+
     private static final long SYNC_NS = 1_000_000;
 
     private final SimScheduler scheduler;
@@ -153,7 +158,11 @@ final class ScaleHost {
     /** Answers every request with no bytes. */
     private static final class NoState implements StateMachine {
         @Override
-        public void apply(final CommittedCommand command, final ResponseWriter response) {}
+        public void apply(final CommittedCommand command, final ResponseWriter response) {
+            if (command.buffer().getByte(command.offset()) == POISON[0]) {
+                throw new ApplyException("the command is poison", new IllegalStateException());
+            }
+        }
 
         @Override
         public void query(

@@ -35,6 +35,9 @@ public final class GroupNotices {
         /** Returns the groups of a loop whose replicas have failed. They have no links, but may be dissolved. */
         int[] failedIds(int loop);
 
+        /** Returns whether this host has a replica of the group, even one that does not run. */
+        boolean isListed(int groupId);
+
         /** @param origin number of the origin of the group's log, 0 if it had none */
         void onDissolved(int groupId, long origin);
 
@@ -119,6 +122,10 @@ public final class GroupNotices {
         if (handler != null) {
             IntStream.of(handler.failedIds(loop)).forEach(host.untoldGroups::addInt);
         }
+    }
+
+    boolean isListed(final int groupId) {
+        return handler != null && handler.isListed(groupId);
     }
 
     /** Tells a peer if a group is dissolved. Returns false if the queue is full. */

@@ -25,6 +25,8 @@ final class PeerHost {
         private final int loop;
         private long silentNs;
         private boolean isSilent;
+        /** Whether that loop has named all groups that it had when the connection began. */
+        boolean hasNamedAll;
 
         Pulse(final int loop) {
             this.loop = loop;
@@ -80,6 +82,16 @@ final class PeerHost {
     /** Returns whether the peer has shown that it is a host with many groups. */
     boolean hasGroups() {
         return !pulses.isEmpty();
+    }
+
+    /** Returns whether a group that the host has not named is really absent there. */
+    boolean hasNamedAll() {
+        for (int i = 0; i < pulses.size(); i++) {
+            if (!pulses.get(i).hasNamedAll || pulses.get(i).isSilent) {
+                return false;
+            }
+        }
+        return hasGroups();
     }
 
     Pulse pulse(final int loop) {

@@ -58,6 +58,9 @@ public final class PeerRouter implements FrameHandler, Transport {
     /** In place of the receiver's token: the sender waits for a report, so a receiver without a replica must say so. */
     private static final long AWAITED = -1;
 
+    /** In place of the receiver's token: the sender has a replica that does not run. */
+    private static final long STOPPED = -2;
+
     private final Int2ObjectHashMap<ReplicaLinks> replicas = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<PeerHost> hostById = new Int2ObjectHashMap<>();
     private final List<PeerHost> hosts = new ArrayList<>();
@@ -65,6 +68,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     private final PeerCodecs codecs = new PeerCodecs();
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
     private final AtomicLong watchedAtNs = new AtomicLong();
+    private final PeerGroups peerGroups = new PeerGroups();
     private final GroupNotices notices;
     private final Bulletins bulletins;
     private final ObjIntConsumer<Throwable> onFailure;
@@ -137,6 +141,18 @@ public final class PeerRouter implements FrameHandler, Transport {
     public void onRecovered() {
         lastRecoveredToken = lastToken;
         recoveredAtTick = tickCount;
+        hosts.forEach(this::endNaming);
+    }
+
+    /** A link without a group tells the other host that this loop has named all its groups. */
+    private void endNaming(final PeerHost host) {
+        if (!isRecovering() && Feature.GROUP_NOTICES.isIn(version(host.id))) {
+            host.untoldGroups.addInt(PeerMessage.ALL_GROUPS);
+        }
+    }
+
+    public PeerGroups peerGroups() {
+        return peerGroups;
     }
 
     Bulletins bulletins() {
@@ -197,6 +213,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         hostById.put(peerId, host);
         replicas.forEachInt((groupId, replica) -> host.untoldGroups.addInt(groupId));
         notices.onConnected(host, loop);
+        endNaming(host);
         addresses.onPeerConnected(peerId);
     }
 
@@ -205,6 +222,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         if (!hosts.remove(hostById.remove(peerId))) {
             return;
         }
+        peerGroups.forget(peerId);
         for (final ReplicaLinks replica : List.copyOf(replicas.values())) {
             try {
                 replica.end(peerId);
@@ -341,6 +359,9 @@ public final class PeerRouter implements FrameHandler, Transport {
     private @Nullable String onLink(
             final PeerHost host, final @Nullable ReplicaLinks replica, final LinkDecoder message) {
         final String fault = onBeat(host, message.loop());
+        if (fault == null) {
+            notePresence(host, message);
+        }
         if (fault == null && replica != null) {
             if (message.senderToken() == 0) {
                 replica.end(host.id);
@@ -355,6 +376,16 @@ public final class PeerRouter implements FrameHandler, Transport {
             host.untoldGroups.addInt(message.groupId());
         }
         return fault;
+    }
+
+    private void notePresence(final PeerHost host, final LinkDecoder message) {
+        if (message.groupId() < 0) {
+            host.pulse(message.loop()).hasNamedAll = true;
+        } else {
+            peerGroups.set(
+                    host.id, message.groupId(), message.senderToken() != 0 || message.receiverToken() == STOPPED);
+        }
+        peerGroups.setComplete(host.id, host.hasNamedAll());
     }
 
     /**
@@ -428,6 +459,7 @@ public final class PeerRouter implements FrameHandler, Transport {
                 codecs.sender.send(this, host.id);
             }
             if (host.age(elapsedNs, silenceNs)) {
+                peerGroups.setComplete(host.id, host.hasNamedAll());
                 wakeLinked(host);
             }
             for (long left = LINKS_PER_TICK * (elapsedNs / tickNs);
@@ -464,12 +496,19 @@ public final class PeerRouter implements FrameHandler, Transport {
                         PeerMessage.BLOCK_OFFSET)
                 .loop(loop)
                 .senderToken(replica == null ? 0 : replica.token)
-                .receiverToken(link != null ? link.peerToken : replica != null && host.awaitedTicks > 0 ? AWAITED : 0);
+                .receiverToken(link != null ? link.peerToken : withoutLink(host, replica, groupId));
         final boolean isSent = codecs.sender.send(this, host.id);
         if (link != null) {
             link.isTold = isSent;
         }
         return isSent;
+    }
+
+    private long withoutLink(final PeerHost host, final @Nullable ReplicaLinks replica, final int groupId) {
+        if (replica == null) {
+            return notices.isListed(groupId) ? STOPPED : 0;
+        }
+        return host.awaitedTicks > 0 ? AWAITED : 0;
     }
 
     /** Only the start of an election needs the budget. The core repeats a refused request in its next turn. */

@@ -1,0 +1,51 @@
+package io.balsa.node;
+
+import io.balsa.monitoring.Callbacks;
+import io.balsa.node.host.HostedGroup;
+import io.balsa.node.replica.Replica;
+import java.util.function.IntConsumer;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/**
+ * Tells one {@link GroupListener} how a group differs from what it was last told. So a repeated or late notice does no harm.
+ *
+ * <p>Threading: the worker of the host.
+ */
+final class GroupWatch implements IntConsumer {
+    private final Int2ObjectHashMap<Replica> reported = new Int2ObjectHashMap<>();
+    private final RaftHost host;
+    private final GroupListener listener;
+
+    GroupWatch(final RaftHost host, final GroupListener listener) {
+        this.host = host;
+        this.listener = listener;
+    }
+
+    @Override
+    public void accept(final int groupId) {
+        final HostedGroup group = host.find(groupId);
+        final Replica replica = group == null ? null : group.replica();
+        if (reported.get(groupId) == replica) {
+            return;
+        }
+        if (reported.remove(groupId) != null) {
+            call(groupId, () -> listener.onRemoved(groupId));
+        }
+        if (group != null && replica != null) {
+            reported.put(groupId, replica);
+            call(groupId, () -> listener.onAdded(new RaftGroup(host, groupId, group)));
+        }
+    }
+
+    private void call(final int groupId, final Runnable call) {
+        try {
+            call.run();
+        } catch (final Throwable e) {
+            Callbacks.report(
+                    System.getLogger("io.balsa.node"),
+                    "a group listener",
+                    "nodeId=" + host.config().nodeId() + ", groupId=" + groupId,
+                    e);
+        }
+    }
+}
