@@ -13,8 +13,6 @@ import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.protocol.Status;
 import io.balsa.rocksdb.Batch;
-import io.balsa.rocksdb.RocksStateMachine;
-import io.balsa.rocksdb.SharedDatabase;
 import io.balsa.rocksdb.StateReader;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
@@ -22,16 +20,16 @@ import io.balsa.statemachine.ResponseWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of a range. It checks the bounds and the horizon of each {@link RangeOperation}, and passes it on.
+ * The rules of a range, over any {@link Batch}. It checks the bounds and the horizon of each {@link RangeOperation}, and passes it on.
  *
  * <p>Threading: as for any state machine. A keeper's thread may call {@link #head}, {@link #locks} and {@link #load}.
  */
-public final class Range extends RocksStateMachine {
+public final class Range {
     /** The content of a range must fit into one answer, and into one command. */
     public static final int MAX_MERGE_BYTES = 256 << 10;
 
@@ -39,7 +37,7 @@ public final class Range extends RocksStateMachine {
     private static final long LEAST_RECLAIMED_BYTES = 1 << 20;
 
     private final int groupId;
-    private final Consumer<Range> onClosed;
+    private final Runnable onShrunk;
     private final Load load = new Load();
     private volatile Head head = Head.empty(Span.NONE);
     private volatile Locks locks = new Locks();
@@ -47,9 +45,9 @@ public final class Range extends RocksStateMachine {
     /** The largest size since the space was last reclaimed. */
     private long peakBytes;
 
-    public Range(final SharedDatabase database, final int groupId, final Consumer<Range> onClosed) {
-        super(database, groupId);
-        this.onClosed = onClosed;
+    /** @param onShrunk called in a command that completes the deletion of a large part of the rows */
+    public Range(final int groupId, final Runnable onShrunk) {
+        this.onShrunk = onShrunk;
         this.groupId = groupId;
     }
 
@@ -65,8 +63,8 @@ public final class Range extends RocksStateMachine {
         return load;
     }
 
-    @Override
-    protected void loadCache(final StateReader state) {
+    /** Reads the head and the locks, after the rows were replaced or a command has failed. */
+    public void reload(final StateReader state) {
         final byte[] stored = state.get(Layout.HEAD);
         head = stored != null
                 ? Head.decode(stored, groupId)
@@ -75,8 +73,7 @@ public final class Range extends RocksStateMachine {
         peakBytes = head.bytes();
     }
 
-    @Override
-    protected void apply(final CommittedCommand command, final Batch batch, final ResponseWriter response) {
+    public void apply(final CommittedCommand command, final Batch batch, final ResponseWriter response) {
         final In in = In.copyOf(command.buffer(), command.offset(), command.length());
         final Out answer =
                 switch (RangeOperation.read(in)) {
@@ -163,7 +160,7 @@ public final class Range extends RocksStateMachine {
         final boolean hasMore = !head.sweepFrom().equals(Key.FIRST);
         if (!hasMore && peakBytes - head.bytes() > Math.max(LEAST_RECLAIMED_BYTES, peakBytes / 3)) {
             peakBytes = head.bytes();
-            reclaimSpace();
+            onShrunk.run();
         }
         return answer.flag(hasMore);
     }
@@ -186,14 +183,12 @@ public final class Range extends RocksStateMachine {
         return Out.of(Status.OK);
     }
 
-    @Override
-    protected void query(
-            final DirectBuffer query,
-            final int offset,
-            final int length,
+    /** @param later runs an answer that reads many rows, on a view of this moment */
+    public void query(
+            final In in,
             final StateReader state,
-            final ResponseWriter response) {
-        final In in = In.copyOf(query, offset, length);
+            final ResponseWriter response,
+            final Consumer<BiConsumer<StateReader, ResponseWriter>> later) {
         final Head now = head;
         switch (RangeOperation.read(in)) {
             case READ -> read(Read.read(in), state).copyTo(response);
@@ -204,7 +199,7 @@ public final class Range extends RocksStateMachine {
                         .number(locks.locks().size())
                         .copyTo(response);
             case MIDDLE ->
-                later(response, (view, late) -> {
+                later.accept((view, late) -> {
                     final Key key = Versions.middle(view, now);
                     (key == null ? Out.of(Status.REFUSED) : Out.of(Status.OK).key(key)).copyTo(late);
                 });
@@ -220,28 +215,12 @@ public final class Range extends RocksStateMachine {
         return read.version() < head.horizon() ? Out.of(Status.TOO_OLD) : PageReader.answer(read, state, locks);
     }
 
-    /** A full disk refuses only what adds data: new values, and the copy of a split. */
-    @Override
-    protected boolean canTake(
-            final DirectBuffer command,
-            final int offset,
-            final int length,
-            final long pendingBytes,
-            final StateReader state) {
-        if (!isDiskFull()) {
-            return true;
-        }
-        final In in = In.copyOf(command, offset, length);
-        return switch (RangeOperation.read(in)) {
-            case PREPARE -> Lock.read(in).footprint().writes().values().stream().allMatch(Objects::isNull);
-            case SPLIT -> Change.read(in).id() <= head.lastChangeId();
-            default -> true;
+    /** Returns whether a command needs room on the disk: for new values, or for the copy of a split. */
+    boolean addsData(final In command) {
+        return switch (RangeOperation.read(command)) {
+            case PREPARE -> Lock.read(command).footprint().writes().values().stream().anyMatch(Objects::nonNull);
+            case SPLIT -> Change.read(command).id() > head.lastChangeId();
+            default -> false;
         };
-    }
-
-    @Override
-    public void close() {
-        onClosed.accept(this);
-        super.close();
     }
 }

@@ -2,7 +2,7 @@
  * A range: the group that has the versions and the locks of a span of keys.
  *
  * <pre>
- *   Range        the state machine; its {@link io.balsa.ranges.range.Head} has the bounds, the horizon and the sizes
+ *   Range        the rules, which RocksRange runs in RocksDB; its {@link io.balsa.ranges.range.Head} has the bounds, the horizon and the sizes
  *   Layout       the rows in the database
  *   Versions     reads, writes and deletes them
  *   Locks        the prepared attempts, and the claims of calls that keep losing

@@ -5,6 +5,7 @@ import io.balsa.node.RaftHost;
 import io.balsa.ranges.keeper.Keeper;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.range.Range;
+import io.balsa.ranges.range.RocksRange;
 import io.balsa.ranges.register.Register;
 import io.balsa.rocksdb.SharedDatabase;
 import io.balsa.statemachine.StateMachine;
@@ -27,9 +28,9 @@ public final class Machines {
         if (groupId == Route.REGISTER_GROUP) {
             return new Register();
         }
-        final Range range = new Range(database, groupId, closed -> ranges.remove(groupId, closed));
-        ranges.put(groupId, range);
-        return range;
+        final RocksRange machine = new RocksRange(database, groupId, closed -> ranges.remove(groupId, closed));
+        ranges.put(groupId, machine.range());
+        return machine;
     }
 
     public Keeper.Host on(final RaftHost host) {
