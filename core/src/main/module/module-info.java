@@ -47,7 +47,9 @@ module io.balsa.core {
     exports io.balsa.kv.protocol to io.balsa.etcd;
     exports io.balsa.kv.store to io.balsa.etcd;
     exports io.balsa.network to io.balsa.etcd;
-    exports io.balsa.tools to io.balsa.etcd;
+
+    // What all command lines share
+    exports io.balsa.tools to io.balsa.etcd, io.balsa.ranges;
 
     // These packages contain a few types that the API uses for node settings, node status and backups.
     exports io.balsa.disk;

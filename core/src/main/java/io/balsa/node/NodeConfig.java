@@ -209,6 +209,11 @@ public final class NodeConfig {
         return Math.toIntExact(get(setting));
     }
 
+    /** Returns whether a setting was given, or derived from another one. If not, a service may choose its own default. */
+    public boolean isSet(final NodeSetting setting) {
+        return numbers.containsKey(setting);
+    }
+
     /** Returns whether a setting is on. */
     public boolean isOn(final NodeSetting setting) {
         return get(setting) != 0;

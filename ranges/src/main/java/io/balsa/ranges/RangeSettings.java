@@ -1,5 +1,8 @@
 package io.balsa.ranges;
 
+import java.util.List;
+import java.util.Properties;
+
 /**
  * The settings of a {@link RangeServer} beyond those of its host.
  *
@@ -9,21 +12,57 @@ package io.balsa.ranges;
  * @param quietMs a nearly empty range merges when it has been quiet for this long, at least 1,000. A busy one splits after a third of this time
  */
 public record RangeSettings(long memoryBytes, long splitBytes, long splitRate, long quietMs) {
+    private static final List<String> KEYS =
+            List.of("ranges.memory.bytes", "ranges.split.bytes", "ranges.split.rate", "ranges.quiet.ms");
+
     /** 512 MiB of memory, splits at 32 MiB or 10,000 requests a second, and merges after 30 seconds. */
     public static final RangeSettings DEFAULTS = new RangeSettings(512L << 20, 32L << 20, 10_000, 30_000);
 
     /** Checks the ranges of the values. */
     public RangeSettings {
-        check("memoryBytes", memoryBytes, 1L << 20, Long.MAX_VALUE);
-        check("splitBytes", splitBytes, 1L << 10, 1L << 30);
-        check("splitRate", splitRate, 1, Long.MAX_VALUE);
-        check("quietMs", quietMs, 1_000, Integer.MAX_VALUE);
+        check(0, memoryBytes, 1L << 20, Long.MAX_VALUE);
+        check(1, splitBytes, 1L << 10, 1L << 30);
+        check(2, splitRate, 1, Long.MAX_VALUE);
+        check(3, quietMs, 1_000, Integer.MAX_VALUE);
     }
 
-    private static void check(final String name, final long value, final long min, final long max) {
+    /**
+     * Reads the settings whose keys begin with {@code ranges.}, and removes them. The others are left for the host.
+     *
+     * @throws IllegalArgumentException if such a key is unknown, or its value is invalid
+     */
+    public static RangeSettings takeFrom(final Properties properties) {
+        final long[] values = DEFAULTS.values();
+        for (final String key : properties.stringPropertyNames()) {
+            if (KEYS.contains(key)) {
+                final String text = properties.remove(key).toString().strip();
+                if (!text.matches("\\d{1,18}")) {
+                    throw new IllegalArgumentException(
+                            "not a number: " + key + "=" + text + "; write only digits, without a unit");
+                }
+                values[KEYS.indexOf(key)] = Long.parseLong(text);
+            } else if (key.startsWith("ranges.")) {
+                throw new IllegalArgumentException("unknown setting: " + key + "; use one of " + KEYS);
+            }
+        }
+        return new RangeSettings(values[0], values[1], values[2], values[3]);
+    }
+
+    /** Returns the settings in the form that {@link #takeFrom} reads. */
+    public Properties toProperties() {
+        final Properties properties = new Properties();
+        KEYS.forEach(key -> properties.setProperty(key, Long.toString(values()[KEYS.indexOf(key)])));
+        return properties;
+    }
+
+    private long[] values() {
+        return new long[] {memoryBytes, splitBytes, splitRate, quietMs};
+    }
+
+    private static void check(final int key, final long value, final long min, final long max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(
-                    "setting out of range: " + name + "=" + value + ", min=" + min + ", max=" + max);
+                    "setting out of range: " + KEYS.get(key) + "=" + value + ", min=" + min + ", max=" + max);
         }
     }
 }

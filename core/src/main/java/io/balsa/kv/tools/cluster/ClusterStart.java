@@ -6,10 +6,10 @@ import io.balsa.kv.tools.NodeProfile;
 import io.balsa.kv.tools.nodes.ClusterLock;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.kv.tools.nodes.NodeProcess;
-import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.log.directory.StrayData;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.Polling;
+import io.balsa.tools.ServerProcess;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,7 +120,7 @@ final class ClusterStart {
      */
     private void awaitEtcd(final ClusterProcesses cluster, final long deadlineNs) {
         for (final NodeProcess node : cluster.nodes()) {
-            final String line = ServerProgram.servesLine(node.member());
+            final String line = ServerProcess.servesLine(node.member());
             while (!ClusterEtcd.address(folder, node.member()).isEmpty()
                     && node.isRunning()
                     && node.logTail(Integer.MAX_VALUE).stream().noneMatch(printed -> printed.startsWith(line))

@@ -24,6 +24,7 @@ import io.balsa.tls.TlsMode;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.ClusterTls;
 import io.balsa.tools.CommandLines;
+import io.balsa.tools.ServerOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -139,7 +140,7 @@ final class JoinCommand implements Callable<Integer> {
         if (nodeId != 0) {
             given.setProperty("node.id", Integer.toString(nodeId));
         }
-        final Properties stored = ServerProgram.read(joined.settingsFile());
+        final Properties stored = ServerOptions.read(joined.settingsFile());
         for (final String key : given.stringPropertyNames()) {
             final String value = given.getProperty(key);
             final String before = stored.getProperty(key, "");
@@ -216,7 +217,7 @@ final class JoinCommand implements Callable<Integer> {
 
     /** Returns the settings from the file and the options. */
     Properties givenSettings() {
-        final Properties settings = config == null ? new Properties() : ServerProgram.read(config);
+        final Properties settings = config == null ? new Properties() : ServerOptions.read(config);
         OTHERS_KEYS.forEach(settings::remove);
         settings.remove("advertise");
         settings.remove(NodeSetting.ZONE.key());

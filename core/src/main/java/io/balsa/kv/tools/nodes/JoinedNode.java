@@ -6,6 +6,7 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.ClusterTls;
+import io.balsa.tools.ServerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,7 +135,7 @@ public final class JoinedNode extends ClusterFolder {
      */
     private static JoinedNode takeOverSettings(final Path folder, final int nodeId) {
         final Path nodeFolder = nodeFolder(folder, nodeId);
-        final Properties settings = ServerProgram.read(NodeProcess.settingsFile(nodeFolder));
+        final Properties settings = ServerOptions.read(NodeProcess.settingsFile(nodeFolder));
         settings.setProperty("node.id", Integer.toString(nodeId));
         settings.setProperty("data.dir", NodeConfig.settingOf(NodeProcess.dataDirectory(nodeFolder)));
         final NodeConfig config = ServerProgram.configOf(settings);

@@ -1,0 +1,112 @@
+package io.balsa.tools;
+
+import io.balsa.node.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of a program that runs a node or a host. */
+public final class ServerOptions {
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "A properties file. Other options override its settings.")
+    private @Nullable Path config;
+
+    @Option(names = "--node-id", paramLabel = "ID", description = "Id of this node, one of the members; at least 1.")
+    private @Nullable Integer nodeId;
+
+    @Option(
+            names = "--cluster-id",
+            paramLabel = "ID",
+            description = "Id of the cluster, the same for all members; not 0.")
+    private @Nullable Long clusterId;
+
+    @Option(
+            names = "--members",
+            paramLabel = "LIST",
+            description = "All members: ID=HOST:PEER_PORT:CLIENT_PORT,ID=... as in 1=127.0.0.1:7001:8001")
+    private @Nullable String members;
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "Directory for the log, the hard state and snapshots.")
+    private @Nullable Path dataDirectory;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Option(
+            names = "--check",
+            description =
+                    "Check the settings, certificates and directories, and exit. Writes nothing, and opens no port.")
+    private boolean isCheck;
+
+    /** Returns whether the program must only check its settings. */
+    public boolean isCheck() {
+        return isCheck;
+    }
+
+    /** Returns the settings of the file and of the options. */
+    public Properties properties() {
+        final Properties properties = config == null ? new Properties() : read(config);
+        put(properties, "node.id", nodeId);
+        put(properties, "cluster.id", clusterId);
+        put(properties, "members", members);
+        put(properties, "data.dir", dataDirectory);
+        properties.putAll(settings);
+        return properties;
+    }
+
+    private static void put(final Properties properties, final String key, final @Nullable Object value) {
+        if (value != null) {
+            properties.setProperty(key, value.toString());
+        }
+    }
+
+    /** @throws IllegalArgumentException when the file cannot be read */
+    public static Properties read(final Path file) {
+        try {
+            return SettingsFile.read(file);
+        } catch (final IOException e) {
+            throw new IllegalArgumentException(
+                    "the settings cannot be read: file=" + file + ", cause=" + e
+                            + "; name a file that this user may read",
+                    e);
+        }
+    }
+
+    /** @throws IllegalArgumentException when the certificate or a directory is not usable */
+    public static void checkFiles(final NodeConfig node) {
+        final String flaw = node.tls().flaw(node.clusterId(), node.nodeId());
+        if (flaw != null) {
+            throw new IllegalArgumentException("tls.certificate is not usable: " + flaw);
+        }
+        // The node creates its data directory, but not the directory of the archive.
+        Path existing = node.dataDirectory().toAbsolutePath();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        checkWritable("data.dir", existing);
+        checkWritable("archive.dir", node.archiveDirectory());
+    }
+
+    private static void checkWritable(final String key, final @Nullable Path directory) {
+        if (directory != null && !(Files.isDirectory(directory) && Files.isWritable(directory))) {
+            throw new IllegalArgumentException("not a writable directory: setting=" + key + ", path=" + directory
+                    + ", user=" + System.getProperty("user.name")
+                    + "; create it, or run the check as the user of the node");
+        }
+    }
+
+    /** Returns the line that reports a successful check. */
+    public static String validLine(final NodeConfig node) {
+        return "the settings are valid: node=" + node.self() + ", tls.mode=" + node.tls().mode();
+    }
+}
