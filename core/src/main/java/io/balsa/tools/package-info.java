@@ -1,6 +1,6 @@
 /**
  * The commands that serve every state machine. This package has what all programs share: options, errors and exit codes
- * ({@code CommandLines}), files with settings, and certificates.
+ * ({@code CommandLines}), files with settings, certificates, and the processes of servers.
  *
  * <pre>
  *   data/      scripts/log and scripts/backup

@@ -1,5 +1,6 @@
 package io.balsa.kv.tools;
 
+import io.balsa.tools.PropertyFiles;
 import io.balsa.client.FreePorts;
 import io.balsa.disk.OwnerOnly;
 import io.balsa.node.Member;

@@ -2,6 +2,7 @@ package io.balsa.kv.tools.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.tools.RecordLine;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvLock;
 import io.balsa.kv.KvRecord;

@@ -1,5 +1,6 @@
 package io.balsa.kv.tools.keys;
 
+import io.balsa.tools.RecordLine;
 import io.balsa.client.ClientException;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvException;

@@ -1,5 +1,6 @@
 package io.balsa.kv.tools.nodes;
 
+import io.balsa.tools.ClusterLock;
 import io.balsa.disk.OwnerOnly;
 import io.balsa.tools.ClusterException;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.balsa.kv.tools.nodes;
 
-import io.balsa.kv.tools.PropertyFiles;
 import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.ClusterTls;
+import io.balsa.tools.PropertyFiles;
 import io.balsa.tools.ServerOptions;
 import java.io.IOException;
 import java.nio.file.Files;

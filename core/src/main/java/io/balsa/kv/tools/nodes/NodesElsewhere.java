@@ -74,7 +74,7 @@ public final class NodesElsewhere {
     }
 
     /** Returns whether two paths lead to the same directory. */
-    static boolean isSame(final Path one, final Path other) {
+    private static boolean isSame(final Path one, final Path other) {
         try {
             return Files.isSameFile(one, other);
         } catch (final IOException e) {

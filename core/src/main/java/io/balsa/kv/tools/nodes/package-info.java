@@ -1,6 +1,6 @@
 /**
  * The nodes that the commands work on. A {@code ClusterFolder} holds the processes on this machine: {@code ClusterProcesses} for a
- * whole cluster, {@code JoinedNode} for one node. {@code ProcessMark} distinguishes a process from a later one with the same id.
+ * whole cluster, {@code JoinedNode} for one node.
  * {@code ClusterMembers} adds and removes members of any running cluster, and moves its leader.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-package io.balsa.kv.tools.keys;
+package io.balsa.tools;
 
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: stateless.
  */
-final class RecordLine {
+public final class RecordLine {
     private RecordLine() {}
 
     /**
@@ -20,7 +20,7 @@ final class RecordLine {
      * @param start text before the key
      * @param value the value; null to print only the key
      */
-    static void print(final PrintStream out, final String start, final byte[] key, final byte @Nullable [] value) {
+    public static void print(final PrintStream out, final String start, final byte[] key, final byte @Nullable [] value) {
         out.print(start);
         write(out, key, "\n\r\t", "nrt");
         if (value != null) {

@@ -1,4 +1,4 @@
-package io.balsa.kv.tools;
+package io.balsa.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

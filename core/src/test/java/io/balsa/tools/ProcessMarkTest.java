@@ -1,4 +1,4 @@
-package io.balsa.kv.tools.nodes;
+package io.balsa.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

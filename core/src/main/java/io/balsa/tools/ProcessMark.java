@@ -1,4 +1,4 @@
-package io.balsa.kv.tools.nodes;
+package io.balsa.tools;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -80,7 +80,11 @@ record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, St
      */
     boolean isCopyIn(final Path current) {
         final Path original = PathText.parse(folder);
-        return !folder.isEmpty() && Files.exists(original) && !NodesElsewhere.isSame(original, current);
+        try {
+            return !folder.isEmpty() && Files.exists(original) && !Files.isSameFile(original, current);
+        } catch (final IOException e) {
+            return true;
+        }
     }
 
     /** Returns the process if it is still running. Does not find a process in another container or on another machine. */

@@ -1,9 +1,8 @@
-package io.balsa.kv.tools;
+package io.balsa.tools;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.WholeFile;
-import io.balsa.tools.SettingsFile;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
@@ -11,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Properties;
 
-/** Reads and writes the properties files of the tools in this package. Users may edit these files. */
+/** Reads and writes the properties files of the commands. Users may edit these files. */
 public final class PropertyFiles {
     private PropertyFiles() {}
 

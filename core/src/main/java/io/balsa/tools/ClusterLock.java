@@ -1,10 +1,9 @@
-package io.balsa.kv.tools.nodes;
+package io.balsa.tools;
 
 import io.balsa.disk.DiskLock;
 import io.balsa.disk.DiskLockedException;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.OwnerOnly;
-import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.nio.file.Path;
 
