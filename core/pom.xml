@@ -260,6 +260,7 @@
             <include>io/balsa/client/GroupClient.java</include>
             <include>io/balsa/client/HostAdmin.java</include>
             <include>io/balsa/client/HostStatus.java</include>
+            <include>io/balsa/client/PlacementReport.java</include>
             <include>io/balsa/client/HostSurvey.java</include>
             <include>io/balsa/client/Impairment.java</include>
             <include>io/balsa/client/IndeterminateOutcomeException.java</include>

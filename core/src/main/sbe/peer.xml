@@ -18,7 +18,7 @@
       7   witnesses, which need no message: see IndexReport
       8   counts of the exceptions of the state machine; reports that it lags; hosts with many groups
       9   Lagging also for a full disk or a pause; splits that wait for a majority; invitations; groups that are dissolved;
-          lasting rests; lists of messages
+          lasting rests; lists of messages; calls between hosts
 
   From version 8 on, a message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 
@@ -220,7 +220,7 @@
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
     </sbe:message>
 
-    <!-- Hosts with many groups. A node with one group ignores HostBeat, Link, Invitation and Dissolved. -->
+    <!-- Hosts with many groups. A node with one group ignores HostBeat, Link, Invitation, Dissolved and PlacementCall. -->
 
     <sbe:message name="HostBeat" id="28" sinceVersion="8" blockLength="8"
                  description="A loop of the sender is running. Replaces the heartbeats of the loop's resting groups">
@@ -257,12 +257,12 @@
     </sbe:message>
 
     <sbe:message name="Invitation" id="33" sinceVersion="9" blockLength="456"
-                 description="Repeated while the receiver is a member of the child of a split, but lacks its state. Needs no link">
-        <field name="groupId" id="1" type="int32" description="Id of the child"/>
-        <field name="leads" id="2" type="int32" description="1 if the sender leads the child"/>
-        <field name="parentIds" id="3" type="AncestorIds" description="The ancestors of the child, as far as the sender's host knows them"/>
+                 description="Repeated while the receiver is a member of a group, but lacks its state. Needs no link">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="leads" id="2" type="int32" description="1 if the sender leads the group"/>
+        <field name="parentIds" id="3" type="AncestorIds" description="The ancestors of the child of a split, as far as the sender's host knows them; none for another group"/>
         <field name="indexes" id="4" type="AncestorIndexes" description="Index of the command that has split each of them"/>
-        <field name="firstMembers" id="5" type="MemberIds" description="Members of the parent at the split"/>
+        <field name="firstMembers" id="5" type="MemberIds" description="Members of the parent at the split, or those that have created the group"/>
     </sbe:message>
 
     <sbe:message name="Dissolved" id="34" sinceVersion="9" blockLength="16"
@@ -274,6 +274,14 @@
     <sbe:message name="MessageList" id="35" sinceVersion="9" blockLength="8"
                  description="Short messages of many groups. They extend the block, each with its frame header">
         <field name="groupId" id="1" type="int32" description="-1"/>
+    </sbe:message>
+
+    <sbe:message name="PlacementCall" id="36" sinceVersion="9" blockLength="24"
+                 description="A HostCall or its answer follows. A host without the setting placement ignores it">
+        <field name="groupId" id="1" type="int32" description="0, so that it reaches the first loop"/>
+        <field name="status" id="2" type="int32" description="-1 for a call; for an answer, the code of a ResponseStatus"/>
+        <field name="callId" id="3" type="int64" description="Chosen by the caller"/>
+        <field name="checksum" id="4" type="int64" description="CRC32C of the bytes that follow"/>
     </sbe:message>
 
     <!-- Reads on followers -->

@@ -2,10 +2,12 @@ package io.balsa.client;
 
 import io.balsa.client.hosts.BalancePlan;
 import io.balsa.client.hosts.BalanceStep;
+import io.balsa.client.hosts.GroupWeights;
 import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.Leftovers;
+import io.balsa.client.hosts.Tolerance;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,8 +40,7 @@ final class BalanceRun {
     private final AtomicInteger groupsLeft = new AtomicInteger();
     private final Queue<String> problems = new ConcurrentLinkedQueue<>();
     private final Set<Integer> failedGroups = ConcurrentHashMap.newKeySet();
-    /** The groups for which this run has started a replica, and the hosts that had them before. */
-    private final Map<Integer, List<Integer>> joinedGroups = new ConcurrentHashMap<>();
+    private final Leftovers leftovers = new Leftovers();
 
     private volatile @Nullable RuntimeException fatal;
     private long toldNs = System.nanoTime() - TELL_NS;
@@ -55,16 +56,20 @@ final class BalanceRun {
 
     /** The parameters are those of {@link BalancePlan}. */
     void run(final Set<Integer> leaving, final boolean spreads) {
+        // Measured only once. A changing load would keep the run from ending.
+        final GroupWeights weights = GroupWeights.measure(() -> calls.survey(0, Integer.MAX_VALUE));
         int leastWork = Integer.MAX_VALUE;
         int mostParts = 0;
         int fruitlessRounds = 0;
         long progressNs = 0;
         while (true) {
             final HostSurvey survey = calls.survey(0, Integer.MAX_VALUE);
-            if (undoLateJoins(survey)) {
+            final List<BalanceStep> deletions = leftovers.find(survey, groupId -> false);
+            deletions.forEach(step -> tryStep(survey, step));
+            if (!deletions.isEmpty()) {
                 continue;
             }
-            final BalancePlan plan = new BalancePlan(survey, leaving, spreads);
+            final BalancePlan plan = new BalancePlan(survey, leaving, spreads, weights, Tolerance.NARROW);
             final List<List<BalanceStep>> groups = plan.steps();
             final int work = groups.stream().mapToInt(List::size).sum()
                     + PROBLEM_STEPS * plan.problems().size();
@@ -104,23 +109,6 @@ final class BalanceRun {
                             .collect(Collectors.toCollection(ConcurrentLinkedQueue::new)));
             HostCalls.pause();
         }
-    }
-
-    /** Deletes the empty replicas that this run has started while each host removed its own. Returns whether there were any. */
-    private boolean undoLateJoins(final HostSurvey survey) {
-        boolean hasFound = false;
-        for (final Map.Entry<Integer, List<Integer>> group : joinedGroups.entrySet()) {
-            final List<ReplicaReport> left = survey.groups().getOrDefault(group.getKey(), List.of());
-            if (survey.hosts().keySet().containsAll(group.getValue())
-                    && left.stream()
-                            .allMatch(replica -> replica.commitIndex() == 0
-                                    && !group.getValue().contains(replica.hostId()))) {
-                joinedGroups.remove(group.getKey());
-                left.forEach(replica -> tryStep(survey, BalanceStep.discard(replica.hostId(), replica)));
-                hasFound |= !left.isEmpty();
-            }
-        }
-        return hasFound;
     }
 
     private void runRound(final HostSurvey survey, final Queue<List<BalanceStep>> groups) {
@@ -166,13 +154,7 @@ final class BalanceRun {
 
     private boolean tryStep(final HostSurvey survey, final BalanceStep step) {
         final int groupId = step.call().groupId();
-        if (step.call().operation() == HostCall.Operation.JOIN) {
-            joinedGroups.put(
-                    groupId,
-                    survey.groups().getOrDefault(groupId, List.of()).stream()
-                            .map(ReplicaReport::hostId)
-                            .toList());
-        }
+        leftovers.onStep(survey, step);
         try {
             calls.change(survey, step.hostId(), step.call());
         } catch (final RequestRejectedException e) {
@@ -182,7 +164,7 @@ final class BalanceRun {
             failedGroups.add(groupId);
             return false;
         }
-        if (step.call().toId() != 0) {
+        if (step.isMove()) {
             (step.call().operation() == HostCall.Operation.LEAD ? movedLeaders : movedReplicas).incrementAndGet();
         }
         return true;

@@ -82,8 +82,8 @@ public final class HostAdmin {
     }
 
     /**
-     * Creates groups with consecutive ids, and waits until they are durable on all their hosts. Groups that already exist with the same first
-     * members stay as they are.
+     * Creates groups with consecutive ids, and waits until they are durable on those of their hosts that answer, which must be a majority.
+     * The others get their replicas when they return. Groups that already exist with the same first members stay as they are.
      *
      * @param hostIds the voters of each group
      */
@@ -96,7 +96,11 @@ public final class HostAdmin {
         }
         try (HostCalls calls = new HostCalls(config)) {
             final HostSurvey survey = calls.survey(firstGroupId, lastId(firstGroupId, count));
-            members.forEach(hostId -> HostCalls.addressOf(survey, hostId));
+            final List<Integer> present =
+                    members.stream().filter(survey.hosts()::containsKey).toList();
+            if (2 * present.size() <= members.size()) {
+                members.forEach(hostId -> HostCalls.addressOf(survey, hostId));
+            }
             for (final List<ReplicaReport> replicas : survey.groups().values()) {
                 final ReplicaReport known = replicas.get(0);
                 if (!known.firstMembers().equals(members)) {
@@ -105,7 +109,7 @@ public final class HostAdmin {
                 }
             }
             // All hosts at once, or the first one would lead all groups.
-            forAll(members, hostId -> {
+            forAll(present, hostId -> {
                 for (final Operation operation : List.of(Operation.CREATE, Operation.JOIN)) {
                     final IntStream ids = IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
                             .filter(id -> needed(survey.groups().get(id), hostId) == operation);
@@ -242,8 +246,8 @@ public final class HostAdmin {
     }
 
     /**
-     * Spreads the voters of each group over the zones, and voters and leaders evenly over the hosts. The groups keep serving, and each keeps its
-     * number of voters. Fails if work is left, but there was no progress for the request timeout.
+     * Spreads the voters of each group over the zones, and voters and leaders over the hosts, by number, size and load. The groups keep
+     * serving, and each keeps its number of voters. Fails if work is left, but there was no progress for the request timeout.
      *
      * @param progress gets a line of text about once a second, on the calling thread
      * @param emptyHostIds hosts that must end up without replicas, such as a drained host that still runs
@@ -252,9 +256,33 @@ public final class HostAdmin {
         run(progress, true, emptyHostIds);
     }
 
-    /** Like {@link #balance}, but only moves the replicas of one host to other hosts. The host may be down. */
+    /** Like {@link #balance}, but only moves the replicas of one host to other hosts. The host may be down. Placement keeps it empty, and forgets it once it has stopped. */
     public void drain(final int hostId, final Consumer<String> progress) {
+        if (hostId < 1) {
+            throw new IllegalArgumentException("not the id of a host: host=" + hostId + "; ids begin at 1");
+        }
+        try (HostCalls calls = new HostCalls(config)) {
+            new PlacementCalls(calls).mark(hostId, true);
+        }
         run(progress, false, hostId);
+    }
+
+    /**
+     * Lets a running host have replicas again: ends its drain, and joins each group that has a leader and lacks its replica on that host.
+     *
+     * @return number of started replicas
+     */
+    public int readmit(final int hostId) {
+        try (HostCalls calls = new HostCalls(config)) {
+            return new PlacementCalls(calls).readmit(hostId);
+        }
+    }
+
+    /** Pauses or resumes placement, also beyond restarts. Steps that have begun go on. Fails if half of the hosts do not answer. */
+    public void pausePlacement(final boolean isPaused) {
+        try (HostCalls calls = new HostCalls(config)) {
+            new PlacementCalls(calls).pause(isPaused);
+        }
     }
 
     private void run(final Consumer<String> progress, final boolean spreads, final int... leaving) {

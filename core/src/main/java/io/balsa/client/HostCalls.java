@@ -100,21 +100,14 @@ final class HostCalls implements AutoCloseable {
                     : replicas.get(replicas.size() - 1).groupId() + 1L;
         } while (nextId <= lastId);
         replicas.removeIf(replica -> replica.groupId() > lastId);
-        return new HostStatus(
-                page.hostId(),
-                address,
-                page.zone(),
-                page.uptimeMs(),
-                page.cpuNs(),
-                List.copyOf(replicas),
-                page.takesGroups());
+        return page.with(address, replicas);
     }
 
     /**
      * Sends a change and waits for its end. That may take longer than the timeout, as long as the host reports that a change is running. The
      * host ends a change that makes no progress.
      */
-    void change(final HostSurvey survey, final int hostId, final HostCall call) {
+    byte[] change(final HostSurvey survey, final int hostId, final HostCall call) {
         final String address = addressOf(survey, hostId);
         final Queue<StatusProbe> probes = idle.computeIfAbsent(address, any -> new ConcurrentLinkedQueue<>());
         final StatusProbe probe = Objects.requireNonNullElseGet(probes.poll(), () -> open(address));
@@ -132,7 +125,7 @@ final class HostCalls implements AutoCloseable {
                 pause();
                 answer = probe.askHost(call, timeout);
             }
-            bodyOf(address, answer);
+            return bodyOf(address, answer);
         } finally {
             probes.add(probe);
         }

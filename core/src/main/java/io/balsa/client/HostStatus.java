@@ -1,6 +1,7 @@
 package io.balsa.client;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a host reports about itself.
@@ -11,7 +12,8 @@ import java.util.List;
  * @param uptimeMs time since the host started
  * @param cpuNs processor time of its process
  * @param replicas its replicas, sorted by group
- * @param takesGroups false if its disk or its heap is too full for another replica
+ * @param takesGroups false if its disk or its heap is too full for another replica, or if it is drained
+ * @param placement null if its setting {@code placement} is off
  */
 public record HostStatus(
         int hostId,
@@ -20,8 +22,9 @@ public record HostStatus(
         long uptimeMs,
         long cpuNs,
         List<ReplicaReport> replicas,
-        boolean takesGroups) {
-    /** Creates the status of a host that takes groups. */
+        boolean takesGroups,
+        @Nullable PlacementReport placement) {
+    /** Creates the status of a host that takes groups, and has no placement. */
     public HostStatus(
             final int hostId,
             final String address,
@@ -29,6 +32,12 @@ public record HostStatus(
             final long uptimeMs,
             final long cpuNs,
             final List<ReplicaReport> replicas) {
-        this(hostId, address, zone, uptimeMs, cpuNs, replicas, true);
+        this(hostId, address, zone, uptimeMs, cpuNs, replicas, true, null);
+    }
+
+    /** Returns a copy with another address and other replicas. */
+    public HostStatus with(final String newAddress, final List<ReplicaReport> newReplicas) {
+        return new HostStatus(
+                hostId, newAddress, zone, uptimeMs, cpuNs, List.copyOf(newReplicas), takesGroups, placement);
     }
 }

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param firstMembers the voters with which the group was created
  * @param problem why the replica does not run; empty if it does
  * @param impairment why the replica cannot serve; null if it can, or if its host runs an older release
+ * @param sizeBytes about the length of its newest snapshot and of its log after that; 0 if its host runs an older release
+ * @param queryCount queries that the replica has answered since its start. The growth of {@code commitIndex} counts the commands
+ * @param commandVersion the active command version; -1 if the replica does not run, or its host runs an older release
+ * @param newestCommandVersion the newest command version that the replica can apply, or -1 likewise
  */
 public record ReplicaReport(
         int groupId,
@@ -33,8 +37,12 @@ public record ReplicaReport(
         boolean isJoint,
         List<Integer> firstMembers,
         String problem,
-        @Nullable Impairment impairment) {
-    /** Creates a report without an impairment. */
+        @Nullable Impairment impairment,
+        long sizeBytes,
+        long queryCount,
+        int commandVersion,
+        int newestCommandVersion) {
+    /** Creates a report like that of an older release. */
     public ReplicaReport(
             final int groupId,
             final int hostId,
@@ -61,7 +69,11 @@ public record ReplicaReport(
                 isJoint,
                 firstMembers,
                 problem,
-                null);
+                null,
+                0,
+                0,
+                -1,
+                -1);
     }
 
     /** Returns whether this replica runs and considers itself the leader. */

@@ -46,6 +46,11 @@ public interface ReplicaLog extends LogStore {
     /** Returns about how many bytes a compaction up to this index would free. Any thread. */
     long bytesUntil(long index);
 
+    /** Returns about the length of the entries after an index, if the log is shared; otherwise 0. Any thread. */
+    default long sharedBytesAfter(final long index) {
+        return 0;
+    }
+
     /** Sets the listener for the requests of a shared log. */
     default void onUnwanted(final UnwantedEntries listener) {}
 

@@ -45,7 +45,7 @@ public enum Feature {
     IMPAIRMENT_REPORTS(9, Absent.IGNORED),
     /** A replica reports whether its host has the child of a split. */
     SPLIT_REPORTS(9, Absent.IGNORED),
-    /** A host tells another one that it lacks the child of a split, or has a replica of a dissolved group. */
+    /** A host tells another one that it lacks a replica, or has one of a dissolved group. Hosts place replicas by themselves. */
     GROUP_NOTICES(9, Absent.IGNORED),
     /** A follower keeps resting while it stores entries. */
     LASTING_RESTS(9, Absent.IGNORED),

@@ -13,6 +13,7 @@ import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.MessageListDecoder;
+import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.RestDecoder;
@@ -106,7 +107,8 @@ public final class PeerMessage {
                     RestDecoder.TEMPLATE_ID,
                     WakeDecoder.TEMPLATE_ID -> Feature.GROUPS.sinceVersion();
             case SplitStatusDecoder.TEMPLATE_ID -> Feature.SPLIT_REPORTS.sinceVersion();
-            case InvitationDecoder.TEMPLATE_ID, DissolvedDecoder.TEMPLATE_ID -> Feature.GROUP_NOTICES.sinceVersion();
+            case InvitationDecoder.TEMPLATE_ID, DissolvedDecoder.TEMPLATE_ID, PlacementCallDecoder.TEMPLATE_ID ->
+                Feature.GROUP_NOTICES.sinceVersion();
             case MessageListDecoder.TEMPLATE_ID -> Feature.MESSAGE_LISTS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;

@@ -217,7 +217,18 @@ public enum NodeSetting {
     /** Number of loops of a {@link RaftHost}. Each has its own thread, log and sync. A data directory keeps the highest number it has had. */
     HOST_LOOPS("host.loops", 1, 1, 64, "loops over which a RaftHost spreads its groups"),
     /** Number of threads that the groups of a {@link RaftHost} share for their state machines; see {@link #APPLY_THREAD}. */
-    HOST_APPLY_THREADS("host.apply.threads", 4, 1, 256, "apply threads that the groups of a RaftHost share");
+    HOST_APPLY_THREADS("host.apply.threads", 4, 1, 256, "apply threads that the groups of a RaftHost share"),
+    /** 1: the {@link RaftHost}s spread their replicas and leaders by themselves, and replace lost hosts. All hosts need this setting. */
+    PLACEMENT("placement", 0, 0, 1, "1 to let hosts spread and repair their replicas by themselves"),
+    /** Time for which a host must be silent before placement replaces its replicas. After a host has started, spreading waits for a tenth of it. */
+    PLACEMENT_REPLACE_MS(
+            "placement.replace.ms",
+            600_000,
+            100,
+            30 * 86_400_000L,
+            "milliseconds of silence before placement replaces a host"),
+    /** Number of groups that placement changes at a time, in the whole cluster. */
+    PLACEMENT_MOVES("placement.moves", 4, 1, 64, "groups that placement changes at a time");
 
     private final String key;
     private final long defaultValue;

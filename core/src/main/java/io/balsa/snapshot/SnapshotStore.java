@@ -80,6 +80,9 @@ public final class SnapshotStore {
     private volatile @Nullable SnapshotFile withdrawnRecord;
     /** All kept files, oldest first. The list is replaced, never changed. */
     private volatile List<SnapshotFile> retained = List.of();
+
+    /** Length of the files that the newest snapshot lists. */
+    private volatile long listedBytes;
     /** Index of the snapshot that remained after the last call of {@link #keepOnlyNewest}. */
     private volatile long sufficientIndex;
     /**
@@ -215,6 +218,9 @@ public final class SnapshotStore {
                     reader.verifyChunks(bytes -> {});
                 }
                 whole.add(0, reader.file());
+                listedBytes = whole.size() == 1
+                        ? reader.packedLength() - reader.file().length()
+                        : listedBytes;
             } catch (final StorageException e) {
                 if (!e.isDamage()) {
                     // The file may be intact: perhaps it is inaccessible, or has another format version.
@@ -288,6 +294,12 @@ public final class SnapshotStore {
     public @Nullable SnapshotFile latest() {
         final List<SnapshotFile> files = visible();
         return files.isEmpty() ? null : files.get(files.size() - 1);
+    }
+
+    /** Returns about the length of the newest snapshot with the files that it lists, or 0 if there is none yet. */
+    public long newestBytes() {
+        final SnapshotFile newest = latest();
+        return newest == null ? 0 : newest.length() + (newest.head().hasFiles() ? listedBytes : 0);
     }
 
     /** Returns the index of the newest snapshot, or 0 if there is none yet. */
@@ -720,6 +732,7 @@ public final class SnapshotStore {
             throw e;
         }
         final SnapshotFile published = new SnapshotFile(path, head, length);
+        listedBytes = FileList.bytesOf(listed.list());
         final List<SnapshotFile> files = new ArrayList<>(retained);
         files.add(published);
         retain(files);

@@ -2,10 +2,16 @@ package io.balsa.node;
 
 import static io.balsa.node.CountingMachine.ADD;
 import static io.balsa.node.CountingMachine.countOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.tools.cluster.ClusterProgram;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
+import io.balsa.tools.CommandLines;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +59,18 @@ abstract class CountingHosts {
 
     CountingMachine machine(final int hostId, final int groupId) {
         return machines.get(List.of(hostId, groupId));
+    }
+
+    /** Runs {@code scripts/cluster} for the first host, and returns its output. */
+    String run(final int exitCode, final String words) {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        final PrintStream out = new PrintStream(bytes, true, UTF_8);
+        final String[] arguments = (words + " --at " + hosts.clientAddresses().split(",", -1)[0]).split(" ", -1);
+        final int found = CommandLines.run(
+                ClusterProgram.commandLine(out, arguments).setErr(new PrintWriter(out, true, UTF_8)), out, arguments);
+        System.out.println("$ " + words + "\n" + bytes.toString(UTF_8));
+        assertThat(found).as(bytes.toString(UTF_8)).isEqualTo(exitCode);
+        return bytes.toString(UTF_8);
     }
 
     long add(final int hostId, final int groupId) {

@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,16 +14,11 @@ import io.balsa.client.SnapshotRequest;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostCall.Operation;
 import io.balsa.codec.sbe.client.ClusterOperation;
-import io.balsa.kv.tools.cluster.ClusterProgram;
 import io.balsa.testing.Background;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;
-import io.balsa.tools.CommandLines;
 import io.balsa.tools.TestAuthority;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -242,17 +236,6 @@ class HostAdminTest extends CountingHosts {
                 .build());
         assertThatThrownBy(() -> impatient.balance(line -> {}))
                 .hasMessageContainingAll("no more progress", "host 3 does not answer");
-    }
-
-    private String run(final int exitCode, final String words) {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(bytes, true, UTF_8);
-        final String[] arguments = (words + " --at " + hosts.clientAddresses().split(",", -1)[0]).split(" ", -1);
-        final int found = CommandLines.run(
-                ClusterProgram.commandLine(out, arguments).setErr(new PrintWriter(out, true, UTF_8)), out, arguments);
-        System.out.println("$ " + words + "\n" + bytes.toString(UTF_8));
-        assertThat(found).as(bytes.toString(UTF_8)).isEqualTo(exitCode);
-        return bytes.toString(UTF_8);
     }
 
     private void count(final AtomicBoolean goesOn) {

@@ -4,6 +4,7 @@ import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
+import io.balsa.client.hosts.GroupWeights.Weight;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -19,11 +20,11 @@ import java.util.function.IntPredicate;
 import org.agrona.collections.Int2IntCounterMap;
 
 /**
- * Decides where replicas and leaders belong. The plan depends only on a survey, so an interrupted run needs no record of its own.
+ * Decides where replicas and leaders belong. The plan depends only on surveys, so an interrupted run needs no record of its own.
  *
- * <p>The aims, most important first: no member on a host that leaves; the voters of a group in different zones; equal numbers of voters per
- * host; equal numbers of leaders per host. Each change improves one aim and harms no earlier one, so the search ends. The number of voters of a
- * group never changes.
+ * <p>The aims, most important first: no member on a host that leaves; the voters of a group in different zones; equal {@linkplain HostShares
+ * shares} of the voters; equal shares of the leaders. Each change improves one aim and harms no earlier one, so the search ends. The number of
+ * voters of a group never changes.
  *
  * <p>An {@linkplain Impairment impaired} replica gets no leadership, and gives its own to a fit voter. A host with a full disk gets nothing.
  */
@@ -35,10 +36,16 @@ public final class BalancePlan {
 
     private final Set<Integer> full = new TreeSet<>();
     private final Int2IntCounterMap zones = new Int2IntCounterMap(0);
-    private final Int2IntCounterMap voterCounts = new Int2IntCounterMap(0);
-    private final Int2IntCounterMap leaderCounts = new Int2IntCounterMap(0);
+    private final HostShares voterShares = new HostShares();
+    private final HostShares leaderShares = new HostShares();
+    private final Tolerance tolerance;
     private final List<Placement> groups = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+
+    /** Makes a plan in which all groups weigh the same. */
+    public BalancePlan(final HostSurvey survey, final Set<Integer> leaving, final boolean spreads) {
+        this(survey, leaving, spreads, new GroupWeights(), Tolerance.NARROW);
+    }
 
     /**
      * Makes a plan.
@@ -46,7 +53,13 @@ public final class BalancePlan {
      * @param leaving the hosts to empty
      * @param spreads false to change only the groups on those hosts
      */
-    public BalancePlan(final HostSurvey survey, final Set<Integer> leaving, final boolean spreads) {
+    public BalancePlan(
+            final HostSurvey survey,
+            final Set<Integer> leaving,
+            final boolean spreads,
+            final GroupWeights weights,
+            final Tolerance tolerance) {
+        this.tolerance = tolerance;
         this.survey = survey;
         this.leaving = leaving;
         survey.hosts().values().stream()
@@ -59,20 +72,24 @@ public final class BalancePlan {
                 .mapToInt(id -> id)
                 .toArray();
         survey.hosts().values().forEach(host -> zones.addAndGet(host.hostId(), host.zone()));
-        survey.groups().values().forEach(replicas -> add(replicas, spreads));
+        survey.groups().forEach((id, replicas) -> add(new Placement(replicas, weights.of(id)), spreads));
+        voterShares.spreadOver(staying.length);
+        leaderShares.spreadOver(staying.length);
         // A learner may be left from a move that failed. Its group goes first, so that the move is likely to be
-        // completed.
-        groups.sort(Comparator.comparing(group -> group.now.learners().isEmpty()));
+        // completed. Heavy groups follow, because they achieve most with one move.
+        groups.sort(Comparator.<Placement, Boolean>comparing(
+                        group -> group.now.learners().isEmpty())
+                .thenComparingDouble(group -> -voterShares.heaviness(group.weight)));
         groups.forEach(this::evacuate);
         if (spreads) {
-            improve(voterCounts, this::improveVoters);
+            improve(this::improveVoters);
         }
         groups.stream()
                 .filter(group -> !group.voters.contains(group.leaderId)
                         || unfitness(group, group.leaderId) > unfitness(group, idlest(group, group.voters)))
                 .forEach(group -> lead(group, idlest(group, group.voters)));
         if (spreads) {
-            improve(leaderCounts, this::improveLeader);
+            improve(this::improveLeader);
         }
     }
 
@@ -89,14 +106,14 @@ public final class BalancePlan {
         return problems;
     }
 
-    private void add(final List<ReplicaReport> replicas, final boolean spreads) {
-        final ReplicaReport first = replicas.get(0);
-        first.voters().forEach(voterCounts::incrementAndGet);
-        leaderCounts.incrementAndGet(first.leaderId());
-        if (spreads || leaving.stream().anyMatch(id -> first.hasMember(id) || isOn(id, replicas))) {
+    private void add(final Placement group, final boolean spreads) {
+        final ReplicaReport first = group.now;
+        first.voters().forEach(id -> voterShares.add(id, group.weight, 1));
+        leaderShares.add(first.leaderId(), group.leadWeight, 1);
+        if (spreads || leaving.stream().anyMatch(id -> first.hasMember(id) || isOn(id, group.replicas))) {
             final String problem = survey.problemOf(first.groupId(), leaving);
             if (problem.isEmpty()) {
-                groups.add(new Placement(replicas));
+                groups.add(group);
             } else {
                 problems.add("group " + first.groupId() + ": " + problem);
             }
@@ -118,36 +135,35 @@ public final class BalancePlan {
                 problems.add("group " + group.now.groupId() + ": no other host can take the voter of host " + fromId
                         + "; add a host"
                         + (staying.length + leaving.size() < survey.hosts().size() || !full.isEmpty()
-                                ? ", or make room on a full one"
+                                ? ", make room on a full one, or readmit a drained one"
                                 : ""));
             }
         }
     }
 
     /** First takes only from hosts above the average. Otherwise a host could give away what it must later get back. */
-    private void improve(final Int2IntCounterMap counts, final BiPredicate<Placement, Integer> change) {
-        final int average = (int)
-                Math.ceil(Arrays.stream(staying).map(counts::get).average().orElse(0));
-        for (final int keptCount : new int[] {average, 0}) {
+    private void improve(final BiPredicate<Placement, Boolean> change) {
+        for (final boolean takesFromAll : new boolean[] {false, true}) {
             boolean hasChanged = true;
             while (hasChanged) {
                 hasChanged = false;
                 for (final Placement group : groups) {
-                    hasChanged |= change.test(group, keptCount);
+                    hasChanged |= change.test(group, takesFromAll);
                 }
             }
         }
     }
 
-    private boolean improveVoters(final Placement group, final int keptCount) {
-        group.voters.sort(Comparator.comparingInt(id -> -voterCounts.get(id)));
+    private boolean improveVoters(final Placement group, final boolean takesFromAll) {
+        group.voters.sort(Comparator.comparingDouble(id -> -voterShares.pressure(id, group.weight)));
         for (final int fromId : List.copyOf(group.voters)) {
             final int neighbours = neighbours(group, fromId, fromId);
-            final int count = voterCounts.get(fromId);
-            if (moveVoter(group, fromId, toId -> {
+            final boolean mayGive = takesFromAll || voterShares.canSpare(fromId, group.weight);
+            final IntPredicate isBetter = toId -> {
                 final int gain = neighbours - neighbours(group, fromId, toId);
-                return gain > 0 || (gain == 0 && count > keptCount && count > voterCounts.get(toId) + 1);
-            })) {
+                return gain > 0 || (gain == 0 && mayGive && voterShares.gains(group.weight, fromId, toId, tolerance));
+            };
+            if ((mayGive || neighbours > 0) && moveVoter(group, fromId, isBetter)) {
                 return true;
             }
         }
@@ -161,11 +177,10 @@ public final class BalancePlan {
                 .boxed()
                 .min(Comparator.<Integer>comparingInt(id -> neighbours(group, fromId, id))
                         .thenComparing(id -> !group.now.hasMember(id))
-                        .thenComparingInt(voterCounts::get));
+                        .thenComparingDouble(id -> voterShares.pressure(id, group.weight)));
         best.ifPresent(toId -> {
             group.voters.set(group.voters.indexOf(fromId), toId);
-            voterCounts.decrementAndGet(fromId);
-            voterCounts.incrementAndGet(toId);
+            voterShares.move(group.weight, fromId, toId);
         });
         return best.isPresent();
     }
@@ -180,9 +195,10 @@ public final class BalancePlan {
         return count;
     }
 
-    private boolean improveLeader(final Placement group, final int keptCount) {
+    private boolean improveLeader(final Placement group, final boolean takesFromAll) {
         final int toId = idlest(group, group.voters);
-        final boolean isBetter = leaderCounts.get(group.leaderId) > Math.max(keptCount, leaderCounts.get(toId) + 1)
+        final boolean isBetter = (takesFromAll || leaderShares.canSpare(group.leaderId, group.leadWeight))
+                && leaderShares.gains(group.leadWeight, group.leaderId, toId, tolerance)
                 && unfitness(group, toId) == 0;
         if (isBetter) {
             lead(group, toId);
@@ -193,7 +209,8 @@ public final class BalancePlan {
     private int idlest(final Placement group, final Collection<Integer> hostIds) {
         return Collections.min(
                 hostIds,
-                Comparator.<Integer>comparingInt(id -> unfitness(group, id)).thenComparingInt(leaderCounts::get));
+                Comparator.<Integer>comparingInt(id -> unfitness(group, id))
+                        .thenComparingDouble(id -> leaderShares.pressure(id, group.leadWeight)));
     }
 
     /** Returns 0 for a host that should lead a group, 1 for one that cannot serve it, and 2 for one that leaves. */
@@ -210,8 +227,7 @@ public final class BalancePlan {
 
     private void lead(final Placement group, final int toId) {
         if (!leaving.contains(toId)) {
-            leaderCounts.decrementAndGet(group.leaderId);
-            leaderCounts.incrementAndGet(toId);
+            leaderShares.move(group.leadWeight, group.leaderId, toId);
             group.leaderId = toId;
         }
     }
@@ -259,7 +275,7 @@ public final class BalancePlan {
         group.replicas.stream()
                 .map(ReplicaReport::hostId)
                 .filter(id -> !group.now.hasMember(id) && !voters.contains(id))
-                .forEach(id -> steps.add(BalanceStep.discard(id, group.now)));
+                .forEach(id -> steps.add(BalanceStep.discard(groupId, id, group.now.appliedIndex())));
         return steps;
     }
 
@@ -268,9 +284,15 @@ public final class BalancePlan {
         private final List<ReplicaReport> replicas;
         private final ReplicaReport now;
         private final List<Integer> voters;
+        private final Weight weight;
+        /** A leader has no more bytes than a follower. */
+        private final Weight leadWeight;
+
         private int leaderId;
 
-        Placement(final List<ReplicaReport> replicas) {
+        Placement(final List<ReplicaReport> replicas, final Weight weight) {
+            this.weight = weight;
+            leadWeight = new Weight(0, weight.load());
             this.replicas = replicas;
             now = replicas.get(0);
             voters = new ArrayList<>(now.voters());

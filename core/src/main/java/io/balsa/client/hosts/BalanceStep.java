@@ -1,6 +1,5 @@
 package io.balsa.client.hosts;
 
-import io.balsa.client.ReplicaReport;
 import java.util.Collection;
 import java.util.List;
 
@@ -17,11 +16,14 @@ public record BalanceStep(int hostId, HostCall call) {
                 leaderId, new HostCall(HostCall.Operation.REPLACE, groupId, 1, fromId, toId, 0, List.copyOf(voters)));
     }
 
-    /** @param leader a replica that knows that the host is no member */
-    public static BalanceStep discard(final int hostId, final ReplicaReport leader) {
-        return new BalanceStep(
-                hostId,
-                new HostCall(HostCall.Operation.DISCARD, leader.groupId(), 1, 0, 0, leader.appliedIndex(), List.of()));
+    /** @param index the host keeps its replica if that has later entries */
+    static BalanceStep discard(final int groupId, final int hostId, final long index) {
+        return new BalanceStep(hostId, new HostCall(HostCall.Operation.DISCARD, groupId, 1, 0, 0, index, List.of()));
+    }
+
+    /** Returns whether the step moves a leader or a voter, instead of preparing that or cleaning up. */
+    public boolean isMove() {
+        return call.toId() != 0;
     }
 
     @Override
@@ -34,7 +36,7 @@ public record BalanceStep(int hostId, HostCall call) {
                     case LEAD -> "move the leader" + move;
                     case REPLACE ->
                         call.toId() == 0 ? "remove the learner on host " + call.fromId() : "move the voter" + move;
-                    case LIST, CREATE, REMOVE -> call.operation() + " on host " + hostId;
+                    default -> call.operation() + " on host " + hostId;
                 };
     }
 }

@@ -45,7 +45,9 @@ public record HostCall(
         /** Transfers leadership to {@code toId}. */
         LEAD,
         /** Removes {@code fromId}, and makes {@code toId} a voter unless that is 0. Fails unless the voters are {@code memberIds}. */
-        REPLACE
+        REPLACE,
+        /** Exchanges {@link PlacementMarks}, which take the place of {@code origins}. From a host, it is also a claim for {@code index} ms. */
+        MARK
     }
 
     public HostCall(

@@ -2,6 +2,7 @@ package io.balsa.client.hosts;
 
 import io.balsa.client.HostStatus;
 import io.balsa.client.Impairment;
+import io.balsa.client.PlacementReport;
 import io.balsa.client.ReplicaReport;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -17,12 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   host     | length 2 | hostId 4 | zone 4 | uptimeMs 8 | cpuNs 8 | takes groups 1 |
+ *            | acting hostId 4 | activity |      only with placement
  *   replica  | length 2 | groupId 4 | leaderId 4 | term 8 | commit 8 | applied 8 | origin 8 | voters | learners | joint 1 | first | problem |
- *            | cause 1 | durationMs 8 |      only if it is impaired
+ *            | cause 1, -1 for none | durationMs 8 | size 8 | queries 8 | command version 4 | newest command version 4 |
  * </pre>
  */
 public final class HostPage {
-    private static final int MAX_PROBLEM_CHARS = 300;
+    private static final int MAX_TEXT_CHARS = 400;
 
     /** More than the longest record: three lists of 64 ids, and three bytes for each character. */
     private static final int MAX_RECORD_BYTES = 2048;
@@ -38,6 +40,10 @@ public final class HostPage {
                 .putLong(host.uptimeMs())
                 .putLong(host.cpuNs())
                 .put((byte) (host.takesGroups() ? 1 : 0));
+        final PlacementReport placement = host.placement();
+        if (placement != null) {
+            putText(out.putInt(placement.actingHostId()), placement.activity());
+        }
         out.putShort(0, (short) out.position());
         for (int i = 0; i < host.replicas().size() && out.remaining() >= MAX_RECORD_BYTES; i++) {
             final ReplicaReport replica = host.replicas().get(i);
@@ -51,14 +57,12 @@ public final class HostPage {
             putIds(out, replica.learners());
             out.put((byte) (replica.isJoint() ? 1 : 0));
             putIds(out, replica.firstMembers());
-            final String problem = replica.problem();
-            final byte[] text = problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_CHARS))
-                    .getBytes(StandardCharsets.UTF_8);
-            out.putShort((short) text.length).put(text);
+            putText(out, replica.problem());
             final Impairment impairment = replica.impairment();
-            if (impairment != null) {
-                out.put((byte) impairment.cause().ordinal()).putLong(impairment.durationMs());
-            }
+            out.put((byte) (impairment == null ? -1 : impairment.cause().ordinal()))
+                    .putLong(impairment == null ? 0 : impairment.durationMs());
+            out.putLong(replica.sizeBytes()).putLong(replica.queryCount());
+            out.putInt(replica.commandVersion()).putInt(replica.newestCommandVersion());
             out.putShort(start, (short) (out.position() - start));
         }
         return Arrays.copyOf(out.array(), out.position());
@@ -71,6 +75,7 @@ public final class HostPage {
         final List<ReplicaReport> replicas = new ArrayList<>();
         while (page.hasRemaining()) {
             final ByteBuffer in = nextRecord(page);
+            // The record of an older release ends after the problem.
             replicas.add(new ReplicaReport(
                     in.getInt(),
                     hostId,
@@ -84,7 +89,11 @@ public final class HostPage {
                     in.get() != 0,
                     getIds(in),
                     getText(in),
-                    getImpairment(in)));
+                    getImpairment(in),
+                    in.hasRemaining() ? in.getLong() : 0,
+                    in.hasRemaining() ? in.getLong() : 0,
+                    in.hasRemaining() ? in.getInt() : -1,
+                    in.hasRemaining() ? in.getInt() : -1));
         }
         return new HostStatus(
                 hostId,
@@ -93,7 +102,8 @@ public final class HostPage {
                 host.getLong(),
                 host.getLong(),
                 replicas,
-                !host.hasRemaining() || host.get() != 0);
+                !host.hasRemaining() || host.get() != 0,
+                host.hasRemaining() ? new PlacementReport(host.getInt(), getText(host)) : null);
     }
 
     private static ByteBuffer nextRecord(final ByteBuffer page) {
@@ -107,7 +117,14 @@ public final class HostPage {
     private static @Nullable Impairment getImpairment(final ByteBuffer in) {
         final Impairment.Cause[] causes = Impairment.Cause.values();
         final int code = in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : causes.length;
-        return code < causes.length ? new Impairment(causes[code], in.getLong()) : null;
+        final long durationMs = in.hasRemaining() ? in.getLong() : 0;
+        return code < causes.length ? new Impairment(causes[code], durationMs) : null;
+    }
+
+    private static void putText(final ByteBuffer out, final String text) {
+        final byte[] bytes =
+                text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS)).getBytes(StandardCharsets.UTF_8);
+        out.putShort((short) bytes.length).put(bytes);
     }
 
     private static String getText(final ByteBuffer in) {

@@ -42,8 +42,8 @@ public final class StrayData {
             Set.of(Damage.LOG_DIRECTORY, Damage.LOOPS_DIRECTORY, Damage.SNAPSHOT_DIRECTORY, "groups", "state");
 
     /** The other entries that a node creates, also under temporary names. */
-    private static final Pattern OWN_ENTRY =
-            Pattern.compile("LOCK|(node\\.id|hard-state|catch-up|membership|origin|peers|addresses)(\\.\\w+)?|"
+    private static final Pattern OWN_ENTRY = Pattern.compile(
+            "LOCK|(node\\.id|hard-state|catch-up|membership|origin|peers|addresses|placement)(\\.\\w+)?|"
                     + LogRepair.DAMAGED + ".*");
 
     private static final int BOLT_MAGIC = 0xED0C_DAED;

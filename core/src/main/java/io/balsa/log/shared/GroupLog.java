@@ -173,6 +173,12 @@ final class GroupLog implements ReplicaLog {
     }
 
     @Override
+    public long sharedBytesAfter(final long index) {
+        // Another thread may see the fields of different moments, which only makes the estimate worse.
+        return Math.max(0, group.lastIndex - Math.max(index, group.baseIndex)) * group.bytesPerEntry();
+    }
+
+    @Override
     public void onUnwanted(final UnwantedEntries listener) {
         group.listener = listener;
     }

@@ -82,6 +82,9 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     private @Nullable Ports ports;
     private Roster roster;
     private boolean hasNewGuest;
+    /** Null without placement. With it, all other hosts are regular peers, because any of them may act. */
+    private @Nullable Set<Integer> forgotten;
+
     private int storedChange;
     private int ticksSinceRival;
     private @Nullable Announcement reportedRival;
@@ -123,6 +126,14 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     /** Returns the sorted ids of all nodes whose address is known, including those that are no peers now. Any thread may call this. */
     int[] addressedIds() {
         return addressedIds;
+    }
+
+    /** Hides hosts from the clients, once they are members of no group. */
+    void forget(final Set<Integer> hostIds) {
+        if (!hostIds.equals(forgotten)) {
+            forgotten = hostIds;
+            update();
+        }
     }
 
     /** Attaches a text to a learner until it announces its address. All members store the text. Any thread may call this. */
@@ -267,6 +278,9 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         final Map<Integer, String> addresses = new HashMap<>();
         roster.members().forEach(nodeId -> addresses.put(nodeId, ""));
         nodes.forEach(node -> addresses.put(node.nodeId(), node.clientAddress()));
+        addresses
+                .keySet()
+                .removeIf(nodeId -> forgotten != null && forgotten.contains(nodeId) && !roster.contains(nodeId));
         return addresses;
     }
 
@@ -275,7 +289,9 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
      * membership. All nodes in the address book are then regular peers, because each of them may be the leader.
      */
     private boolean isRegular(final int nodeId) {
-        return roster.contains(nodeId) || MemberSettings.find(config.members(), nodeId) != null || roster.isWaiting();
+        return roster.contains(nodeId)
+                || MemberSettings.find(config.members(), nodeId) != null
+                || (forgotten == null ? roster.isWaiting() : !forgotten.contains(nodeId));
     }
 
     private void admit(final int nodeId) {

@@ -36,7 +36,7 @@ public final class GroupHost {
     private final ParkUntil workerIdle = new ParkUntil(tasks::isPending, () -> ParkUntil.USUAL_NS);
     private final Host host;
     private final Groups groups;
-    private final HostDesk desk;
+    private final RemoteAdmin desk;
     private final List<Metric> metrics;
     /** Null when the groups are open. */
     private @Nullable StoredGroups stored;
@@ -80,7 +80,8 @@ public final class GroupHost {
             }
             openPorts();
             final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));
-            desk = new RemoteAdmin(config, groups, process);
+            desk = new RemoteAdmin(config, groups, process, environment.clock());
+            PlacementSurroundings.connect(host, loops.get(0), tasks, desk);
             host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);
             resources.add(environment.openMonitoringPort(config, new GroupPages(host, groups, metrics).all()));
@@ -102,6 +103,11 @@ public final class GroupHost {
         refuse(config.isOn(NodeSetting.STAGE_CAPACITY), config, "stages.capacity", "stage times describe one group");
         refuse(!PartSettings.uses(config, Feature.GROUPS), config, "peer.version", "that version has no groups");
         if (config.preferredLeaders().length > 0) {
+            refuse(
+                    config.isOn(NodeSetting.PLACEMENT),
+                    config,
+                    "leader.preferred",
+                    "it undoes the moves of placement=1");
             System.getLogger("io.balsa.node")
                     .log(
                             System.Logger.Level.WARNING,

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,7 @@ final class GroupLoop implements Chores, Executor {
     private @Nullable PeerRelay relay;
     private @Nullable RequestQueues queues;
     private Runnable onClose = () -> {};
+    private LongConsumer onTick = nowNs -> {};
     private volatile int awakeCount;
 
     /** Recovers the log of the host's next loop. */
@@ -123,6 +125,11 @@ final class GroupLoop implements Chores, Executor {
         queues = new RequestQueues(host.config(), loop, port, portThread);
 
         host.connect(loop, router, loop.newTraffic(isFirst ? port : null, queues), this);
+    }
+
+    /** Passes on the time of each tick. Only for the first loop. */
+    void tickAlso(final LongConsumer listener) {
+        onTick = listener;
     }
 
     /** Returns a refusal if the groups and tombstones of all loops take three quarters of the heap, or else null. */
@@ -273,6 +280,7 @@ final class GroupLoop implements Chores, Executor {
     public void tick(final long nowNs) {
         if (isFirst) {
             host.addresses().tick();
+            onTick.accept(nowNs);
         }
         closing.removeIf(Closing::tryFinish);
         events().tick(nowNs);

@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.log.shared.SharedLog;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.GroupNotices;
 import io.balsa.node.replica.peers.Invitation;
@@ -13,12 +14,30 @@ import java.util.concurrent.CompletableFuture;
 record NoticeHandler(Groups groups, Children children, NodeConfig config) implements GroupNotices.Handler {
     @Override
     public void onInvitation(final Invitation invitation) {
-        children.onInvitation(invitation);
+        final int groupId = invitation.groupId();
+        if (!invitation.lineage().isEmpty()) {
+            children.onInvitation(invitation);
+        } else if (isOpenToOthers()
+                && groups.find(groupId) == null
+                && !groups.isChanging(groupId)
+                && !groups.loopOf(groupId).log().isRemoved(groupId)
+                && groups.takesGroups()) {
+            // The sender repeats the invitation if this fails.
+            final CompletableFuture<Void> unused =
+                    groups.join(groupId, invitation.firstMembers().voters());
+        }
+    }
+
+    /** Without these settings, only the host's own process and its splits may add a replica. */
+    private boolean isOpenToOthers() {
+        return !config.adminUsers().isEmpty() || config.isOn(NodeSetting.PLACEMENT);
     }
 
     @Override
     public CompletableFuture<Invitation> withLineage(final Invitation invitation) {
-        return children.withLineage(invitation);
+        return invitation.lineage().isEmpty()
+                ? CompletableFuture.completedFuture(invitation)
+                : children.withLineage(invitation);
     }
 
     @Override

@@ -12,15 +12,20 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
+import io.balsa.node.placement.Placement;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
+import io.balsa.snapshot.SnapshotStore;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +42,21 @@ final class RemoteAdmin implements HostDesk {
     private final NodeConfig config;
     private final Groups groups;
     private final NodeStatus process;
+    private final NanoClock clock;
+    private final long startNs;
+    private @Nullable Placement placement;
 
     /** @param process provides the figures that belong to no group */
-    RemoteAdmin(final NodeConfig config, final Groups groups, final NodeStatus process) {
+    RemoteAdmin(final NodeConfig config, final Groups groups, final NodeStatus process, final NanoClock clock) {
         this.config = config;
         this.groups = groups;
         this.process = process;
+        this.clock = clock;
+        startNs = clock.nanoTime();
+    }
+
+    void use(final Placement ofHost) {
+        placement = ofHost;
     }
 
     @Override
@@ -86,9 +100,14 @@ final class RemoteAdmin implements HostDesk {
                             + ", nodeId=" + config.nodeId()
                             + "; use a certificate whose name is in the host's setting admin.users"));
         }
+        return obey(call, maxBytes, process::cpuNs);
+    }
+
+    /** Carries out a call without checking the caller. */
+    CompletableFuture<Answer> obey(final HostCall call, final int maxBytes, final LongSupplier cpuNs) {
         final int[] memberIds = call.memberIds().stream().mapToInt(id -> id).toArray();
         return switch (call.operation()) {
-            case LIST -> CompletableFuture.completedFuture(list(call, maxBytes));
+            case LIST -> CompletableFuture.completedFuture(list(call, maxBytes, cpuNs.getAsLong()));
             case CREATE -> forEach(call, groupId -> groups.create(groupId, memberIds));
             case JOIN -> forEach(call, groupId -> groups.join(groupId, memberIds, call.originOf(groupId)));
             case REMOVE ->
@@ -100,10 +119,13 @@ final class RemoteAdmin implements HostDesk {
             case DISCARD -> forEach(call, groupId -> groups.remove(groupId, group -> checkUnused(group, call)));
             case LEAD -> onReplica(call, replica -> lead(replica, call.toId()));
             case REPLACE -> onReplica(call, replica -> replace(replica, call, memberIds));
+            case MARK ->
+                Objects.requireNonNull(placement, "placement is off on this host")
+                        .mark(call);
         };
     }
 
-    private Answer list(final HostCall call, final int maxBytes) {
+    private Answer list(final HostCall call, final int maxBytes, final long cpuNs) {
         final List<ReplicaReport> replicas = groups.from(call.groupId())
                 .limit(call.count())
                 .map(this::report)
@@ -112,10 +134,11 @@ final class RemoteAdmin implements HostDesk {
                 config.nodeId(),
                 "",
                 config.getInt(NodeSetting.ZONE),
-                process.uptimeMs(),
-                process.cpuNs(),
+                TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNs),
+                cpuNs,
                 replicas,
-                groups.takesGroups());
+                groups.takesGroups() && (placement == null || !placement.isDrained()),
+                placement == null ? null : placement.report());
         return new Answer(ResponseStatus.OK, HostPage.encode(host, maxBytes));
     }
 
@@ -124,6 +147,7 @@ final class RemoteAdmin implements HostDesk {
         // Read the index before the members. A newer index with older members could make DISCARD delete a new voter.
         final long appliedIndex = status.get(Figure.APPLIED_INDEX);
         final Membership members = status.membership();
+        final Replica replica = group.isRunning() ? group.replica() : null;
         return new ReplicaReport(
                 group.id,
                 config.nodeId(),
@@ -137,7 +161,16 @@ final class RemoteAdmin implements HostDesk {
                 members.isJoint(),
                 IntStream.of(group.firstMembers().voters()).boxed().toList(),
                 group.isRunning() ? "" : problemOf(group),
-                status.impairment());
+                status.impairment(),
+                replica == null ? 0 : sizeOf(replica),
+                replica == null ? 0 : replica.applier().queryCount(),
+                replica == null ? -1 : (int) status.get(Figure.COMMAND_VERSION),
+                replica == null ? -1 : replica.features().ownCommandVersion());
+    }
+
+    private static long sizeOf(final Replica replica) {
+        final SnapshotStore snapshots = replica.local().store();
+        return snapshots.newestBytes() + replica.log().sharedBytesAfter(snapshots.newestIndex());
     }
 
     private static CompletableFuture<Answer> forEach(

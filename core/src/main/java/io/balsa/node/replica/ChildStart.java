@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work of a replica whose group is the child of a split. It begins the first election, and invites the members that lack the state.
+ * Begins the first election of the child of a split. In any group, it invites the members that lack the state.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -84,7 +84,15 @@ final class ChildStart implements Part {
         final boolean isNeeded = (raft.isLeader() || raft.leaderId() == 0)
                 && raft.membership().contains(peerId)
                 && !raft.origins().sharesCommittedOrigin(peerId);
-        final Descent descent = isNeeded ? Descent.of(origin.get()) : null;
-        return descent == null ? null : new Invitation(groupId, List.of(descent), firstMembers, raft.isLeader());
+        if (!isNeeded) {
+            return null;
+        }
+        final Descent descent = Descent.of(origin.get());
+        if (descent != null) {
+            return new Invitation(groupId, List.of(descent), firstMembers, raft.isLeader());
+        }
+        return raft.isLeader() && !links.isLinked(peerId)
+                ? new Invitation(groupId, List.of(), firstMembers, true)
+                : null;
     }
 }

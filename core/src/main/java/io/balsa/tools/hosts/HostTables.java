@@ -43,6 +43,7 @@ public record HostTables(HostSurvey survey) {
         }
         final List<String> lines = new ArrayList<>(table.lines(width, List.of("up", "address")));
         lines.addAll(summary());
+        new HostNotes(survey).lines().forEach(note -> lines.add(oneLine(note)));
         return lines;
     }
 
@@ -157,12 +158,20 @@ public record HostTables(HostSurvey survey) {
     public String json() {
         final ObjectNode all = JsonNodeFactory.instance.objectNode();
         final ArrayNode hosts = all.putArray("hosts");
+        final HostNotes notes = new HostNotes(survey);
+        all.put("placement", notes.placement());
         survey.hosts().forEach((id, host) -> hosts.addObject()
                 .put("hostId", id)
                 .put("address", host.address())
                 .put("zone", host.zone())
                 .put("replicas", host.replicas().size())
                 .put("leaders", count(host, ReplicaReport::isLeader))
+                .put("catchingUp", count(host, notes::catchesUp))
+                .put(
+                        "sizeBytes",
+                        host.replicas().stream()
+                                .mapToLong(ReplicaReport::sizeBytes)
+                                .sum())
                 .put("uptimeMs", host.uptimeMs()));
         survey.silentHosts().forEach(all.putArray("silentHosts")::add);
         final ArrayNode groups = all.putArray("groups");
@@ -174,6 +183,8 @@ public record HostTables(HostSurvey survey) {
                     .put("term", first.term())
                     .put("commitIndex", first.commitIndex())
                     .put("maxLag", maxLag(replicas))
+                    .put("sizeBytes", first.sizeBytes())
+                    .put("commandVersion", first.commandVersion())
                     .put("impairedMs", impairedMs(id))
                     .put("problem", survey.problemOf(id));
             first.voters().forEach(group.putArray("voters")::add);

@@ -5,6 +5,8 @@ import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.hosts.BalancePlan;
 import io.balsa.client.hosts.BalanceStep;
+import io.balsa.client.hosts.GroupWeights;
+import io.balsa.client.hosts.Tolerance;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Set;
@@ -113,10 +115,7 @@ public final class HostsCommand {
                     final int @Nullable [] hostIds) {
         final HostAdmin admin = admin(at).withParallelMoves(moves.parallel);
         if (moves.isDryRun) {
-            print(new BalancePlan(
-                    admin.survey(),
-                    Set.copyOf(IntStream.of(orNone(hostIds)).boxed().toList()),
-                    true));
+            print(plan(admin, Set.copyOf(IntStream.of(orNone(hostIds)).boxed().toList()), true));
         } else {
             admin.balance(out::println, orNone(hostIds));
         }
@@ -131,15 +130,41 @@ public final class HostsCommand {
         final HostSurvey survey = admin.survey();
         final BalancePlan plan = new BalancePlan(survey, Set.of(hostId), false);
         if (!survey.hosts().containsKey(hostId)
+                && survey.hosts().values().stream().allMatch(host -> host.placement() == null)
                 && plan.steps().isEmpty()
                 && plan.problems().isEmpty()) {
             out.println("nothing to do: host " + hostId + " does not answer, and is in no group of the hosts "
                     + survey.hosts().keySet());
         } else if (moves.isDryRun) {
-            print(plan);
+            print(plan(admin, Set.of(hostId), false));
         } else {
             admin.drain(hostId, out::println);
         }
+    }
+
+    @Command(description = "Let a running host have replicas again: end its drain, and join the groups that miss it.")
+    void readmit(
+            @Mixin final HostAddresses at, @Parameters(paramLabel = "I", description = "The host.") final int hostId) {
+        final HostAdmin admin = admin(at);
+        out.println("joining the groups that miss host " + hostId);
+        out.println("done: replicas started=" + admin.readmit(hostId));
+    }
+
+    @Command(description = "Pause placement, also beyond restarts. Steps that have begun go on.")
+    void pause(@Mixin final HostAddresses at) {
+        admin(at).pausePlacement(true);
+        out.println("placement is paused");
+    }
+
+    @Command(description = "Let placement go on after a pause.")
+    void resume(@Mixin final HostAddresses at) {
+        admin(at).pausePlacement(false);
+        out.println("placement goes on");
+    }
+
+    private static BalancePlan plan(final HostAdmin admin, final Set<Integer> leaving, final boolean spreads) {
+        final GroupWeights weights = GroupWeights.measure(admin::survey);
+        return new BalancePlan(admin.survey(), leaving, spreads, weights, Tolerance.NARROW);
     }
 
     private HostAdmin admin(final HostAddresses at) {

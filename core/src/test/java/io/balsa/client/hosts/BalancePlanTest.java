@@ -9,12 +9,14 @@ import io.balsa.client.ReplicaReport;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,7 @@ class BalancePlanTest {
     private final List<Group> groups = new ArrayList<>();
     private final Map<Integer, Impairment> impairments = new TreeMap<>();
     private int moves;
+    private int seconds;
     private int refusingId;
 
     static IntStream seeds() {
@@ -85,6 +88,58 @@ class BalancePlanTest {
 
         assertThat(moves).isEqualTo(750);
         assertThat(zones.keySet()).allMatch(id -> voters(id) == 750 && leaders(id) == 250);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void shouldSpreadLoadAndBytesAndThenIgnoreNoise(final int seed) {
+        final Random random = new Random(seed);
+        IntStream.rangeClosed(1, 5).forEach(id -> zones.put(id, 0));
+        for (int id = 0; id < 1000; id++) {
+            final int first = id / 200;
+            groups.add(new Group(List.of(1 + first, 1 + (first + 1) % 5, 1 + (first + 2) % 5)));
+            groups.get(id).load = 100_000 / (id + 1);
+            groups.get(id).bytes = (long) (id >= 800 ? random.nextInt(1000) : 10) << 20;
+        }
+
+        final GroupWeights weights = measure();
+        for (int round = 0; round < 2; round++) {
+            new BalancePlan(survey(), Set.of(), true, weights, Tolerance.NARROW)
+                    .steps()
+                    .forEach(this::run);
+        }
+
+        assertThat(skew((group, id) -> group.leaderId == id ? group.load : 0)).isLessThan(1.1);
+        assertThat(skew((group, id) -> group.voters.contains(id) ? group.load : 0))
+                .isLessThan(1.1);
+        assertThat(skew((group, id) -> group.voters.contains(id) ? group.bytes : 0))
+                .isLessThan(1.1);
+        assertThat(skew((group, id) -> group.voters.contains(id) ? 1 : 0)).isLessThan(1.1);
+        assertThat(moves)
+                .as("240 large replicas must move, and as many small ones make room")
+                .isLessThan(600);
+        assertThat(new BalancePlan(survey(), Set.of(), true, weights, Tolerance.NARROW).steps())
+                .isEmpty();
+        groups.forEach(group -> group.load += Math.round(group.load * (random.nextDouble() - 0.5) / 5));
+        assertThat(new BalancePlan(survey(), Set.of(), true, measure(), Tolerance.WIDE).steps())
+                .isEmpty();
+    }
+
+    private GroupWeights measure() {
+        seconds = 0;
+        final GroupWeights weights = new GroupWeights().add(survey());
+        seconds = 1;
+        return weights.add(survey());
+    }
+
+    /** Returns the sum of the busiest host, divided by the mean. */
+    private double skew(final ToLongBiFunction<Group, Integer> share) {
+        final LongSummaryStatistics sums = zones.keySet().stream()
+                .mapToLong(id -> groups.stream()
+                        .mapToLong(group -> share.applyAsLong(group, id))
+                        .sum())
+                .summaryStatistics();
+        return sums.getMax() / sums.getAverage();
     }
 
     @Test
@@ -177,13 +232,14 @@ class BalancePlanTest {
                 host,
                 "",
                 zone,
-                0,
+                seconds * 1000L,
                 0,
                 IntStream.range(0, groups.size())
                         .filter(id -> groups.get(id).replicas.contains(host))
                         .mapToObj(id -> groups.get(id).report(id, host))
                         .toList(),
-                host != refusingId)));
+                host != refusingId,
+                null)));
         return new HostSurvey(hosts, List.of());
     }
 
@@ -192,6 +248,8 @@ class BalancePlanTest {
         private final Set<Integer> replicas;
         private final int size;
         private int leaderId;
+        private long bytes;
+        private long load;
 
         Group(final List<Integer> hosts) {
             voters = new TreeSet<>(hosts);
@@ -214,7 +272,11 @@ class BalancePlanTest {
                     false,
                     List.of(),
                     "",
-                    impairments.get(host));
+                    impairments.get(host),
+                    bytes,
+                    host == leaderId ? load * seconds : 0,
+                    0,
+                    0);
         }
 
         /** Returns false if a host would refuse the call. */

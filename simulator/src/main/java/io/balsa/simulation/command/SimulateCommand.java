@@ -5,9 +5,11 @@ import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.fault.RunResult;
 import io.balsa.simulation.process.ProcessRun;
+import io.balsa.simulation.process.SkewRun;
 import io.balsa.simulation.run.FailureReport;
 import io.balsa.simulation.run.RunSpec;
 import io.balsa.simulation.run.Shrinker;
+import io.balsa.simulation.scale.FleetRun;
 import io.balsa.simulation.scale.ScaleRun;
 import io.balsa.testing.ScriptProgram;
 import java.io.IOException;
@@ -53,6 +55,8 @@ public final class SimulateCommand {
     /** 0 to simulate the nodes. */
     private long processSeconds;
 
+    private int skewSeconds;
+
     private boolean goesOn;
     private boolean afresh;
     private boolean mutations;
@@ -91,8 +95,14 @@ public final class SimulateCommand {
         if (command.processSeconds > 0) {
             return Math.max(command.runProcesses(false), command.runProcesses(true));
         }
+        if (command.skewSeconds > 0) {
+            new SkewRun(command.skewSeconds, out).run(command.emptyFolder("skew"));
+            return 0;
+        }
         if (!command.hostCounts.isEmpty()) {
-            return command.countCosts();
+            return command.plans.size() == 1 && command.plans.get(0).hasPlacement()
+                    ? command.runFleets()
+                    : command.countCosts();
         }
         if (command.show != null) {
             out.println(command.show.write(command.pages));
@@ -213,6 +223,12 @@ public final class SimulateCommand {
                 traced = true;
             }
             case "--processes" -> processSeconds = atLeastOne(option, Long.parseLong(value));
+            case "--skew" -> {
+                skewSeconds = Integer.parseInt(value);
+                if (skewSeconds < 10 || skewSeconds > 3_600) {
+                    throw new IllegalArgumentException("seconds out of range: seconds=" + value + ", min=10, max=3600");
+                }
+            }
             case "--faults" -> faults = RunSpec.parseFaults(value);
             case "--mutation" -> {
                 mutation = value;
@@ -256,6 +272,19 @@ public final class SimulateCommand {
         return violated.isEmpty() ? 0 : 1;
     }
 
+    private int runFleets() {
+        for (final int hosts : hostCounts) {
+            final SimViolation violation = new FleetRun(firstSeed, hosts)
+                    .run(line -> out.println("hosts=" + hosts + " " + line))
+                    .violation();
+            if (violation != null) {
+                out.println("VIOLATED  " + violation.getMessage());
+                return 1;
+            }
+        }
+        return 0;
+    }
+
     private int countCosts() {
         try {
             ScaleRun.print(firstSeed, hostCounts, out, System.err);
@@ -266,11 +295,14 @@ public final class SimulateCommand {
         }
     }
 
-    private int runProcesses(final boolean hasGroups) throws IOException {
-        final Path folder =
-                Files.createDirectories(pages).toRealPath().resolve(hasGroups ? "host-processes" : "processes");
+    private Path emptyFolder(final String name) throws IOException {
+        final Path folder = Files.createDirectories(pages).toRealPath().resolve(name);
         IoUtil.delete(folder.toFile(), true);
-        Files.createDirectories(folder);
+        return Files.createDirectories(folder);
+    }
+
+    private int runProcesses(final boolean hasGroups) throws IOException {
+        final Path folder = emptyFolder(hasGroups ? "host-processes" : "processes");
         try {
             final String counts = new ProcessRun(firstSeed, nodes > 0 ? nodes : LEAST_PROCESSES, hasGroups, folder)
                     .run(Duration.ofSeconds(processSeconds));

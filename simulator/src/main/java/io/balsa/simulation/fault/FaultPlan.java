@@ -48,6 +48,7 @@ public final class FaultPlan {
     private boolean hasSlowLinks;
     private boolean hasStories;
     private boolean hasGroups;
+    private boolean hasPlacement;
     private boolean mixesAll;
     private boolean beginsSmall;
     private boolean isUpgrade;
@@ -204,6 +205,11 @@ public final class FaultPlan {
         return this;
     }
 
+    FaultPlan withPlacement() {
+        hasPlacement = true;
+        return this;
+    }
+
     FaultPlan withStories() {
         hasStories = true;
         return this;
@@ -268,6 +274,7 @@ public final class FaultPlan {
         plan.hasSlowLinks = hasSlowLinks;
         plan.hasStories = hasStories;
         plan.hasGroups = hasGroups;
+        plan.hasPlacement = hasPlacement;
         plan.nodes = nodes;
         plan.mixesAll = mixesAll;
         plan.beginsSmall = beginsSmall;
@@ -401,6 +408,11 @@ public final class FaultPlan {
         return hasGroups;
     }
 
+    /** Returns whether hosts place their replicas by themselves. Without {@link #hasGroups}, the events follow a script. */
+    public boolean hasPlacement() {
+        return hasPlacement;
+    }
+
     /** Returns whether the events follow scripts, see {@link io.balsa.simulation.story.StoryRun}. */
     public boolean hasStories() {
         return hasStories;
@@ -427,7 +439,7 @@ public final class FaultPlan {
             return nodes;
         }
         if (hasGroups) {
-            return 3 + (int) Math.floorMod(seed, 5L) % 3;
+            return (hasPlacement ? 4 : 3) + (int) Math.floorMod(seed, 5L) % 3;
         }
         return switch ((int) Math.floorMod(seed, 10L)) {
             case 5 -> new int[] {4, 6, 7}[(int) Math.floorMod(seed / 10, 3L)];
@@ -459,6 +471,7 @@ public final class FaultPlan {
                         && !plan.hasWitnesses
                         && !plan.hasStories
                         && !plan.hasGroups
+                        && !plan.hasPlacement
                         && !plan.hasIdleTimes)
                 .toList();
         for (long left = random.between(3, 8); left > 0; left--) {

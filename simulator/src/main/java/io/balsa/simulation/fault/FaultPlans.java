@@ -428,7 +428,7 @@ public final class FaultPlans {
                     .with(SNAPSHOT, 0.5)
                     .withReaders(1)
                     .withStateOnDisk(),
-            groups(),
+            groups("groups", 6, 0.08).with(SPLIT, 0.5).with(MEMBERSHIP, 0.5),
             new FaultPlan("rest", 10)
                     .with(ISOLATE, 0.2)
                     .with(MUTE, 0.1)
@@ -468,6 +468,15 @@ public final class FaultPlans {
                     .with(CRASH, 0.2)
                     .withGroups(),
             reshaping(),
+            groups("placement", 12, 0.03)
+                    .with(SPLIT, 0.5)
+                    .with(ISOLATE, 0.2)
+                    .with(TRANSFER, 0.5)
+                    .with(BALANCE, 0.2)
+                    .with(REMOVE_GROUP, 0.05)
+                    .with(WIPE, 0.1)
+                    .withPlacement(),
+            new FaultPlan("fleet", 0).withPlacement().withNodes(6),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),
@@ -498,14 +507,14 @@ public final class FaultPlans {
                 .withGroups();
     }
 
-    /** All faults of networks, machines, disks and clients together, while groups move and split. */
-    private static FaultPlan groups() {
-        final FaultPlan groups = new FaultPlan("groups", 6).withGroups();
+    /** All faults of networks, machines, disks and clients together, for hosts with many groups. */
+    private static FaultPlan groups(final String name, final int seconds, final double perSecond) {
+        final FaultPlan groups = new FaultPlan(name, seconds).withGroups();
         final EnumSet<FaultKind> kinds = EnumSet.range(DROP, GUEST);
         kinds.addAll(EnumSet.of(ROLLING_RESTART, BLOCKED_COMMAND, OUT_OF_MEMORY));
         kinds.remove(BIT_ROT);
-        kinds.forEach(kind -> groups.with(kind, 0.08));
-        return groups.with(SPLIT, 0.5).with(MEMBERSHIP, 0.5);
+        kinds.forEach(kind -> groups.with(kind, perSecond));
+        return groups;
     }
 
     /** All random faults together, for nodes that stay members at the same address. */

@@ -1,5 +1,6 @@
 package io.balsa.simulation.groups;
 
+import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.SimCluster;
@@ -89,7 +90,18 @@ final class GroupCalm {
                 return "differs on node=" + replica.hostId();
             }
         }
+        if (groups.hasPlacement() && !isPlaced(group, leader.raft().membership())) {
+            return "is not placed";
+        }
         return leader.hasTimers() ? "has a timer that does not expire" : null;
+    }
+
+    /** Returns whether the group has three running voters, and no replica outside its members. */
+    private boolean isPlaced(final SimGroup group, final Membership members) {
+        return members.voters().length == GroupOperator.REPLICAS
+                && !members.contains(deadId)
+                && group.replicas().stream()
+                        .allMatch(replica -> !replica.exists() || members.contains(replica.hostId()));
     }
 
     private static boolean agrees(final SimReplica replica, final SimReplica leader) {

@@ -4,6 +4,7 @@ import io.balsa.disk.SimDisk;
 import io.balsa.node.Environment;
 import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftHost;
 import io.balsa.node.SteppedAgents;
 import io.balsa.node.SteppedHost;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** The groups of a cluster of hosts, with their clients and their operator. Threading: one thread. */
 public final class GroupCluster implements SimHosts {
     private static final int CALLERS = 3;
+    /** Shorter than many faults, so that placement replaces hosts that then return. */
+    private static final String REPLACE_MS = "500";
+
     private static final long RESTART_NS = 1_000_000_000L;
 
     private final SimCluster cluster;
@@ -39,9 +43,9 @@ public final class GroupCluster implements SimHosts {
     private final Set<SteppedHost> awaitingRestart = new HashSet<>();
     private int splits;
 
-    public GroupCluster(final SimCluster cluster) {
+    public GroupCluster(final SimCluster cluster, final boolean hasPlacement) {
         this.cluster = cluster;
-        groups = new GroupTable(cluster);
+        groups = new GroupTable(cluster, hasPlacement);
         loss = new HostLoss(cluster, groups);
         operator = new GroupOperator(cluster, groups, loss);
         balance = new SimBalance(cluster, groups);
@@ -74,6 +78,10 @@ public final class GroupCluster implements SimHosts {
                 groupId -> groups.get(groupId).on(machine.nodeId()).newStateMachine(groups);
         final Properties settings = config.toProperties();
         settings.setProperty("admin.users", "*");
+        if (groups.hasPlacement()) {
+            settings.setProperty(NodeSetting.PLACEMENT.key(), "1");
+            settings.setProperty(NodeSetting.PLACEMENT_REPLACE_MS.key(), REPLACE_MS);
+        }
         return new Program(
                 () -> new SteppedHost(
                         RaftHost.launch(environment, NodeConfig.fromProperties(settings), states, policy)),

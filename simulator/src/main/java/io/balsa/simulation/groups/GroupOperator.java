@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread.
  */
 final class GroupOperator {
-    private static final int REPLICAS = 3;
+    static final int REPLICAS = 3;
     private static final long LOOK_NS = 20_000_000;
     private static final double DISCARDS_PER_LOOK = 0.05;
 
@@ -129,7 +129,7 @@ final class GroupOperator {
             final Move move = moves.get(group.id());
             if (leader != null && move != null) {
                 proceed(group, leader, move);
-            } else if (leader != null) {
+            } else if (leader != null && !groups.hasPlacement()) {
                 discardStrays(group, leader);
             }
             restoreMissing(group);
@@ -194,6 +194,7 @@ final class GroupOperator {
                 HostCall.Operation.DISCARD, group.id(), 1, 0, 0, leader.view().appliedIndex(), List.of()));
     }
 
+    /** Only a join brings back a removed replica. The group invites a member that has lost its disk. */
     private static void restoreMissing(final SimGroup group) {
         group.replicas().stream()
                 .filter(replica -> replica.isRunning()
@@ -202,7 +203,7 @@ final class GroupOperator {
                 .max(Comparator.comparingLong(replica -> replica.view().appliedIndex()))
                 .ifPresent(newest -> group.replicas().stream()
                         .filter(replica -> replica.isVacant()
-                                && group.needsJoinOn(replica.hostId())
+                                && replica.wasEverRemoved()
                                 && newest.raft().membership().contains(replica.hostId()))
                         .forEach(replica -> replica.join(newest.group().firstMembers())));
     }

@@ -17,15 +17,21 @@ final class GroupTable {
     static final String PROPERTY = "a host has the groups that it was given";
 
     private final SimCluster cluster;
+    private final boolean hasPlacement;
     private final Map<Integer, SimGroup> groups = new TreeMap<>();
 
     private @Nullable SimGroup youngest;
 
-    GroupTable(final SimCluster cluster) {
+    GroupTable(final SimCluster cluster, final boolean hasPlacement) {
+        this.hasPlacement = hasPlacement;
         this.cluster = cluster;
         for (int id = 0; id < RangeMachine.FIRST_GROUPS; id++) {
-            groups.put(id, new SimGroup(id, null, 0, cluster));
+            groups.put(id, new SimGroup(id, null, 0, cluster, hasPlacement));
         }
+    }
+
+    boolean hasPlacement() {
+        return hasPlacement;
     }
 
     SimGroup get(final int id) {
@@ -79,7 +85,7 @@ final class GroupTable {
     void onSplit(final int hostId, final int parentId, final int childId, final long index) {
         cluster.moments().on(Moment.SPLITTING, hostId);
         if (!groups.containsKey(childId)) {
-            youngest = new SimGroup(childId, get(parentId), index, cluster);
+            youngest = new SimGroup(childId, get(parentId), index, cluster, hasPlacement);
             groups.put(childId, youngest);
             cluster.checkers(childId).committed().beginAfter(index);
             cluster.effects().on(Effect.GROUP_SPLIT);

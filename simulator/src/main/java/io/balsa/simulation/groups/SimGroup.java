@@ -29,7 +29,12 @@ final class SimGroup {
     private boolean isRemoved;
 
     /** @param splitIndex 0 for a group without a parent */
-    SimGroup(final int id, final @Nullable SimGroup parent, final long splitIndex, final SimCluster cluster) {
+    SimGroup(
+            final int id,
+            final @Nullable SimGroup parent,
+            final long splitIndex,
+            final SimCluster cluster,
+            final boolean hasPlacement) {
         this.id = id;
         this.parent = parent;
         this.splitIndex = splitIndex;
@@ -45,7 +50,7 @@ final class SimGroup {
         origin =
                 parent == null ? 0 : new Descent(parent.id, splitIndex).origin().number();
         checkers = cluster.checkers(id);
-        cluster.machines().forEach(machine -> replicas.add(new SimReplica(id, machine, cluster)));
+        cluster.machines().forEach(machine -> replicas.add(new SimReplica(id, machine, cluster, hasPlacement)));
     }
 
     int id() {
@@ -148,10 +153,5 @@ final class SimGroup {
                                 && voter.raft().mayVote()
                                 && voter.raft().persistedIndex() > 0
                                 && voter.raft().membership().equals(members));
-    }
-
-    /** Returns whether only a join gives a host its replica back. The child of a split invites a member that has lost its disk. */
-    boolean needsJoinOn(final int hostId) {
-        return parent == null ? on(hostId).wasEverDropped() : on(hostId).wasEverRemoved();
     }
 }

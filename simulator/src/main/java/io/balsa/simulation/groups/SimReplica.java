@@ -34,6 +34,7 @@ final class SimReplica {
     }
 
     private final int groupId;
+    private final boolean hasPlacement;
     private final SimMachine machine;
     private final Checkers checkers;
     private final NodeWatch watch;
@@ -57,7 +58,8 @@ final class SimReplica {
     /** The committed entries that the host had when it last lost the whole replica. */
     private long forgottenIndex;
 
-    SimReplica(final int groupId, final SimMachine machine, final SimCluster cluster) {
+    SimReplica(final int groupId, final SimMachine machine, final SimCluster cluster, final boolean hasPlacement) {
+        this.hasPlacement = hasPlacement;
         this.groupId = groupId;
         this.machine = machine;
         checkers = cluster.checkers(groupId);
@@ -71,6 +73,11 @@ final class SimReplica {
 
     /** Checks the replica after a cycle of its host. */
     void look(final SteppedHost host) {
+        if (hasPlacement && view != null && watchedHost == host && host.replica(groupId) == null && !isDissolved) {
+            // Placement may discard a replica at any time. The other checks find it if the group has needed that one.
+            mayHaveLostEntries = true;
+            cancelPromise();
+        }
         require(
                 promise != (host.has(groupId) ? Promise.ABSENT : Promise.PRESENT),
                 GroupTable.PROPERTY,

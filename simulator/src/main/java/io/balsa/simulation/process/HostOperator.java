@@ -4,6 +4,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
+import io.balsa.client.ReplicaReport;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.groups.RangeMachine;
@@ -19,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Drains and balances the hosts of a {@link ProcessRun} without a break. It repairs nothing, except that a wiped host joins its groups again.
+ * Drains and balances the hosts of a {@link ProcessRun} without a break. It repairs nothing: the groups invite a wiped host.
  *
  * <p>Threading: the thread of the run. The moves have a thread of their own.
  */
@@ -39,10 +40,33 @@ final class HostOperator implements AutoCloseable {
         this.hostCount = hostCount;
     }
 
-    /** Creates the first groups on all hosts except the last one, and starts the moves. */
-    void start(final SimRandom random) {
+    /** Creates the first groups on all hosts except the last one. */
+    void create() {
         insist(() -> admin.create(
                 0, RangeMachine.FIRST_GROUPS, IntStream.range(1, hostCount).toArray()));
+    }
+
+    /** Waits until this many hosts answer, each has voters and leaders, and each group has all its replicas. Returns the number of groups. */
+    int awaitPlaced(final int runningHosts) {
+        insist(() -> {
+            final HostSurvey survey = survey();
+            final boolean isPlaced = survey.hosts().size() == runningHosts
+                    && survey.hosts().values().stream()
+                            .allMatch(host -> host.replicas().stream().anyMatch(ReplicaReport::isLeader))
+                    && survey.groups().entrySet().stream()
+                            .allMatch(group -> survey.problemOf(group.getKey()).isEmpty()
+                                    && group.getValue().size() == hostCount - 1
+                                    && group.getValue().get(0).voters().size() == hostCount - 1);
+            if (!isPlaced) {
+                throw new ClientException("not placed: " + survey.hosts().values());
+            }
+        });
+        return voters.size();
+    }
+
+    /** Creates the first groups, and starts the moves. */
+    void start(final SimRandom random) {
+        create();
         moving = Background.run(() -> {
             while (!isStopped) {
                 attempt(this::survey);
@@ -57,9 +81,8 @@ final class HostOperator implements AutoCloseable {
         wipedId = hostId;
     }
 
-    /** Counts the moves since the last survey, and lets the wiped host join. */
+    /** Counts the moves since the last survey. */
     private HostSurvey survey() {
-        final int hostId = wipedId;
         final HostSurvey survey = admin.survey();
         survey.groups().forEach((groupId, replicas) -> {
             if (replicas.get(0).isLeader()) {
@@ -67,11 +90,6 @@ final class HostOperator implements AutoCloseable {
                 final List<Integer> before = Objects.requireNonNullElse(
                         voters.put(groupId, now), replicas.get(0).firstMembers());
                 moves += now.containsAll(before) ? 0 : 1;
-            }
-            if (survey.hosts().containsKey(hostId)
-                    && replicas.get(0).hasMember(hostId)
-                    && replicas.stream().noneMatch(replica -> replica.hostId() == hostId)) {
-                admin.join(groupId, hostId);
             }
         });
         return survey;
@@ -93,7 +111,7 @@ final class HostOperator implements AutoCloseable {
         return " splits=" + (voters.size() - RangeMachine.FIRST_GROUPS) + " moves=" + moves + " wiped=" + wipedId;
     }
 
-    private void insist(final Runnable action) {
+    static void insist(final Runnable action) {
         final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ProcessRun.ANSWER_SECONDS);
         for (String problem = attempt(action); !problem.isEmpty(); problem = attempt(action)) {
             SimViolation.require(

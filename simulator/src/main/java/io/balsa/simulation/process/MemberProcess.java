@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -54,24 +55,32 @@ final class MemberProcess {
         errors = folder.resolve("node-" + nodeId + ".txt");
     }
 
+    /** Fixes a setting for all later starts. */
+    void set(final String key, final String value) {
+        identity.setProperty(key, value);
+    }
+
     /** Starts a process with new settings. It continues with the data of the previous one. */
     void start() throws IOException {
-        final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx128m",
-                "--add-opens",
-                "java.base/jdk.internal.misc=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                program.getName()));
+        final List<String> command = command(program, "-XX:TieredStopAtLevel=1", "-Xmx128m");
         ProcessSettings.draw(identity, random).forEach((key, value) -> command.add(key + "=" + value));
         final Process started = new ProcessBuilder(command)
                 .redirectError(Redirect.appendTo(errors.toFile()))
                 .start();
         process = started;
         readers.add(Background.run(() -> read(started)));
+    }
+
+    /** Returns the command that runs a class of this class path. The caller may add arguments. */
+    static List<String> command(final Class<?> main, final String... flags) {
+        final List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "--add-opens",
+                "java.base/jdk.internal.misc=ALL-UNNAMED"));
+        Collections.addAll(command, flags);
+        Collections.addAll(command, "-cp", System.getProperty("java.class.path"), main.getName());
+        return command;
     }
 
     private void read(final Process source) {

@@ -3,8 +3,10 @@ package io.balsa.simulation.process;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.node.Member;
+import io.balsa.node.NodeSetting;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.groups.RangeMachine;
 import io.balsa.simulation.liveness.LivenessChecker;
 import io.balsa.simulation.safety.Checkers;
 import io.balsa.simulation.safety.HistoryFile;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Tests without simulation. The nodes are processes on this machine, with their own threads, files and sockets. They are killed, paused,
@@ -91,10 +94,7 @@ public final class ProcessRun {
      * @throws SimViolation if a property is violated
      */
     public String run(final Duration time) throws IOException, InterruptedException {
-        final ClientConfig config = ClientConfig.builder()
-                .members(members.stream().map(Member::clientAddress).collect(Collectors.joining(",")))
-                .requestTimeout(REQUEST_TIMEOUT)
-                .build();
+        final ClientConfig config = clientConfig();
         try (NodeLinks links = new NodeLinks(members);
                 RudeClient rude = new RudeClient(random);
                 HostOperator operator = new HostOperator(config, members.size())) {
@@ -119,11 +119,65 @@ public final class ProcessRun {
             }
             return "answered=" + judge() + ofGroups;
         } finally {
-            callers.forEach(ThreadCaller::end);
-            callers.forEach(Thread::interrupt);
-            nodes.forEach(MemberProcess::discard);
-            clients.forEach(RegisterClient::close);
+            discardAll();
         }
+    }
+
+    /**
+     * Runs hosts with placement, and no operator. While the callers work and the groups split, the last host is added, and then the first
+     * one is killed for good.
+     */
+    public String runPlaced() throws IOException, InterruptedException {
+        final List<Member> founders = members.subList(0, members.size() - 1);
+        final HostOperator operator = new HostOperator(clientConfig(), members.size());
+        try {
+            for (final Member member : members) {
+                final MemberProcess node = new MemberProcess(
+                        member.nodeId(),
+                        true,
+                        founders.stream().map(Member::toString).collect(Collectors.joining(",")),
+                        folder,
+                        SimRandom.of(random.nextLong(), "settings", 0));
+                node.set("advertise", member.address());
+                node.set(NodeSetting.PLACEMENT.key(), "1");
+                node.set(NodeSetting.PLACEMENT_REPLACE_MS.key(), "4000");
+                nodes.add(node);
+            }
+            for (final MemberProcess node : nodes.subList(0, founders.size())) {
+                node.start();
+            }
+            operator.create();
+            startCallers(clientConfig());
+            final HostClient client = (HostClient) clients.get(0);
+            IntStream.range(0, RangeMachine.FIRST_GROUPS)
+                    .forEach(id -> client.split(id * RangeMachine.REGISTERS_PER_GROUP, id + 1));
+            nodes.get(founders.size()).start();
+            operator.awaitPlaced(members.size());
+            nodes.get(0).kill();
+            final int groups = operator.awaitPlaced(founders.size());
+            endCallers();
+            clients.forEach(RegisterClient::close);
+            for (final MemberProcess node : nodes.subList(1, nodes.size())) {
+                node.close();
+            }
+            return "answered=" + judge() + " groups=" + groups;
+        } finally {
+            discardAll();
+        }
+    }
+
+    private ClientConfig clientConfig() {
+        return ClientConfig.builder()
+                .members(members.stream().map(Member::clientAddress).collect(Collectors.joining(",")))
+                .requestTimeout(REQUEST_TIMEOUT)
+                .build();
+    }
+
+    private void discardAll() {
+        callers.forEach(ThreadCaller::end);
+        callers.forEach(Thread::interrupt);
+        nodes.forEach(MemberProcess::discard);
+        clients.forEach(RegisterClient::close);
     }
 
     private void disturb(final Duration time, final NodeLinks links, final RudeClient rude, final HostOperator operator)

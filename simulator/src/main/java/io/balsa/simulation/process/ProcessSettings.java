@@ -78,7 +78,7 @@ final class ProcessSettings {
         identity.setProperty("threading.mode", ThreadingMode.SHARED.name());
         identity.setProperty(NodeSetting.SNAPSHOT_ENTRIES.key(), "200");
         identity.setProperty(NodeSetting.LOG_TAIL_ENTRIES.key(), "20");
-        EnumSet.of(NodeSetting.WITNESS, NodeSetting.STAGE_CAPACITY, NodeSetting.PEER_VERSION)
+        EnumSet.of(NodeSetting.WITNESS, NodeSetting.STAGE_CAPACITY, NodeSetting.PEER_VERSION, NodeSetting.PLACEMENT)
                 .forEach(setting -> identity.setProperty(setting.key(), String.valueOf(setting.defaultValue())));
         return identity;
     }

@@ -14,6 +14,7 @@ final class GroupsRun {
     private final SimCluster cluster;
     private final FaultInjector injector;
     private final long stormNs;
+    private final boolean hasPlacement;
 
     GroupsRun(final RunSpec spec) {
         final long seed = spec.seed();
@@ -30,12 +31,13 @@ final class GroupsRun {
         }
         injector = new FaultInjector(cluster);
         injector.plan(spec.faults());
+        hasPlacement = spec.plan().hasPlacement();
         stormNs = spec.plan().stormNs();
     }
 
     RunResult run() {
         return cluster.resultOf(() -> {
-            final GroupCluster groups = new GroupCluster(cluster);
+            final GroupCluster groups = new GroupCluster(cluster, hasPlacement);
             groups.start();
             cluster.scheduler().runUntil(stormNs);
             injector.calm();

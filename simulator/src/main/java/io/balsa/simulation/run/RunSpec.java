@@ -4,6 +4,7 @@ import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.fault.Fault;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.fault.RunResult;
+import io.balsa.simulation.scale.FleetRun;
 import io.balsa.simulation.story.StoryRun;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -62,6 +63,9 @@ public record RunSpec(long seed, FaultPlan plan, int nodeCount, List<Integer> ke
         }
         if (plan.hasGroups()) {
             return new GroupsRun(this).run();
+        }
+        if (plan.hasPlacement()) {
+            return new FleetRun(seed, nodeCount).run(line -> {});
         }
         if (plan.hasStories()) {
             return new StoryRun(seed).run();

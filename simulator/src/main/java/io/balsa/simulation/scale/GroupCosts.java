@@ -25,7 +25,7 @@ public final class GroupCosts {
     /** A step is over when the hosts have had no turn and have sent nothing for this time, which is above an election timeout. */
     private static final int QUIET_MS = 1_000;
 
-    private final ScaleCluster cluster = new ScaleCluster(1, 3);
+    private final ScaleCluster cluster = new ScaleCluster(1, 3, (id, settings) -> settings);
     private final byte[] command = new byte[256];
     private final int groups;
     private final Results results;

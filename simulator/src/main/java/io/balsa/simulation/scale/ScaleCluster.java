@@ -1,11 +1,12 @@
 package io.balsa.simulation.scale;
 
 import io.balsa.client.ClientConfig;
-import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
-import io.balsa.client.ReplicaReport;
+import io.balsa.client.ResponseStatus;
 import io.balsa.client.SteppedClients;
 import io.balsa.client.SteppedClients.SteppedGroups;
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.HostPage;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.disk.SimDisk;
 import io.balsa.network.PeerMessage;
@@ -21,12 +22,15 @@ import io.balsa.simulation.settings.SimSettings;
 import io.balsa.simulation.tcp.SimProgram;
 import io.balsa.simulation.tcp.SimTcp;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -50,6 +54,7 @@ final class ScaleCluster {
     private final List<CompletableFuture<?>> calls = new ArrayList<>();
     private final SimProgram program = new SimProgram(scheduler, this::serveClient);
     private final int listedHosts;
+    private final BiFunction<Integer, NodeConfig.Builder, NodeConfig.Builder> settings;
     private final SimRandom random;
     private final SimTcp tcp;
     private final SteppedGroups client;
@@ -57,7 +62,11 @@ final class ScaleCluster {
     private long clientMessages;
 
     /** Starts the hosts that the setting {@code members} lists. */
-    ScaleCluster(final long seed, final int listedHosts) {
+    ScaleCluster(
+            final long seed,
+            final int listedHosts,
+            final BiFunction<Integer, NodeConfig.Builder, NodeConfig.Builder> settings) {
+        this.settings = settings;
         this.listedHosts = listedHosts;
         random = SimRandom.of(seed, "hosts", 0);
         tcp = new SimTcp(scheduler, random);
@@ -99,7 +108,7 @@ final class ScaleCluster {
     }
 
     void start(final int id) {
-        final NodeConfig config = NodeConfig.builder()
+        final NodeConfig config = settings.apply(id, NodeConfig.builder())
                 .clusterId(SimSettings.CLUSTER_ID)
                 .nodeId(id)
                 .members(IntStream.rangeClosed(1, listedHosts)
@@ -123,6 +132,25 @@ final class ScaleCluster {
     void cutPower(final int id) {
         disks.put(id, host(id).cutPower());
         hosts.remove(id);
+    }
+
+    /** Starts a host that was switched off with an empty disk. */
+    void startEmpty(final int id) {
+        disks.remove(id);
+        start(id);
+    }
+
+    /** Starts or ends a time in which a host receives nothing from another one. */
+    void deafen(final int id, final int otherId, final boolean begins) {
+        tcp.deafen(SimSettings.hostOf(id), SimSettings.hostOf(otherId), begins);
+    }
+
+    Set<Integer> runningIds() {
+        return Collections.unmodifiableSet(hosts.keySet());
+    }
+
+    long nowNs() {
+        return scheduler.nowNs();
     }
 
     /** Cuts the power of all hosts, and starts them again. */
@@ -152,6 +180,20 @@ final class ScaleCluster {
     /** Adds a call of a host; see {@link #awaitCalls}. */
     void call(final CompletableFuture<?> call) {
         calls.add(call);
+    }
+
+    /** Sends a command that may fail. */
+    void trySubmit(final int groupId, final byte[] command) {
+        final CompletableFuture<byte[]> unused = client.client().group(groupId).commandAsync(command);
+    }
+
+    /** Sends the call of an administrator; see {@link #awaitCalls}. */
+    void ask(final int hostId, final HostCall call) {
+        calls.add(host(hostId)
+                .agents()
+                .ask(call)
+                .thenAccept(answer -> SimViolation.require(
+                        answer.status() == ResponseStatus.OK, "every call is answered", "%s", answer.text())));
     }
 
     /** Stops the client for good, so that it wakes no group. */
@@ -230,28 +272,12 @@ final class ScaleCluster {
 
     /** Returns where the voters and leaders are. A real survey blocks, and so cannot run in simulated time. */
     HostSurvey survey() {
-        final List<HostStatus> reports = new ArrayList<>();
-        hosts.forEach((hostId, host) -> reports.add(new HostStatus(
-                hostId,
-                "",
-                0,
-                0,
-                0,
-                IntStream.of(host.agents().host().groups())
-                        .mapToObj(id -> new ReplicaReport(
-                                id,
-                                hostId,
-                                leaderOf(id),
-                                1,
-                                1,
-                                1,
-                                1,
-                                groups.get(id),
-                                List.of(),
-                                false,
-                                groups.get(id),
-                                ""))
-                        .toList())));
-        return new HostSurvey(reports, List.of());
+        final HostCall list = HostCall.of(HostCall.Operation.LIST, 0, HostCall.MAX_COUNT, List.of());
+        return new HostSurvey(
+                hosts.values().stream()
+                        .map(host -> HostPage.decode(
+                                "", host.agents().ask(list).join().body()))
+                        .toList(),
+                List.of());
     }
 }

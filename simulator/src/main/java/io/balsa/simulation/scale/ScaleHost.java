@@ -16,14 +16,9 @@ import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.tcp.SimTcp;
-import io.balsa.statemachine.ApplyException;
-import io.balsa.statemachine.CommittedCommand;
-import io.balsa.statemachine.ResponseWriter;
-import io.balsa.statemachine.StateMachine;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a host. Its duty cycle and its syncs take a fixed time, whatever their work. Threading: one thread. */
@@ -153,22 +148,5 @@ final class ScaleHost {
                 }
             });
         }
-    }
-
-    /** Answers every request with no bytes. */
-    private static final class NoState implements StateMachine {
-        @Override
-        public void apply(final CommittedCommand command, final ResponseWriter response) {
-            if (command.buffer().getByte(command.offset()) == POISON[0]) {
-                throw new ApplyException("the command is poison", new IllegalStateException());
-            }
-        }
-
-        @Override
-        public void query(
-                final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
-
-        @Override
-        public void close() {}
     }
 }

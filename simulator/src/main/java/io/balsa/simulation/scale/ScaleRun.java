@@ -52,7 +52,7 @@ public final class ScaleRun {
         this.rows = rows;
         groups = hosts * GROUPS_PER_HOST;
         random = SimRandom.of(seed, "scale", 0);
-        cluster = new ScaleCluster(seed, hosts);
+        cluster = new ScaleCluster(seed, hosts, (id, settings) -> settings);
     }
 
     /** Prints a Markdown table with a column for each number of hosts. */

@@ -22,6 +22,12 @@ class ProcessRunTest {
 
     @Thorough
     @Test
+    void shouldPlaceAllGroupsWhenAHostIsAddedAndAnotherIsKilled() throws Exception {
+        assertThat(new ProcessRun(1, 3, true, folder).runPlaced()).matches("answered=[1-9]\\d* groups=12");
+    }
+
+    @Thorough
+    @Test
     void shouldFindNoViolationWhenGroupsSplitAndMove() throws Exception {
         assertThat(new ProcessRun(1, 3, true, folder).run(Duration.ofSeconds(10)))
                 .contains("splits=", "moves=")

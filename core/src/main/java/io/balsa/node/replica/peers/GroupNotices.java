@@ -4,6 +4,7 @@ import io.balsa.codec.sbe.peer.DissolvedDecoder;
 import io.balsa.codec.sbe.peer.DissolvedEncoder;
 import io.balsa.codec.sbe.peer.InvitationDecoder;
 import io.balsa.codec.sbe.peer.InvitationEncoder;
+import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.Feature;
 import io.balsa.network.PeerMessage;
@@ -68,8 +69,11 @@ public final class GroupNotices {
         handler = groups;
     }
 
+    /** Returns whether a message is for the host, and needs no link. */
     static boolean isNotice(final int templateId) {
-        return templateId == InvitationDecoder.TEMPLATE_ID || templateId == DissolvedDecoder.TEMPLATE_ID;
+        return templateId == InvitationDecoder.TEMPLATE_ID
+                || templateId == DissolvedDecoder.TEMPLATE_ID
+                || templateId == PlacementCallDecoder.TEMPLATE_ID;
     }
 
     /** Lets a replica invite its members after a pause, and again until all connected ones have its state. */
@@ -157,7 +161,7 @@ public final class GroupNotices {
                 .mapToObj(i -> new Descent(message.parentIds(i), message.indexes(i)))
                 .takeWhile(split -> !PeerMessage.isOutOfRange(message.groupId(), split.parentId(), split.index() - 1))
                 .toList();
-        if (ids.length == 0 || lineage.isEmpty()) {
+        if (ids.length == 0 || message.groupId() < 0 || (lineage.isEmpty() && message.indexes(0) != 0)) {
             return "number out of range";
         }
         if (handler != null) {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Asks a member of the child of a split to create an empty replica. So a child needs no parent to reach its members.
+ * Asks a member to create an empty replica. So a group reaches the members that have missed its creation or its split, or have lost their disks.
  *
  * @param lineage the split that has created the group, then the one that has created its parent, and so on. The receiver may have missed
- *     several of them
+ *     several of them. Empty for a group without a parent
  * @param isFromLeader false if the sender may be an outdated replica of a group that no longer exists
  */
 public record Invitation(int groupId, List<Descent> lineage, Membership firstMembers, boolean isFromLeader) {

@@ -16,6 +16,7 @@ import io.balsa.codec.sbe.peer.LaggingDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
+import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.RestDecoder;
@@ -104,7 +105,9 @@ final class MessageCheck {
     }
 
     private static boolean mayHaveBody(final int templateId) {
-        return templateId == AppendRequestDecoder.TEMPLATE_ID || templateId == SnapshotPartDecoder.TEMPLATE_ID;
+        return templateId == AppendRequestDecoder.TEMPLATE_ID
+                || templateId == SnapshotPartDecoder.TEMPLATE_ID
+                || templateId == PlacementCallDecoder.TEMPLATE_ID;
     }
 
     private static int blockLengthOf(final int templateId) {
@@ -138,6 +141,7 @@ final class MessageCheck {
             case SplitStatusDecoder.TEMPLATE_ID -> SplitStatusDecoder.BLOCK_LENGTH;
             case InvitationDecoder.TEMPLATE_ID -> InvitationDecoder.BLOCK_LENGTH;
             case DissolvedDecoder.TEMPLATE_ID -> DissolvedDecoder.BLOCK_LENGTH;
+            case PlacementCallDecoder.TEMPLATE_ID -> PlacementCallDecoder.BLOCK_LENGTH;
             default -> UNKNOWN_TEMPLATE;
         };
     }

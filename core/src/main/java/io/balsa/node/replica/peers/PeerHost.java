@@ -94,6 +94,15 @@ final class PeerHost {
         return hasGroups();
     }
 
+    boolean hasSilentLoop() {
+        for (int i = 0; i < pulses.size(); i++) {
+            if (pulses.get(i).isSilent) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     Pulse pulse(final int loop) {
         for (int i = 0; i < pulses.size(); i++) {
             if (pulses.get(i).loop == loop) {

@@ -8,6 +8,7 @@ import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.InvitationDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LinkEncoder;
+import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.network.Announcement;
 import io.balsa.network.Feature;
@@ -69,6 +70,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
     private final AtomicLong watchedAtNs = new AtomicLong();
     private final PeerGroups peerGroups = new PeerGroups();
+    private final PlacementMessages placement = new PlacementMessages(this, codecs.sender);
     private final GroupNotices notices;
     private final Bulletins bulletins;
     private final ObjIntConsumer<Throwable> onFailure;
@@ -161,6 +163,17 @@ public final class PeerRouter implements FrameHandler, Transport {
 
     public GroupNotices notices() {
         return notices;
+    }
+
+    /** Only the first loop has these messages. */
+    public PlacementMessages placement() {
+        return placement;
+    }
+
+    /** Returns whether another host is connected, and none of its loops has fallen silent. */
+    public boolean hears(final int hostId) {
+        final PeerHost host = hostById.get(hostId);
+        return host != null && !host.hasSilentLoop();
     }
 
     /** Tells the other hosts that a group has no running replica here, and whether it is dissolved. They answer if they know that it is. */
@@ -336,6 +349,7 @@ public final class PeerRouter implements FrameHandler, Transport {
                     fault = onLink(host, replica, codecs.linkIn.wrap(buffer, block, LinkDecoder.BLOCK_LENGTH, 0));
                 case InvitationDecoder.TEMPLATE_ID -> fault = notices.onInvitation(buffer, block);
                 case DissolvedDecoder.TEMPLATE_ID -> notices.onDissolved(buffer, block);
+                case PlacementCallDecoder.TEMPLATE_ID -> fault = placement.onMessage(from, buffer, offset, length);
                 case AnnouncementDecoder.TEMPLATE_ID ->
                     fault = PeerDispatcher.onAnnouncement(codecs, addresses, buffer, block);
                 default -> {

@@ -134,6 +134,11 @@ public final class ReplicaLinks implements Peers {
         return mask;
     }
 
+    /** Returns whether a peer has said that it runs a replica. */
+    public boolean isLinked(final int peerId) {
+        return find(peerId) != null;
+    }
+
     /** Returns the peers whose links are open. */
     public int[] peerIds() {
         return Stream.of(links)

@@ -1,0 +1,43 @@
+package io.balsa.node.host;
+
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.HostDesk.Answer;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.placement.Placement;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Connects the {@link Placement} of a host with its other parts. Threading: the first loop. */
+record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin) implements Placement.Surroundings {
+    /** Starts placement, if the settings ask for it. */
+    static void connect(final Host host, final GroupLoop first, final Executor worker, final RemoteAdmin admin) {
+        if (host.config().isOn(NodeSetting.PLACEMENT)) {
+            final Placement placement = new Placement(
+                    host.config(),
+                    host.environment(),
+                    first.router(),
+                    new PlacementSurroundings(host.addresses(), admin),
+                    first,
+                    worker);
+            admin.use(placement);
+            first.tickAlso(placement::tick);
+        }
+    }
+
+    @Override
+    public int[] knownIds() {
+        return addresses.addressedIds();
+    }
+
+    @Override
+    public void forget(final Set<Integer> hostIds) {
+        addresses.forget(hostIds);
+    }
+
+    /** Placement has no use for the processor time, which would keep a simulated run from repeating. */
+    @Override
+    public CompletableFuture<Answer> obey(final HostCall call, final int maxBytes) {
+        return admin.obey(call, maxBytes, () -> 0);
+    }
+}

@@ -1,0 +1,184 @@
+package io.balsa.node.placement;
+
+import io.balsa.client.PlacementReport;
+import io.balsa.client.ResponseStatus;
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.HostDesk.Answer;
+import io.balsa.client.hosts.PlacementMarks;
+import io.balsa.node.Environment;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.replica.peers.PeerRouter;
+import io.balsa.node.replica.peers.PlacementMessages;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The placement of one host. It decides whether this host acts, and which calls of the acting host it obeys.
+ *
+ * <p>Threading: the first loop.
+ */
+public final class Placement {
+    static final System.Logger LOGGER = System.getLogger("io.balsa.node");
+
+    /** A <em>look</em> is the tick of placement. */
+    static final int LOOKS_PER_ELECTION = 4;
+
+    /** What placement uses of its host. */
+    public interface Surroundings {
+        /** Returns the sorted ids of all hosts with an address, including this one. */
+        int[] knownIds();
+
+        /** Stops telling clients of these hosts, and keeps connections to all others. */
+        void forget(Set<Integer> hostIds);
+
+        /** Carries out a call without checking the caller. */
+        CompletableFuture<Answer> obey(HostCall call, int maxBytes);
+    }
+
+    private final NodeConfig config;
+    private final Surroundings host;
+    private final HostWatch watch;
+    private final MarkFile marks;
+    private final PeerCalls calls;
+    private final Supplier<ActingHost> newActing;
+    private final long lookMs;
+    private @Nullable ActingHost acting;
+    private String loggedState = "";
+    private long lookedAtNs;
+
+    /** The host whose claim this one has accepted last, 0 for none. */
+    private int actingId;
+
+    /** Negative when that claim has run out. */
+    private long claimLeftMs;
+
+    /** @param worker runs the tasks that may take long */
+    public Placement(
+            final NodeConfig config,
+            final Environment environment,
+            final PeerRouter router,
+            final Surroundings host,
+            final Executor loop,
+            final Executor worker) {
+        this.config = config;
+        this.host = host;
+        watch = new HostWatch(config.nodeId(), host::knownIds, router::hears);
+        marks = new MarkFile(environment.disk(), config.dataDirectory(), worker);
+        calls = new PeerCalls(config.nodeId(), router.placement(), loop, this::answer, environment.nextRandom());
+        router.placement().connect(calls);
+        newActing = () -> new ActingHost(config, calls, watch, marks, loop, worker);
+        lookMs = Math.max(1, ActingHost.electionMs(config) / LOOKS_PER_ELECTION);
+        lookedAtNs = environment.clock().nanoTime();
+        // Time to connect, and to get the claim of a host that already acts.
+        claimLeftMs = 2 * ActingHost.surveyElections(config) * ActingHost.electionMs(config);
+    }
+
+    public void tick(final long nowNs) {
+        final long passedMs = TimeUnit.NANOSECONDS.toMillis(nowNs - lookedAtNs);
+        if (passedMs < lookMs) {
+            return;
+        }
+        lookedAtNs = nowNs;
+        final long countedMs = Math.min(passedMs, LOOKS_PER_ELECTION * lookMs);
+        watch.look(countedMs, marks.get());
+        calls.look(watch);
+        host.forget(watch.silent().keySet().stream().filter(marks.get()::isSet).collect(Collectors.toSet()));
+        if (actingId != 0 && !watch.hears(actingId)) {
+            actingId = 0;
+            claimLeftMs = Math.min(claimLeftMs, 0);
+        }
+        claimLeftMs = watch.hasMajority() ? claimLeftMs - countedMs : Math.max(claimLeftMs, 0);
+        if (acting != null && (!watch.hasMajority() || actingId != config.nodeId())) {
+            acting.stop();
+            acting = null;
+        } else if (acting == null && watch.hasMajority() && isNextToAct()) {
+            actingId = config.nodeId();
+            acting = newActing.get();
+        }
+        if (acting != null) {
+            acting.look();
+            log(acting.activity());
+        }
+    }
+
+    /** The hosts try one after the other, so that the first claim reaches the others before they begin. */
+    private boolean isNextToAct() {
+        return claimLeftMs < 0
+                && -claimLeftMs
+                        > Arrays.binarySearch(watch.heardIds(), config.nodeId()) * 2L * LOOKS_PER_ELECTION * lookMs;
+    }
+
+    /** Logs an activity only if more than its numbers have changed. */
+    @SuppressWarnings("ReferenceEquality") // Saves the work for a text that was already seen.
+    private void log(final String activity) {
+        if (activity != loggedState
+                && !activity.replaceAll(";.*|\\d", "").equals(loggedState.replaceAll(";.*|\\d", ""))) {
+            LOGGER.log(System.Logger.Level.INFO, "placement on host " + config.nodeId() + " " + activity);
+        }
+        loggedState = activity;
+    }
+
+    private CompletableFuture<Answer> answer(final int callerId, final byte[] bytes) {
+        return CompletableFuture.completedFuture(bytes)
+                .thenApply(HostCall::decode)
+                .thenCompose(call -> answer(callerId, call))
+                .exceptionally(error -> Answer.of(ResponseStatus.QUERY_FAILED, PeerCalls.reasonOf(error)));
+    }
+
+    private CompletableFuture<Answer> answer(final int callerId, final HostCall call) {
+        final boolean isClaim = call.operation() == HostCall.Operation.MARK;
+        if (isClaim && (actingId == 0 || callerId <= actingId || claimLeftMs < 0)) {
+            actingId = callerId;
+            claimLeftMs = call.index();
+        }
+        if (callerId != actingId) {
+            throw new IllegalStateException("another host acts: host=" + actingId);
+        }
+        return switch (call.operation()) {
+            case MARK -> {
+                // A full disk must not stop placement, so the caller does not wait for the file.
+                final CompletableFuture<Answer> unused = mark(call);
+                yield CompletableFuture.completedFuture(
+                        new Answer(ResponseStatus.OK, marks.get().encode()));
+            }
+            case LIST -> host.obey(call, PlacementMessages.MAX_BODY_BYTES);
+            case JOIN, DISCARD, LEAD, REPLACE -> {
+                if (marks.get().isSet(PlacementMarks.PAUSE)) {
+                    throw new IllegalStateException("placement is paused");
+                }
+                yield host.obey(call, PlacementMessages.MAX_BODY_BYTES);
+            }
+            default -> throw new IllegalArgumentException("not a call of placement: operation=" + call.operation());
+        };
+    }
+
+    /** Merges the marks of a call, and returns all marks when they are durable. */
+    public CompletableFuture<Answer> mark(final HostCall call) {
+        final CompletableFuture<Void> written = marks.merge(PlacementMarks.of(call.origins()), watch::knows);
+        final Answer merged = new Answer(ResponseStatus.OK, marks.get().encode());
+        return call.count() == 0 ? CompletableFuture.completedFuture(merged) : written.thenApply(none -> merged);
+    }
+
+    public boolean isDrained() {
+        return marks.get().isSet(config.nodeId());
+    }
+
+    public PlacementReport report() {
+        if (!watch.hasMajority()) {
+            return new PlacementReport(
+                    0,
+                    "moves nothing, because half of the hosts are silent: "
+                            + watch.silent().keySet());
+        }
+        final String own = marks.get().isSet(PlacementMarks.PAUSE)
+                ? PlacementPolicy.PAUSED
+                : acting == null ? "" : acting.activity();
+        return new PlacementReport(actingId, acting == null ? own : own + "; " + acting.moves());
+    }
+}
