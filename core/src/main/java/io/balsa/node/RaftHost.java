@@ -12,6 +12,7 @@ import io.balsa.node.host.HostRunner;
 import io.balsa.node.host.HostThreads;
 import io.balsa.node.host.HostedGroup;
 import io.balsa.node.host.InvokedAgents;
+import io.balsa.node.host.NodeMetrics;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.tls.TlsConfig;
 import java.util.List;
@@ -186,7 +187,16 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
 
     /** Returns the metrics of this host. They are sums over the groups, so their number is fixed. */
     public List<Metric> metrics() {
-        return parts.metrics();
+        return List.copyOf(parts.metrics());
+    }
+
+    /**
+     * Adds metrics of the service to {@link #metrics} and to the monitoring port.
+     *
+     * @throws IllegalArgumentException if a name is taken, or if a name or a help text does not suit Prometheus
+     */
+    public void addMetrics(final List<Metric> added) {
+        NodeMetrics.addTo(parts.metrics(), added);
     }
 
     /** @hidden only clients in the same process use this port */

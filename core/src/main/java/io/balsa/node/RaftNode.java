@@ -13,6 +13,7 @@ import io.balsa.node.host.Host;
 import io.balsa.node.host.HostRunner;
 import io.balsa.node.host.HostThreads;
 import io.balsa.node.host.InvokedAgents;
+import io.balsa.node.host.NodeMetrics;
 import io.balsa.node.host.SoleGroup;
 import io.balsa.node.replica.Replica;
 import io.balsa.statemachine.StateMachine;
@@ -119,7 +120,16 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * same metrics to Prometheus.
      */
     public List<Metric> metrics() {
-        return group.metrics();
+        return List.copyOf(group.metrics());
+    }
+
+    /**
+     * Adds metrics of the service to {@link #metrics} and to the monitoring port.
+     *
+     * @throws IllegalArgumentException if a name is taken, or if a name or a help text does not suit Prometheus
+     */
+    public void addMetrics(final List<Metric> added) {
+        NodeMetrics.addTo(group.metrics(), added);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.balsa.ranges;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.disk.OwnerOnly;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftHost;
 import io.balsa.ranges.client.ConnectedGroups;
@@ -9,6 +10,7 @@ import io.balsa.ranges.keeper.KeeperRules;
 import io.balsa.ranges.server.Founding;
 import io.balsa.ranges.server.HostSettings;
 import io.balsa.ranges.server.Machines;
+import io.balsa.ranges.server.StoreMetrics;
 import io.balsa.rocksdb.SharedDatabase;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -28,13 +30,14 @@ public final class RangeServer implements AutoCloseable {
     private final RaftHost host;
     private final ConnectedGroups groups;
     private final Keeper keeper;
+    private final StoreMetrics metrics;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = new Thread(this::keep, "balsa-ranges-keeper");
 
     private RangeServer(final SharedDatabase database, final NodeConfig config, final RangeSettings settings) {
         this.database = database;
         final Machines machines = new Machines(database);
-        host = RaftHost.launch(HostSettings.adapt(config), machines::create);
+        host = RaftHost.launch(config, machines::create);
         groups = new ConnectedGroups(ClientConfig.of(host));
         keeper = new Keeper(
                 groups,
@@ -43,19 +46,24 @@ public final class RangeServer implements AutoCloseable {
                         settings.splitBytes(),
                         settings.splitRate(),
                         TimeUnit.MILLISECONDS.toNanos(settings.quietMs())));
+        metrics = new StoreMetrics(groups, machines.on(host));
+        host.addMetrics(metrics.all(keeper, settings.splitBytes()));
     }
 
     /**
      * Opens the data directory and the ports, and starts the host. Returns without waiting for the other hosts.
      *
-     * @param config the settings of the host; the limits for commands and responses are raised to what the store needs
+     * @param config the settings of the host. Here, {@code placement} and {@code snapshot.retained} are 1 unless they are set, and the limits
+     *     for commands and responses are raised to what the store needs
      * @throws IOException if the database cannot be opened
      */
     public static RangeServer launch(final NodeConfig config, final RangeSettings settings) throws IOException {
+        final NodeConfig adapted = HostSettings.adapt(config);
+        OwnerOnly.createDirectories(config.dataDirectory());
         final SharedDatabase database =
                 SharedDatabase.open(config.dataDirectory().resolve("rocksdb"), settings.memoryBytes());
         try {
-            final RangeServer server = new RangeServer(database, config, settings);
+            final RangeServer server = new RangeServer(database, adapted, settings);
             server.thread.start();
             return server;
         } catch (final RuntimeException | Error e) {
@@ -71,15 +79,11 @@ public final class RangeServer implements AutoCloseable {
 
     private void keep() {
         final Founding founding = new Founding(host);
-        String awaited = "";
         try {
             do {
                 try {
-                    final String before = awaited;
-                    awaited = awaited == null ? null : founding.advance();
-                    if (awaited != null && !awaited.equals(before)) {
-                        LOG.log(Level.INFO, awaited);
-                    }
+                    founding.advance();
+                    metrics.tick();
                     keeper.tick();
                 } catch (final RuntimeException e) {
                     LOG.log(Level.WARNING, "the keeper tries again after an error", e);

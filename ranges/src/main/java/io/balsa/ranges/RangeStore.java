@@ -3,12 +3,18 @@ package io.balsa.ranges;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.IndeterminateOutcomeException;
+import io.balsa.ranges.backup.BackupReader;
+import io.balsa.ranges.backup.BackupWriter;
+import io.balsa.ranges.backup.RestoreMark;
 import io.balsa.ranges.client.ConnectedGroups;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Key;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,10 +50,12 @@ public final class RangeStore implements AutoCloseable {
 
     private final ConnectedGroups groups;
     private final StoreClient client;
+    private final RestoreMark restoreMark;
 
     private RangeStore(final ClientConfig config) {
         groups = new ConnectedGroups(config);
         client = new StoreClient(groups, groups::mayBlock);
+        restoreMark = new RestoreMark(client);
     }
 
     /**
@@ -77,13 +85,16 @@ public final class RangeStore implements AutoCloseable {
      * @throws ClientException for any other failure, such as a {@link LimitExceededException}; nothing was written
      */
     public <T extends @Nullable Object> T run(final Function<Transaction, T> function) {
+        checkNoRestore();
         return client.run(function);
     }
 
     /** Like {@link #run}, but does not wait. The function runs on a thread of the client, so it may only use the reads that do not wait. */
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
             final Function<Transaction, CompletableFuture<T>> function) {
-        return client.runAsync(function);
+        return restoreMark.isAbsent()
+                ? client.runAsync(function)
+                : restoreMark.look().thenCompose(none -> client.runAsync(function));
     }
 
     /** Returns the current value of a key, or null. This is a transaction of one read, and usually needs only one request. */
@@ -93,12 +104,53 @@ public final class RangeStore implements AutoCloseable {
 
     /** Like {@link #get}, but does not wait. */
     public CompletableFuture<byte @Nullable []> getAsync(final byte[] key) {
-        return client.getAsync(key);
+        // A key that is too long is refused at once.
+        if (restoreMark.isAbsent() || key.length > MAX_KEY_BYTES) {
+            return client.getAsync(key);
+        }
+        final byte[] copy = key.clone();
+        return restoreMark.look().thenCompose(none -> client.getAsync(copy));
     }
 
     /** Returns the store as it is now, for as long as the caller needs. */
     public Snapshot snapshot() {
+        checkNoRestore();
         return client.await(client::snapshotAsync);
+    }
+
+    private void checkNoRestore() {
+        if (!restoreMark.isAbsent()) {
+            client.await(restoreMark::look);
+        }
+    }
+
+    /**
+     * Saves the store as it is at one moment, while writes continue. It needs up to 130 MiB of heap, for a store of any size.
+     *
+     * @param folder a new or empty folder. After a failure, it has some files, which no restore accepts
+     * @param progress gets a line of text about once a second, on the calling thread
+     * @throws ClientException if a range does not answer
+     */
+    public RangeBackup backup(final Path folder, final Consumer<String> progress) throws IOException {
+        try (Snapshot moment = snapshot()) {
+            return BackupWriter.write(moment, ranges().stream().map(RangeStatus::from).toList(), folder, progress);
+        }
+    }
+
+    /**
+     * Verifies a backup, and then loads it into this store, which must be empty and unused. Until the restore is complete, all reads and
+     * writes of new clients fail. After an interruption, call this method again with the same backup.
+     *
+     * @param progress gets a line of text about once a second, on the calling thread
+     * @throws IOException if the backup is incomplete, damaged or not readable
+     * @throws ClientException if the store has other keys, or does not answer
+     */
+    public RangeBackup restore(final Path folder, final Consumer<String> progress) throws IOException {
+        try {
+            return new BackupReader(folder, progress).restore(client);
+        } finally {
+            restoreMark.forget();
+        }
     }
 
     /** Returns all ranges, in the order of their keys. */

@@ -6,40 +6,65 @@ import io.balsa.node.NodeSetting;
 import io.balsa.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /** Hosts of a store in this process, on real sockets and files. */
 final class LocalStore implements AutoCloseable {
     private final Path folder;
     private final RangeSettings settings;
-    private final Member[] members;
-    private final RangeServer[] servers;
+    private final List<Member> members = new ArrayList<>();
+    private final Map<Integer, RangeServer> servers = new ConcurrentHashMap<>();
+    private final int firstCount;
+
+    /** Further settings for the hosts that start from now on. */
+    final Properties changes = new Properties();
 
     LocalStore(final Path folder, final int hosts, final RangeSettings settings) throws IOException {
-        this.folder = folder;
-        this.settings = settings;
-        members = IntStream.rangeClosed(1, hosts)
-                .mapToObj(id -> new Member(id, "127.0.0.1", Ports.free(), Ports.free()))
-                .toArray(Member[]::new);
-        servers = new RangeServer[hosts];
+        this(folder, settings, hosts);
         for (int id = 1; id <= hosts; id++) {
             start(id);
         }
     }
 
+    private LocalStore(final Path folder, final RangeSettings settings, final int hosts) {
+        this.folder = folder;
+        this.settings = settings;
+        firstCount = hosts;
+        member(hosts);
+    }
+
+    static LocalStore unstarted(final Path folder, final int hosts, final RangeSettings settings) {
+        return new LocalStore(folder, settings, hosts);
+    }
+
+    private Member member(final int id) {
+        while (members.size() < id) {
+            members.add(new Member(members.size() + 1, "127.0.0.1", Ports.free(), Ports.free()));
+        }
+        return members.get(id - 1);
+    }
+
+    /** A host beyond the first ones announces its address. */
+    NodeConfig configOf(final int id) {
+        return NodeConfig.builder()
+                .clusterId(1)
+                .nodeId(id)
+                .members(members.subList(0, firstCount).toArray(Member[]::new))
+                .advertise(id > firstCount ? member(id).address() : "")
+                .dataDirectory(folderOf(id))
+                .set(NodeSetting.SEGMENT_BYTES, 4 << 20)
+                .properties(changes)
+                .build();
+    }
+
     void start(final int id) throws IOException {
-        servers[id - 1] = RangeServer.launch(
-                NodeConfig.builder()
-                        .clusterId(1)
-                        .nodeId(id)
-                        .members(members)
-                        .dataDirectory(folderOf(id))
-                        .set(NodeSetting.SEGMENT_BYTES, 4 << 20)
-                        .build(),
-                settings);
+        servers.put(id, RangeServer.launch(configOf(id), settings));
     }
 
     Path folderOf(final int id) {
@@ -47,16 +72,15 @@ final class LocalStore implements AutoCloseable {
     }
 
     RangeServer server(final int id) {
-        return servers[id - 1];
+        return servers.get(id);
     }
 
     void stop(final int id) {
-        CloseHelper.close(servers[id - 1]);
-        servers[id - 1] = null;
+        CloseHelper.close(servers.remove(id));
     }
 
     String addresses() {
-        return Arrays.stream(members).map(Member::clientAddress).collect(Collectors.joining(","));
+        return members.stream().map(Member::clientAddress).collect(Collectors.joining(","));
     }
 
     RangeStore open() {
@@ -65,6 +89,6 @@ final class LocalStore implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(servers);
+        CloseHelper.closeAll(servers.values());
     }
 }

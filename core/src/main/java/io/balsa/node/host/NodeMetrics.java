@@ -16,8 +16,11 @@ import io.balsa.node.status.NodeCounters;
 import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.statemachine.StateMemory;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -31,7 +34,7 @@ import java.util.stream.Stream;
  *
  * <p>Threading: any thread may read the listed metrics.
  */
-final class NodeMetrics {
+public final class NodeMetrics {
     private static final double NS_PER_SECOND = 1e9;
 
     private final List<Metric> all = new ArrayList<>();
@@ -73,7 +76,21 @@ final class NodeMetrics {
         addClients(host.clientPort().counters());
         addPeers(host.networkCounters());
         addProcess(process);
-        return List.copyOf(all);
+        return new CopyOnWriteArrayList<>(all);
+    }
+
+    /** Adds the metrics of a service to a list of this class. One bad line would make Prometheus reject the whole page. */
+    public static synchronized void addTo(final List<Metric> metrics, final List<Metric> added) {
+        final Set<String> names = new HashSet<>(metrics.stream().map(Metric::name).toList());
+        for (final Metric metric : added) {
+            if (!metric.name().matches("[a-zA-Z_]\\w*")
+                    || !metric.help().matches("[^\\\\\\n]*")
+                    || !names.add(metric.name())) {
+                throw new IllegalArgumentException("bad metric: name=" + metric.name()
+                        + "; use a new name of letters, digits and _, and one line of help without a backslash");
+            }
+        }
+        metrics.addAll(added);
     }
 
     private void addGroups(final Groups groups) {

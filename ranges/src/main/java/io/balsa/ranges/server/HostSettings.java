@@ -2,6 +2,7 @@ package io.balsa.ranges.server;
 
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import java.util.Map;
 import java.util.Properties;
 
 /** Adapts the settings of a host to the store. */
@@ -12,9 +13,19 @@ public final class HostSettings {
     /** A page may end with the longest value. The content of a merged range is a little more than its rows. */
     private static final int RESPONSE_BYTES = 512 << 10;
 
+    /** A range keeps one snapshot, because each is a copy of its data. */
+    private static final Map<NodeSetting, Long> DEFAULTS =
+            Map.of(NodeSetting.PLACEMENT, 1L, NodeSetting.SNAPSHOT_RETAINED, 1L);
+
+    /**
+     * Without any name in {@code admin.users}, every client could change the members of a range. And without placement, a host would refuse
+     * the invitations that bring back the register after the loss of its disk.
+     */
+    private static final String NO_ADMINISTRATOR = "(no administrator)";
+
     private HostSettings() {}
 
-    /** Sets the limits of commands and responses. A range keeps one snapshot, because each is a copy of its data. */
+    /** Applies the defaults of the store, and raises the limits of commands and responses to what it needs. */
     public static NodeConfig adapt(final NodeConfig config) {
         final Properties properties = config.toProperties();
         // A buffer grows with those limits, unless its size is set.
@@ -23,12 +34,12 @@ public final class HostSettings {
                 properties.remove(setting.key());
             }
         }
-        return NodeConfig.builder()
-                .properties(properties)
-                .tls(config.tls())
-                .set(NodeSetting.MAX_COMMAND_BYTES, COMMAND_BYTES)
-                .set(NodeSetting.MAX_RESPONSE_BYTES, RESPONSE_BYTES)
-                .set(NodeSetting.SNAPSHOT_RETAINED, 1)
-                .build();
+        properties.putIfAbsent("admin.users", NO_ADMINISTRATOR);
+        final NodeConfig.Builder adapted =
+                NodeConfig.builder().properties(properties).tls(config.tls());
+        DEFAULTS.forEach((setting, value) -> adapted.set(setting, config.isSet(setting) ? config.get(setting) : value));
+        Map.of(NodeSetting.MAX_COMMAND_BYTES, COMMAND_BYTES, NodeSetting.MAX_RESPONSE_BYTES, RESPONSE_BYTES)
+                .forEach((setting, least) -> adapted.set(setting, Math.max(least, config.get(setting))));
+        return adapted.build();
     }
 }

@@ -1,0 +1,104 @@
+package io.balsa.ranges.backup;
+
+import io.balsa.client.ClientException;
+import io.balsa.ranges.RangeBackup;
+import io.balsa.ranges.Transaction;
+import io.balsa.ranges.client.StoreClient;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies and restores a backup. */
+public final class BackupReader {
+    private final Manifest manifest;
+    private final Consumer<String> progress;
+
+    public BackupReader(final Path folder, final Consumer<String> progress) throws IOException {
+        manifest = Manifest.read(folder);
+        this.progress = progress;
+    }
+
+    public RangeBackup verify() throws IOException {
+        read("verifying", entries -> {});
+        return manifest.content();
+    }
+
+    /** Each write also reads the mark. So a second run that is late cannot overwrite what clients have written after the first one. */
+    public RangeBackup restore(final StoreClient client) throws IOException {
+        final byte[] mark = RestoreMark.of(manifest.id());
+        verify();
+        client.run(tx -> begin(tx, mark));
+        // The key of the mark is not reserved. If the backup has it, its value replaces the mark at the end.
+        final AtomicReference<byte @Nullable []> displaced = new AtomicReference<>();
+        read("restoring", entries -> client.run(tx -> {
+            checkMark(tx, mark);
+            for (final Map.Entry<byte[], byte[]> entry : entries) {
+                if (Arrays.equals(entry.getKey(), RestoreMark.key())) {
+                    displaced.set(entry.getValue());
+                } else {
+                    tx.put(entry.getKey(), entry.getValue());
+                }
+            }
+            return true;
+        }));
+        return client.run(tx -> {
+            checkMark(tx, mark);
+            final byte[] value = displaced.get();
+            if (value == null) {
+                tx.delete(RestoreMark.key());
+            } else {
+                tx.put(RestoreMark.key(), value);
+            }
+            return manifest.content();
+        });
+    }
+
+    private static boolean begin(final Transaction tx, final byte[] mark) {
+        final byte[] found = tx.get(RestoreMark.key());
+        if (!Arrays.equals(found, mark)) {
+            RestoreMark.checkAbsent(found);
+            if (!tx.scan(new byte[0], null, 1).isEmpty()) {
+                throw new ClientException("the store has keys, and no restore is unfinished; restore into a new store");
+            }
+            tx.put(RestoreMark.key(), mark);
+        }
+        return true;
+    }
+
+    private static void checkMark(final Transaction tx, final byte[] mark) {
+        if (!Arrays.equals(tx.get(RestoreMark.key()), mark)) {
+            throw new ClientException("another client has ended this restore; see the result of that client");
+        }
+    }
+
+    private void read(final String name, final Consumer<List<Map.Entry<byte[], byte[]>>> blocks) throws IOException {
+        final PartWork work = new PartWork();
+        work.run(name, manifest.partCount(), progress, part -> Manifest.part(manifest.folder(), manifest.id(), part)
+                .read(block -> {
+                    final List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
+                    while (block.hasRemaining()) {
+                        entries.add(Map.entry(field(block), field(block)));
+                    }
+                    blocks.accept(entries);
+                    work.count(entries);
+                }));
+        final RangeBackup found = work.counted(manifest.content().version());
+        if (!found.equals(manifest.content())) {
+            throw new IOException("the backup is damaged: folder=" + manifest.folder() + ", found=" + found
+                    + ", expected=" + manifest.content() + "; use another one");
+        }
+    }
+
+    private static byte[] field(final ByteBuffer block) {
+        final byte[] bytes = new byte[block.getInt()];
+        block.get(bytes);
+        return bytes;
+    }
+}

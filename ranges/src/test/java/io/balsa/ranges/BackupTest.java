@@ -1,0 +1,231 @@
+package io.balsa.ranges;
+
+import static io.balsa.ranges.Patience.until;
+import static io.balsa.ranges.Texts.bytes;
+import static io.balsa.ranges.Texts.number;
+import static io.balsa.ranges.Texts.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.ClientException;
+import io.balsa.ranges.backup.BackupWriter;
+import io.balsa.testing.Background;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupTest {
+    private static final Consumer<String> QUIET = line -> {};
+    private static final RangeSettings SMALL = new RangeSettings(16 << 20, 32 << 20, 1_000_000, 60_000);
+    private static final byte[] MARK_KEY = bytes("\0balsa.restore");
+
+    @TempDir
+    Path folder;
+
+    private final NavigableMap<byte[], byte[]> content = new TreeMap<>(Arrays::compareUnsigned);
+
+    /** Has what a backup uses, and fails at the scan from one key. */
+    private KeyReader reader(final String failingKey) {
+        return (KeyReader) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {KeyReader.class}, (self, method, arguments) -> {
+                    if (method.getName().equals("version")) {
+                        return 7L;
+                    }
+                    final byte[] from = (byte[]) arguments[0];
+                    if (method.getName().equals("get")) {
+                        return content.get(from);
+                    }
+                    if (Arrays.equals(from, bytes(failingKey))) {
+                        throw new ClientException("no leader");
+                    }
+                    return (arguments[1] == null ? content.tailMap(from) : content.subMap(from, (byte[]) arguments[1]))
+                            .entrySet().stream().limit((Integer) arguments[2]).toList();
+                });
+    }
+
+    private Path save(final String name, final String... cuts) throws IOException {
+        final Path backup = folder.resolve(name);
+        BackupWriter.write(reader("never"), Arrays.stream(cuts).map(Texts::bytes).toList(), backup, QUIET);
+        return backup;
+    }
+
+    private static List<Map.Entry<byte[], byte[]>> all(final RangeStore store) {
+        try (Snapshot moment = store.snapshot()) {
+            return moment.scan(new byte[0], null, Integer.MAX_VALUE);
+        }
+    }
+
+    private static void assertRefused(final Path backup, final String reason) {
+        assertThatIOException().isThrownBy(() -> RangeBackup.verify(backup, QUIET)).withMessageContaining(reason);
+    }
+
+    @Test
+    void shouldNoticeEachChangedByteAndEachOtherLength() throws IOException {
+        List.of("a", "b", "x").forEach(key -> content.put(bytes(key), bytes("value")));
+        final Path backup = save("backup", "m");
+        assertThat(RangeBackup.verify(backup, QUIET)).isEqualTo(new RangeBackup(7, 3, 18));
+
+        for (final String name : List.of("manifest", "part-0", "part-1")) {
+            final Path file = backup.resolve(name);
+            final byte[] whole = Files.readAllBytes(file);
+            for (int i = 0; i < whole.length; i++) {
+                final byte[] changed = whole.clone();
+                changed[i] ^= (byte) (1 << i % 8);
+                Files.write(file, changed);
+                assertRefused(backup, i / 4 == 1 ? "another format" : "damaged");
+                Files.write(file, Arrays.copyOf(whole, i));
+                assertRefused(backup, "an early end");
+            }
+            Files.write(file, Arrays.copyOf(whole, whole.length + 1));
+            assertRefused(backup, "bytes after the end");
+            Files.delete(file);
+            assertRefused(backup, name);
+            Files.write(file, whole);
+        }
+    }
+
+    @Test
+    void shouldRefuseAPartFromAnotherPlace() throws IOException {
+        List.of("a", "x").forEach(key -> content.put(bytes(key), bytes("value")));
+        final Path backup = save("backup", "m");
+
+        for (final Path other : List.of(save("other", "m").resolve("part-1"), backup.resolve("part-0"))) {
+            Files.write(backup.resolve("part-1"), Files.readAllBytes(other));
+            assertRefused(backup, "a wrong checksum");
+        }
+    }
+
+    @Test
+    void shouldLeaveNoBackupWhenARangeFails() {
+        final Path backup = folder.resolve("backup");
+
+        assertThatThrownBy(() -> BackupWriter.write(reader("m"), List.of(bytes("m")), backup, QUIET))
+                .isInstanceOf(ClientException.class);
+
+        assertRefused(backup, "no complete backup");
+        assertThatIOException().isThrownBy(() -> save("backup")).withMessageContaining("not empty");
+    }
+
+    @Test
+    void shouldRestoreEveryKindOfEntryOnlyIntoAnEmptyStore() throws IOException {
+        IntStream.range(0, 300).forEach(i -> content.put(bytes(i), bytes(i)));
+        content.put(new byte[0], new byte[0]);
+        content.put(MARK_KEY, bytes("a value of the user"));
+        final byte[] longest = new byte[RangeStore.MAX_KEY_BYTES];
+        Arrays.fill(longest, (byte) -1);
+        content.put(longest, new byte[RangeStore.MAX_VALUE_BYTES]);
+        content.put(Arrays.copyOf(longest, 1), new byte[(128 << 10) - 5_000]);
+        // The directory may change while it is read.
+        final Path backup = save("backup", "2", "", "1", "2");
+
+        try (LocalStore hosts = new LocalStore(folder, 1, SMALL);
+                RangeStore store = hosts.open()) {
+            assertThat(store.restore(backup, QUIET).keys()).isEqualTo(content.size());
+
+            assertThat(texts(all(store))).isEqualTo(texts(List.copyOf(content.entrySet())));
+            assertThatThrownBy(() -> store.restore(backup, QUIET)).hasMessageContaining("the store has keys");
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldRefuseClientsUntilAnInterruptedRestoreIsRepeated() throws IOException {
+        IntStream.range(0, 300).forEach(i -> content.put(bytes(i), new byte[100_000]));
+        final Path backup = save("backup");
+        final Path other = save("other");
+        try (LocalStore hosts = new LocalStore(folder, 1, SMALL);
+                RangeStore early = hosts.open();
+                RangeStore store = hosts.open()) {
+            assertThat(early.get(MARK_KEY)).isNull();
+            final Thread restoring = Thread.currentThread();
+            final CompletableFuture<Void> interrupt = Background.run(() -> {
+                while (early.get(bytes(0)) == null) {
+                    Thread.onSpinWait();
+                }
+                restoring.interrupt();
+            });
+            assertThatIOException().isThrownBy(() -> store.restore(backup, QUIET));
+            interrupt.join();
+            assertThat(Thread.interrupted()).isTrue();
+
+            final List<Callable<?>> calls = List.of(
+                    () -> store.get(bytes(0)),
+                    store::snapshot,
+                    () -> store.run(tx -> true),
+                    () -> store.runAsync(tx -> tx.getAsync(bytes(0))).join(),
+                    () -> early.backup(folder.resolve("part"), QUIET),
+                    () -> store.restore(other, QUIET));
+            assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::call).hasMessageContaining("unfinished"));
+
+            store.restore(backup, QUIET);
+            assertThat(all(store)).hasSize(content.size());
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldSaveOneMomentOfRunningTransfersForAStoreOfAnotherSize() throws IOException {
+        final int accounts = 2_000;
+        final List<Path> backups = new ArrayList<>();
+        final AtomicBoolean isStopped = new AtomicBoolean();
+        final AtomicInteger transfers = new AtomicInteger();
+        try (LocalStore hosts =
+                        new LocalStore(folder.resolve("3"), 3, new RangeSettings(16 << 20, 8 << 10, 1_000_000, 60_000));
+                RangeStore store = hosts.open()) {
+            store.run(tx -> {
+                IntStream.range(0, accounts).forEach(i -> tx.put(bytes(i), bytes(100)));
+                return true;
+            });
+            final CompletableFuture<Void> writer = Background.run(() -> {
+                for (final Random random = new Random(1); !isStopped.get(); transfers.incrementAndGet()) {
+                    final byte[] from = bytes(random.nextInt(accounts));
+                    final byte[] to = bytes(random.nextInt(accounts));
+                    store.run(tx -> {
+                        tx.put(from, bytes(number(tx.get(from)) - 1));
+                        tx.put(to, bytes(number(tx.get(to)) + 1));
+                        return true;
+                    });
+                }
+            });
+            until(() -> store.ranges().size() > 2);
+            for (int i = 0; i < 3; i++) {
+                final int before = transfers.get();
+                until(() -> transfers.get() > before + 10);
+                backups.add(folder.resolve("backup-" + i));
+                assertThat(store.backup(backups.get(i), QUIET).keys()).isEqualTo(accounts);
+            }
+            isStopped.set(true);
+            writer.join();
+        }
+
+        for (final Path backup : backups) {
+            try (LocalStore host = new LocalStore(Path.of(backup + "-restored"), 1, SMALL);
+                    RangeStore store = host.open()) {
+                store.restore(backup, QUIET);
+
+                final List<Long> balances =
+                        all(store).stream().map(entry -> number(entry.getValue())).toList();
+                assertThat(balances).hasSize(accounts).contains(99L);
+                assertThat(balances.stream().mapToLong(Long::longValue).sum()).isEqualTo(100L * accounts);
+            }
+        }
+    }
+}

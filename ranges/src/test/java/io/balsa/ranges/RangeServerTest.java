@@ -1,0 +1,221 @@
+package io.balsa.ranges;
+
+import static io.balsa.ranges.Patience.until;
+import static io.balsa.ranges.Texts.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.ClientConfig;
+
+import io.balsa.client.HostAdmin;
+import io.balsa.client.HostSurvey;
+import io.balsa.client.NoLeaderException;
+import io.balsa.client.SnapshotRequest;
+import io.balsa.monitoring.Metric;
+import io.balsa.monitoring.MetricsText;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.RaftHost;
+import io.balsa.ranges.server.HostSettings;
+import io.balsa.ranges.server.Machines;
+import io.balsa.rocksdb.SharedDatabase;
+import io.balsa.testing.Ports;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How hosts found, join and watch a store. */
+class RangeServerTest {
+    private static final RangeSettings SMALL = new RangeSettings(16 << 20, 4 << 10, 1_000_000, 600_000);
+    private static final int KEYS = 200;
+
+    @TempDir
+    Path folder;
+
+    private static void fill(final RangeStore store, final int ranges) {
+        store.run(tx -> {
+            IntStream.range(0, KEYS).forEach(i -> tx.put(bytes(i), new byte[20 * ranges]));
+            return true;
+        });
+        until(() -> store.ranges().size() >= ranges);
+    }
+
+    private static int keyCount(final LocalStore hosts) {
+        try (RangeStore store = hosts.open()) {
+            return store.run(tx -> tx.scan(new byte[0], null, 2 * KEYS).size());
+        }
+    }
+
+    private static HostSurvey survey(final LocalStore hosts) {
+        return HostAdmin.of(ClientConfig.of(hosts.addresses())).survey();
+    }
+
+    private static void awaitHealth(final LocalStore hosts) {
+        until(() -> {
+            final HostSurvey survey = survey(hosts);
+            return survey.groups().size() >= 2
+                    && survey.groups().keySet().stream()
+                            .allMatch(id -> survey.problemOf(id).isEmpty());
+        });
+    }
+
+    private static void assertNoStore(final LocalStore hosts) {
+        try (RangeStore store = RangeStore.open(ClientConfig.builder()
+                .members(hosts.addresses())
+                .requestTimeout(Duration.ofSeconds(2))
+                .build())) {
+            assertThatThrownBy(() -> store.get(bytes(0))).isInstanceOf(NoLeaderException.class);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldFoundTheStoreWhenTheLastHostComesUp() throws IOException {
+        try (LocalStore hosts = LocalStore.unstarted(folder, 4, SMALL)) {
+            hosts.start(3);
+            hosts.start(1);
+            hosts.start(4);
+            assertNoStore(hosts);
+            hosts.stop(1);
+            hosts.start(1);
+            assertThat(survey(hosts).groups()).isEmpty();
+
+            hosts.start(2);
+
+            awaitHealth(hosts);
+            assertThat(keyCount(hosts)).isZero();
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldCompleteAFoundingThatWasInterrupted() throws IOException {
+        try (LocalStore hosts = LocalStore.unstarted(folder, 3, SMALL)) {
+            try (SharedDatabase database = SharedDatabase.open(folder.resolve("unused"), 1 << 20);
+                    RaftHost first =
+                            RaftHost.launch(HostSettings.adapt(hosts.configOf(1)), new Machines(database)::create)) {
+                first.create(0, 1, 2, 3).join();
+            }
+            hosts.start(1);
+            hosts.start(2);
+            assertNoStore(hosts);
+
+            hosts.start(3);
+
+            awaitHealth(hosts);
+            assertThat(keyCount(hosts)).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "1"})
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldRefillEachHostThatHasLostItsDisk(final String placement) throws IOException {
+        try (LocalStore hosts = LocalStore.unstarted(folder, 3, SMALL)) {
+            hosts.changes.setProperty("placement", placement);
+            for (int id = 1; id <= 3; id++) {
+                hosts.start(id);
+            }
+            try (RangeStore store = hosts.open()) {
+                fill(store, 3);
+            }
+
+            for (int id = 1; id <= 3; id++) {
+                awaitHealth(hosts);
+                hosts.stop(id);
+                IoUtil.delete(hosts.folderOf(id).toFile(), false);
+                hosts.start(id);
+            }
+
+            awaitHealth(hosts);
+            assertThat(keyCount(hosts)).isEqualTo(KEYS);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldNotFoundAnotherStoreWhenTwoDisksAreLost() throws IOException {
+        try (LocalStore hosts = new LocalStore(folder, 3, SMALL)) {
+            awaitHealth(hosts);
+            IntStream.of(1, 2, 3).forEach(hosts::stop);
+            for (int id = 1; id <= 2; id++) {
+                IoUtil.delete(hosts.folderOf(id).toFile(), false);
+                hosts.start(id);
+            }
+
+            assertNoStore(hosts);
+
+            assertThat(survey(hosts).groups()).isEmpty();
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldGiveAFourthHostItsShare() throws IOException {
+        try (LocalStore hosts = LocalStore.unstarted(folder, 3, SMALL)) {
+            hosts.changes.setProperty("placement.replace.ms", "20000");
+            for (int id = 1; id <= 3; id++) {
+                hosts.start(id);
+            }
+            try (RangeStore store = hosts.open()) {
+                fill(store, 8);
+            }
+
+            hosts.start(4);
+
+            until(() -> hosts.server(4).host().groups().length >= 5);
+            awaitHealth(hosts);
+            hosts.stop(1);
+            assertThat(keyCount(hosts)).isEqualTo(KEYS);
+        }
+    }
+
+    @Test
+    void shouldRefuseAdministrationAndShowItsMetricsByDefault() throws IOException {
+        final int port = Ports.free();
+        try (LocalStore hosts = LocalStore.unstarted(folder, 1, SMALL);
+                RangeStore store = hosts.open()) {
+            hosts.changes.setProperty("monitoring.port", Integer.toString(port));
+            hosts.start(1);
+            fill(store, 0);
+            final RaftHost host = hosts.server(1).host();
+            final ClientConfig config = ClientConfig.of(hosts.addresses());
+
+            assertThat(host.config().isOn(NodeSetting.PLACEMENT)).isTrue();
+            assertThatThrownBy(() -> HostAdmin.of(config).remove(1, 1)).hasMessageContaining("admin.users");
+            assertThatThrownBy(() -> SnapshotRequest.send(config)).hasMessageContaining("admin.users");
+
+            until(() -> MetricsText.of(1, host.metrics()).contains("balsa_ranges_version{node_id=\"1\"} 1\n"));
+            try (InputStream page = URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+                assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
+                        .contains("balsa_ranges_led{node_id=\"1\"} 1\n", "balsa_ranges_register_up{node_id=\"1\"} 1\n");
+            }
+            final List<String> names = host.metrics().stream().map(Metric::name).toList();
+            assertThat(names).containsAll(metricsIn("dist/src/monitoring/ranges-alerts.yml"));
+            assertThat(metricsIn("docs/build/ranges.md"))
+                    .containsAll(names.stream().filter(name -> name.startsWith("balsa_ranges")).toList())
+                    .isSubsetOf(names);
+        }
+    }
+
+    private static List<String> metricsIn(final String file) throws IOException {
+        return Pattern.compile("balsa_[a-z_]+")
+                .matcher(Files.readString(Path.of("..", file)))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+}
