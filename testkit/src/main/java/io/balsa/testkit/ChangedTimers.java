@@ -2,13 +2,17 @@ package io.balsa.testkit;
 
 import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.Timers;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and stops the timers of a service, and computes a hash of these changes. The hash is used to compare the replicas. */
 final class ChangedTimers implements Timers {
     private @Nullable Timers timers;
     private long hash;
+    private @Nullable Map<Long, Long> pretended;
+    private long pretendedMs;
 
     /** Sets the node's {@code Timers}, to which this object forwards the calls. */
     void connect(final Timers newTimers) {
@@ -17,7 +21,7 @@ final class ChangedTimers implements Timers {
 
     @Override
     public long timeMs() {
-        return timers().timeMs();
+        return pretended == null ? timers().timeMs() : pretendedMs;
     }
 
     @Override
@@ -37,7 +41,7 @@ final class ChangedTimers implements Timers {
 
     @Override
     public long expiryMs(final long timerId) {
-        return timers().expiryMs(timerId);
+        return pretended == null ? timers().expiryMs(timerId) : pretended.getOrDefault(timerId, NOT_SCHEDULED);
     }
 
     @Override
@@ -47,7 +51,31 @@ final class ChangedTimers implements Timers {
 
     @Override
     public int count() {
-        return timers().count();
+        return pretended == null ? timers().count() : pretended.size();
+    }
+
+    @Override
+    public long[] ids() {
+        return pretended == null ? timers().ids() : pretended.keySet().stream().mapToLong(id -> id).toArray();
+    }
+
+    /** Returns the expiries of all timers, sorted by id. */
+    Map<Long, Long> all() {
+        final Map<Long, Long> all = new TreeMap<>();
+        for (final long timerId : timers == null ? new long[0] : ids()) {
+            all.put(timerId, expiryMs(timerId));
+        }
+        return all;
+    }
+
+    boolean isConnected() {
+        return timers != null;
+    }
+
+    /** Shows queries another time and other timers, until the next call with null. */
+    void pretend(final long timeMs, final @Nullable Map<Long, Long> expiries) {
+        pretendedMs = timeMs;
+        pretended = expiries;
     }
 
     /**

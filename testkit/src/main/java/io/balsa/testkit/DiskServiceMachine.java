@@ -3,6 +3,7 @@ package io.balsa.testkit;
 import io.balsa.apply.StateImage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.node.replica.turn.Part;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
@@ -61,7 +62,7 @@ class DiskServiceMachine extends ServiceMachine implements DiskStateMachine {
     @Override
     public long open(final Path simulated) {
         return load("a restart", checked("open", () -> {
-            folder = folders.folderFor(nodeId, this);
+            folder = replicas.isOfHosts() ? folders.folderNamedIn(disk, simulated) : folders.folderFor(nodeId, this);
             return machine.open(folder);
         }));
     }
@@ -88,7 +89,8 @@ class DiskServiceMachine extends ServiceMachine implements DiskStateMachine {
 
     private long load(final String occasion, final long index) {
         writtenIndex = index;
-        final ByteBuffer image = index == 0 ? ByteBuffer.wrap(emptyImage) : stored(index);
+        final byte[] known = index == 0 ? emptyImage : imageWithoutRecord(index);
+        final ByteBuffer image = known == null ? stored(index) : ByteBuffer.wrap(known);
         final UnsafeBuffer head = loadOwnImage(StateImage.source(image));
         if (index > 0 && differsFrom(head)) {
             throw replicas.fail(
@@ -96,7 +98,14 @@ class DiskServiceMachine extends ServiceMachine implements DiskStateMachine {
                             + "\nusual causes: state in a field, a change that is stored outside writeBatch, or a checkpoint whose files change later",
                     null);
         }
+        onLoaded(head);
         return index;
+    }
+
+    /** The part of a split has no records, and neither has the checkpoint of a group in a shared database. Returns null for other states. */
+    private byte @Nullable [] imageWithoutRecord(final long index) {
+        final byte[] image = replicas.images().get(index);
+        return image != null && checked("readRecord", () -> machine.readRecord(index) == null) ? image : null;
     }
 
     @Override
@@ -112,11 +121,12 @@ class DiskServiceMachine extends ServiceMachine implements DiskStateMachine {
             return index;
         });
         writtenIndex = index;
+        onSettled();
     }
 
     @Override
     public byte @Nullable [] readRecord(final long index) {
-        if (index > writtenIndex) {
+        if (index > writtenIndex || imageWithoutRecord(writtenIndex) != null) {
             return null;
         }
         final byte[] both = stored(index).array();
@@ -151,14 +161,35 @@ class DiskServiceMachine extends ServiceMachine implements DiskStateMachine {
         finishCheckpoint();
         final Path real = folders.newPath();
         unfinished = checked("beginCheckpoint", () -> machine.beginCheckpoint(real));
-        final String name = real.getFileName() + " " + writtenIndex;
+        final long index = writtenIndex;
+        replicas.images().putIfAbsent(index, ownImage(hash()));
         return () -> {
             finishCheckpoint();
-            disk.createDirectory(simulated);
-            try (DiskFile file = disk.create(simulated.resolve(NAME_FILE))) {
-                file.write(0, StandardCharsets.UTF_8.encode(name));
-            }
+            writeName(simulated, real, index);
         };
+    }
+
+    final Part inRealFolder(final Part part, final long index) {
+        return simulated -> writeName(
+                simulated,
+                checked("the part of a split", () -> {
+                    final Path real = folders.newPath();
+                    part.write(real);
+                    return real;
+                }),
+                index);
+    }
+
+    private void writeName(final Path simulated, final Path real, final long index) throws IOException {
+        disk.createDirectories(simulated);
+        try (DiskFile file = disk.create(simulated.resolve(NAME_FILE))) {
+            file.write(0, StandardCharsets.UTF_8.encode(real.getFileName() + " " + index));
+        }
+    }
+
+    @Override
+    public void delete() throws IOException {
+        machine.delete();
     }
 
     private void finishCheckpoint() {

@@ -1,5 +1,6 @@
 package io.balsa.testkit;
 
+import io.balsa.disk.Disk;
 import io.balsa.statemachine.StateHash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,17 @@ final class RealFolders implements AutoCloseable {
     Path folderFor(final int nodeId, final DiskServiceMachine machine) throws IOException {
         final DiskServiceMachine previous = machines.put(nodeId, machine);
         return previous == null ? Files.createDirectory(newPath()) : previous.end();
+    }
+
+    /**
+     * Returns the folder for a replica on a host. Its name is kept in the replica's simulated folder, and is not synced. So the state is gone
+     * when the host has emptied that folder, and after some power cuts.
+     */
+    Path folderNamedIn(final Disk disk, final Path simulated) throws IOException {
+        if (disk.list(simulated).isEmpty()) {
+            disk.createDirectory(simulated.resolve(Files.createDirectory(newPath()).getFileName().toString()));
+        }
+        return resolve(disk.list(simulated).get(0).getFileName().toString());
     }
 
     /** Returns an unused path, whose name is the same in each repetition of the run. */

@@ -7,9 +7,11 @@ import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,16 @@ final class Replicas<C, Q, R> implements AutoCloseable {
     private final Map<Long, Applied> appliedByOthers = new HashMap<>();
 
     private final @Nullable BiFunction<? super C, Long, ? extends R> model;
+    /** For a group of hosts, what all groups share; otherwise null. */
+    private final @Nullable Replicas<C, Q, R> all;
+
+    private final String prefix;
+    /** By index, the commands that a client of hosts has chosen. */
+    private final Map<Long, C> chosen = new HashMap<>();
+
+    private final Set<Long> hiddenFromModel = new HashSet<>();
+    private final Map<Long, byte[]> images = new HashMap<>();
+
     private @Nullable AssertionError problem;
     private boolean hasResults;
     /** Describes the first command that threw an exception; empty if there is none. */
@@ -96,6 +108,40 @@ final class Replicas<C, Q, R> implements AutoCloseable {
         folders = new RealFolders(seed);
         this.comparesAll = comparesAll;
         model = service.model() == null ? null : service.model().get();
+        all = null;
+        prefix = "";
+    }
+
+    private Replicas(final Replicas<C, Q, R> all, final int groupId, final boolean isTyped) {
+        this.all = all;
+        prefix = "group " + groupId + ": ";
+        service = all.service.withTyped(isTyped).withCheckedRequests(text -> fail(text, null));
+        seed = all.seed;
+        folders = all.folders;
+        comparesAll = all.comparesAll;
+        model = all.model;
+    }
+
+    /** Returns the replicas of one group of hosts. They share the folders, the model and the first problem with this object. */
+    Replicas<C, Q, R> ofGroup(final int groupId, final boolean isTyped) {
+        return new Replicas<>(this, groupId, isTyped);
+    }
+
+    boolean isOfHosts() {
+        return all != null;
+    }
+
+    /** Sets the command at an index of a group. The model gets neither splits nor commands that reach the wrong group. */
+    void expect(final long index, final C command, final boolean isForModel) {
+        chosen.put(index, command);
+        if (!isForModel) {
+            hiddenFromModel.add(index);
+        }
+    }
+
+    /** Returns the {@link ServiceMachine#ownImage} of each checkpoint and of a part, by index. */
+    Map<Long, byte[]> images() {
+        return images;
     }
 
     /** Returns the service. */
@@ -138,7 +184,7 @@ final class Replicas<C, Q, R> implements AutoCloseable {
     }
 
     private C commandAt(final long index) {
-        return service.commands().apply(new Random(StateHash.mix(seed, index)));
+        return all != null ? Objects.requireNonNull(chosen.get(index)) : service.commands().apply(new Random(StateHash.mix(seed, index)));
     }
 
     /** Returns the command at a position of the log. */
@@ -159,7 +205,7 @@ final class Replicas<C, Q, R> implements AutoCloseable {
     /** Reports a problem, which ends the run. The node may catch the returned error, so {@code check} throws the error again. */
     AssertionError fail(final String text, final @Nullable Throwable cause) {
         if (problem == null) {
-            problem = new AssertionError(text, cause);
+            problem = all == null ? new AssertionError(text, cause) : all.fail(prefix + text, cause);
         }
         return problem;
     }
@@ -174,10 +220,11 @@ final class Replicas<C, Q, R> implements AutoCloseable {
     /** Called when a node has applied a command. */
     void onApplied(final CommittedCommand entry, final Applied result) {
         final long index = entry.index();
+        final Replicas<C, Q, R> whole = all == null ? this : all;
         if (result.failure == null) {
-            hasResults = true;
-        } else if (failed.isEmpty()) {
-            failed = textAt(index) + line(result);
+            whole.hasResults = true;
+        } else if (whole.failed.isEmpty()) {
+            whole.failed = textAt(index) + line(result);
         }
         final Applied first = applied.putIfAbsent(index, result);
         if (first == null) {
@@ -219,7 +266,7 @@ final class Replicas<C, Q, R> implements AutoCloseable {
      */
     private void checkModel(final long index, final int version, final long timeMs, final Applied result) {
         final C command = commandAt(index);
-        if (model == null || service.neededVersion(command) > version) {
+        if (model == null || hiddenFromModel.contains(index) || service.neededVersion(command) > version) {
             return;
         }
         R expected = null;
@@ -265,11 +312,11 @@ final class Replicas<C, Q, R> implements AutoCloseable {
                         : ", after it loaded a snapshot of the state at index " + result.snapshotIndex);
     }
 
-    private static String text(final Exception failure) {
+    static String text(final Exception failure) {
         return failure instanceof CommandRejectedException ? "rejected: " + failure.getMessage() : "throws " + failure;
     }
 
-    private static String text(final @Nullable Object value) {
+    static String text(final @Nullable Object value) {
         return value instanceof byte[] bytes ? Arrays.toString(bytes) : String.valueOf(value);
     }
 }

@@ -45,6 +45,10 @@ record Service<C, Q, R>(
         return new Service<>(machines, newPrevious, codecs, isTyped, commands, queries, model);
     }
 
+    Service<C, Q, R> withTyped(final boolean newIsTyped) {
+        return new Service<>(machines, previous, codecs, newIsTyped, commands, queries, model);
+    }
+
     /** Returns a copy that reports each command and query that its codec changes. Only a typed state machine decodes with these codecs. */
     Service<C, Q, R> withCheckedRequests(final Consumer<String> onProblem) {
         final Codecs<C, Q, R> checked = new Codecs<>(

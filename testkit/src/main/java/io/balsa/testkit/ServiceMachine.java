@@ -21,8 +21,10 @@ import io.balsa.statemachine.Timers;
 import io.balsa.testkit.Replicas.Applied;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs two state machines on one node: that of a service, and that of the simulator. The simulator's state machine stores registers, which its
  * clients read and write. For each command to the registers, the service gets one generated command. Within one simulation, the generated
- * command depends only on the log index.
+ * command depends only on the log index. On a host, a {@link KeyWatch} takes the place of the registers, and a client chooses the commands.
  */
 class ServiceMachine implements SessionStateMachine {
     /**
      * Length of the head of a snapshot, which has six fields. The first two are the index of the last command and a hash of the state. The
      * next two are the number of timers that expired after that command, and a hash of the events sent after it. The fifth says whether the
-     * node still ran the old build of the service. The last is a hash of all starts and stops of timers.
+     * node still ran the old build of the service, or whether the state is the part of a split. The last is a hash of all starts and stops of timers.
      */
     private static final int HEAD_LENGTH = 6 * Long.BYTES;
 
@@ -44,6 +46,11 @@ class ServiceMachine implements SessionStateMachine {
     private static final int EVENTS_OFFSET = 3 * Long.BYTES;
     private static final int BUILD_OFFSET = 4 * Long.BYTES;
     private static final int CHANGED_TIMERS_OFFSET = 5 * Long.BYTES;
+
+    // Values of the fifth field.
+    private static final long NEW_BUILD = 0;
+    private static final long PREVIOUS_BUILD = 1;
+    private static final long PART = 2;
     /**
      * If this many timers expire without a command in between, the clients are assumed to have stopped. The service is then no longer
      * notified of expired timers. Otherwise, timers that start other timers would add entries forever, and the logs could not be compared.
@@ -59,6 +66,7 @@ class ServiceMachine implements SessionStateMachine {
 
     private final @Nullable SessionStateMachine sessions;
     private final Replicas<?, ?, ?> replicas;
+    private final @Nullable KeyWatch<?, ?, ?, ?> keys;
     private final SentEvents events = new SentEvents();
     private final ChangedTimers timers = new ChangedTimers();
     private final Response response = new Response();
@@ -77,6 +85,7 @@ class ServiceMachine implements SessionStateMachine {
         this.registers = registers;
         this.machine = machine;
         this.replicas = replicas;
+keys = registers instanceof KeyWatch<?, ?, ?, ?> watch ? watch : null;
         requests = isPrevious ? machine : CheckedAnswers.of(machine, text -> replicas.fail(text, null));
         sessions = machine instanceof SessionStateMachine aware ? aware : null;
     }
@@ -94,8 +103,18 @@ class ServiceMachine implements SessionStateMachine {
             final Replicas<?, ?, ?> replicas) {
         final Supplier<? extends StateMachine> previous =
                 build == 0 ? replicas.service().previous() : null;
-        final boolean isPrevious = previous != null;
         final StateMachine machine = (previous == null ? replicas.service().machines() : previous).get();
+        return around(nodeId, previous != null, registers, machine, disk, replicas);
+    }
+
+    /** Returns a machine with the same abilities as that of the service. */
+    static StateMachine around(
+            final int nodeId,
+            final boolean isPrevious,
+            final StateMachine registers,
+            final StateMachine machine,
+            final Disk disk,
+            final Replicas<?, ?, ?> replicas) {
         if (machine instanceof DiskStateMachine onDisk) {
             return machine instanceof TimedStateMachine
                     ? new DiskServiceMachine.TimedOnDisk(nodeId, isPrevious, registers, onDisk, replicas, disk)
@@ -156,14 +175,24 @@ class ServiceMachine implements SessionStateMachine {
         replicas.check();
         appliedIndex = command.index();
         idleTimers = 0;
-        replicas.onApplied(command, applyToService(command));
+        if (keys != null) {
+            keys.beforeCommand(command, this);
+        }
+        final Applied applied = applyToService(command);
+        replicas.onApplied(command, applied);
+        if (keys != null) {
+            keys.afterCommand(command, applied, this);
+        }
+        if (!(this instanceof DiskStateMachine)) {
+            onSettled();
+        }
         events.restart(0);
         registers.apply(command, response);
     }
 
     private Applied applyToService(final CommittedCommand entry) {
         final long index = entry.index();
-        final ServiceCommand command = new ServiceCommand(entry, replicas.bytesAt(index));
+        final ServiceCommand command = new ServiceCommand(entry, replicas.bytesAt(index), this);
         final boolean isCompared = replicas.isCompared(index);
         final long before = isCompared ? hash() : 0;
         final long allBefore = before + events.hash() + timers.hash();
@@ -191,6 +220,53 @@ class ServiceMachine implements SessionStateMachine {
                 nodeId, isPrevious, snapshotIndex, failure, result, allBefore, hash, events.hash(), timers.hash());
     }
 
+    /** Called when the state shows all effects of the last command. */
+    final void onSettled() {
+        if (keys != null) {
+            keys.onSettled(this);
+        }
+    }
+
+    /** @param call asks the node for the split, and throws if the node refuses */
+    final void split(final CommittedCommand entry, final int childId, final long[] timerIds, final Runnable call) {
+        final Map<Long, Long> moved = timers.all();
+        moved.keySet().retainAll(LongStream.of(timerIds).boxed().toList());
+        call.run();
+        Objects.requireNonNull(keys).onSplit(entry, childId, moved, partHead().byteArray());
+    }
+
+    final StateSnapshot withHead(final StateSnapshot part) {
+        return keys == null ? part : new Parts(keys.beginSnapshot(), partHead(), part);
+    }
+
+    private UnsafeBuffer partHead() {
+        final UnsafeBuffer head = new UnsafeBuffer(new byte[HEAD_LENGTH]);
+        head.putLong(0, appliedIndex);
+        head.putLong(BUILD_OFFSET, PART);
+        return head;
+    }
+
+    /** Called when the service has loaded a state. */
+    final void onLoaded(final UnsafeBuffer head) {
+        if (keys != null && head.getLong(BUILD_OFFSET) == PART) {
+            if (machine instanceof TimedStateMachine && !timers.isConnected()) {
+                machine.useTimers(timers);
+            }
+            keys.onPartLoaded(this);
+        }
+    }
+
+    final ChangedTimers timers() {
+        return timers;
+    }
+
+    /** Passes a query to the service, and returns its response. */
+    final byte[] answer(final byte[] query) {
+        response.length(0);
+        requests.query(new UnsafeBuffer(query), 0, query.length, response);
+        return response.toArray();
+    }
+
     @Override
     public void onBatchEnd(final long index) {
         machine.onBatchEnd(index);
@@ -209,8 +285,8 @@ class ServiceMachine implements SessionStateMachine {
     private void queryService(final byte[] query) {
         final long before = hash();
         try {
-            requests.query(new UnsafeBuffer(query), 0, query.length, response);
-        } catch (final Exception e) {
+            answer(query);
+} catch (final Exception e) {
             // Not a failure of the run: a real node would send the error to the client and continue.
         }
         if (hash() != before) {
@@ -241,7 +317,7 @@ class ServiceMachine implements SessionStateMachine {
     @Override
     public void loadSnapshot(final SnapshotSource source) {
         final UnsafeBuffer head = loadOwnImage(source);
-        final boolean isOfPrevious = head.getLong(BUILD_OFFSET) != 0;
+        final boolean isOfPrevious = head.getLong(BUILD_OFFSET) == PREVIOUS_BUILD;
         try {
             machine.loadSnapshot(source);
         } catch (final StorageException e) {
@@ -266,6 +342,7 @@ class ServiceMachine implements SessionStateMachine {
                             + " does not replace, or the order of a HashMap",
                     null);
         }
+onLoaded(head);
     }
 
     private UnsafeBuffer head(final long stateHash) {
@@ -274,7 +351,7 @@ class ServiceMachine implements SessionStateMachine {
         head.putLong(Long.BYTES, stateHash);
         head.putLong(TIMERS_OFFSET, idleTimers);
         head.putLong(EVENTS_OFFSET, events.hash());
-        head.putLong(BUILD_OFFSET, isPrevious ? 1 : 0);
+        head.putLong(BUILD_OFFSET, build());
         head.putLong(CHANGED_TIMERS_OFFSET, timers.hash());
         return head;
     }
@@ -303,7 +380,11 @@ class ServiceMachine implements SessionStateMachine {
 
     /** Compares the state with the hash in a head of the same build. Another build may save the same state in a different way. */
     final boolean differsFrom(final UnsafeBuffer head) {
-        return (head.getLong(BUILD_OFFSET) != 0) == isPrevious && hash() != head.getLong(Long.BYTES);
+        return head.getLong(BUILD_OFFSET) == build() && hash() != head.getLong(Long.BYTES);
+    }
+
+    private long build() {
+        return isPrevious ? PREVIOUS_BUILD : NEW_BUILD;
     }
 
     /** Combines the full hash and the quick hash of the service, so that a wrong {@link StateMachine#quickHash} is found, too. */
@@ -334,8 +415,14 @@ class ServiceMachine implements SessionStateMachine {
     }
 
     public final void onTimer(final long timerId, final long expiryMs) {
-        if (++idleTimers <= MOST_IDLE_TIMERS) {
-            tell("a timer", timerId, () -> timed().onTimer(timerId, expiryMs));
+        if (++idleTimers > MOST_IDLE_TIMERS) {
+            return;
+        }
+        final Runnable call = () -> tell("a timer", timerId, () -> timed().onTimer(timerId, expiryMs));
+        if (keys == null) {
+            call.run();
+        } else {
+            keys.aroundTimer(timerId, expiryMs, this, call);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>With JUnit, {@link UnderFaults} makes each run a test of its own.
+ * <p>With JUnit, {@link UnderFaults} makes each run a test of its own. For a service with several groups, see {@link #groups}.
  *
  * <p>In each run, nodes crash, pause and restart, disks get full, the network is cut, and clients come and go. The run fails if:
  *
@@ -67,10 +68,20 @@ public final class Simulated<C, Q, R> {
 
     private final Service<C, Q, R> service;
     private final int runs;
+    /** Creates the run of a seed on hosts; null for a cluster of nodes. */
+    private final @Nullable BiFunction<Service<C, Q, R>, Long, GroupTrial<?, C, Q, R>> hosts;
 
     private Simulated(final Service<C, Q, R> service, final int runs) {
+        this(service, runs, null);
+    }
+
+    private Simulated(
+            final Service<C, Q, R> service,
+            final int runs,
+            final @Nullable BiFunction<Service<C, Q, R>, Long, GroupTrial<?, C, Q, R>> hosts) {
         this.service = service;
         this.runs = runs;
+        this.hosts = hosts;
     }
 
     /**
@@ -99,6 +110,72 @@ public final class Simulated<C, Q, R> {
                 new Simulated<>(new Service<>(machines, null, codecs, false, commands, null, null), USUAL_RUNS);
     }
 
+    /**
+     * Returns four hosts that run a service in several groups. Besides the faults, groups split, and replicas move to other hosts. The run has
+     * the checks of a {@link #cluster} for each group, and also fails if:
+     *
+     * <ul>
+     *   <li>a split loses or changes a key, or leaves it in both groups
+     *   <li>a timer does not stay with its key
+     *   <li>a group applies a command for a key that it has handed over, or a client cannot find the new owner
+     *   <li>the replicas split differently, or no command splits a group
+     * </ul>
+     *
+     * <p>One {@link #model} serves all groups, so it must treat each key on its own. {@link #upgradedFrom} is not supported.
+     *
+     * @param machines the factory that you pass to {@code RaftHost.launch}
+     * @throws IllegalArgumentException if there are no keys, or the id of a first group is negative
+     */
+    public static <K, C, Q, R> Simulated<C, Q, R> groups(
+            final IntFunction<? extends StateMachine> machines, final Sharding<K, C, Q, R> sharding) {
+        return Simulated.<AutoCloseable, K, C, Q, R>groups(folder -> () -> {}, (none, groupId) -> machines.apply(groupId), sharding);
+    }
+
+    /**
+     * Like {@link #groups(IntFunction, Sharding)}, for state machines that share something on their host, such as a {@code SharedDatabase}:
+     *
+     * <pre>{@code
+     * Simulated.groups(folder -> SharedDatabase.open(folder, 8 << 20), Shop::new, new ShopKeys()).check();
+     * }</pre>
+     *
+     * <p>After a crash, the state of a group on disk is complete, or lost so that the host must rebuild it.
+     *
+     * @param shared called for each start of a host. The test closes the result after that host's state machines
+     * @param machines creates a state machine from what its host shares, and from the id of its group
+     */
+    public static <S extends AutoCloseable, K, C, Q, R> Simulated<C, Q, R> groups(
+            final Opener<S> shared,
+            final BiFunction<? super S, Integer, ? extends StateMachine> machines,
+            final Sharding<K, C, Q, R> sharding) {
+        final List<K> keys = List.copyOf(sharding.keys());
+        if (keys.isEmpty() || keys.stream().anyMatch(key -> sharding.firstGroupOf(key) < 0)) {
+            throw new IllegalArgumentException("the test needs keys, each in a first group with an id from 0: keys=" + keys);
+        }
+        final Opener<GroupTrial.Process> processes = folder -> {
+            final S opened = shared.open(folder);
+            return new GroupTrial.Process(opened, groupId -> machines.apply(opened, groupId));
+        };
+        final Function<Random, K> anyKey = random -> keys.get(random.nextInt(keys.size()));
+        final Service<C, Q, R> service = new Service<>(
+                () -> {
+                    throw new UnsupportedOperationException("the test kit upgrades only a cluster of nodes; use Simulated.cluster");
+                },
+                null,
+                sharding.codecs(),
+                false,
+                random -> sharding.command(anyKey.apply(random), random),
+                anyKey.andThen(sharding::read),
+                null);
+        return new Simulated<>(service, USUAL_RUNS, (chosen, seed) -> new GroupTrial<>(chosen, sharding, processes, seed));
+    }
+
+    /** Opens what the state machines of one host share. */
+    @FunctionalInterface
+    public interface Opener<S> {
+        /** Opens it in a real, temporary folder of the host. After a restart, the folder still has its files. */
+        S open(Path folder) throws IOException;
+    }
+
     /** The step of the builder that sets the commands of the simulated clients. */
     @FunctionalInterface
     public interface Commands<C, Q, R> {
@@ -113,7 +190,7 @@ public final class Simulated<C, Q, R> {
 
     /** Adds queries, which must not change the state. {@code queries} creates a random query, like {@link Commands#commands}. */
     public Simulated<C, Q, R> queries(final Function<? super Random, ? extends Q> queries) {
-        return new Simulated<>(service.withQueries(queries), runs);
+        return new Simulated<>(service.withQueries(queries), runs, hosts);
     }
 
     /**
@@ -134,7 +211,7 @@ public final class Simulated<C, Q, R> {
      * to that time have expired before the command.
      */
     public Simulated<C, Q, R> timedModel(final Supplier<? extends BiFunction<? super C, Long, ? extends R>> model) {
-        return new Simulated<>(service.withModel(model), runs);
+        return new Simulated<>(service.withModel(model), runs, hosts);
     }
 
     /**
@@ -169,7 +246,7 @@ public final class Simulated<C, Q, R> {
 
     /** Sets the number of runs, each with different faults. The default is 20. */
     public Simulated<C, Q, R> runs(final int count) {
-        return new Simulated<>(service, checkedRuns(count));
+        return new Simulated<>(service, checkedRuns(count), hosts);
     }
 
     static int checkedRuns(final int count) {
@@ -183,7 +260,7 @@ public final class Simulated<C, Q, R> {
      * Executes the runs, with the seeds 1, 2, 3 and so on.
      *
      * @throws AssertionError if a run fails. The message names the problem and the faults that cause it. It also contains a call that repeats
-     *     the run, and the path of a page that shows the run
+     *     the run, and for a {@link #cluster} the path of a page that shows the run
      */
     public void check() {
         for (long seed = 1; seed <= runs; seed++) {
@@ -197,8 +274,8 @@ public final class Simulated<C, Q, R> {
      * @throws AssertionError if the run fails, with the same report as {@code check()}
      */
     public void check(final long seed) {
-        final ServiceRun run = ServiceRun.of(seed, isUpgrade());
-        quietly(() -> {
+        final ServiceRun run = runOf(seed);
+quietly(() -> {
             final AssertionError problem = execute(run, false);
             if (problem != null) {
                 throw report(run.shrink(smaller -> isSame(problem, execute(smaller, false))), problem);
@@ -214,7 +291,7 @@ public final class Simulated<C, Q, R> {
      */
     public void replay(final long seed, final int... faults) {
         final ServiceRun run =
-                ServiceRun.of(seed, isUpgrade(), Arrays.stream(faults).boxed().toList());
+                runOf(seed).with(Arrays.stream(faults).boxed().toList());
         quietly(() -> {
             final AssertionError problem = execute(run, true);
             if (problem != null) {
@@ -223,8 +300,8 @@ public final class Simulated<C, Q, R> {
         });
     }
 
-    private boolean isUpgrade() {
-        return service.previous() != null;
+    private ServiceRun runOf(final long seed) {
+        return hosts == null ? ServiceRun.of(seed, service.previous() != null) : ServiceRun.ofGroups(seed);
     }
 
     private static void quietly(final Runnable runs) {
@@ -238,13 +315,21 @@ public final class Simulated<C, Q, R> {
     }
 
     private @Nullable AssertionError execute(final ServiceRun run, final boolean comparesAll) {
-        try (Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), comparesAll)) {
-            final AssertionError ofBalsa = run.execute(replicas::newMachine);
-            if (replicas.problem() != null) {
-                return replicas.problem();
+        if (hosts != null) {
+            try (GroupTrial<?, C, Q, R> trial = hosts.apply(service, run.seed())) {
+                return verdict(trial.all, run.executeGroups(trial));
             }
-            return ofBalsa == null ? replicas.end() : ofBalsa;
         }
+        try (Replicas<C, Q, R> replicas = new Replicas<>(service, run.seed(), comparesAll)) {
+            return verdict(replicas, run.execute(replicas::newMachine));
+        }
+    }
+
+    private static @Nullable AssertionError verdict(final Replicas<?, ?, ?> replicas, final @Nullable AssertionError ofBalsa) {
+        if (replicas.problem() != null) {
+            return replicas.problem();
+        }
+        return ofBalsa == null ? replicas.end() : ofBalsa;
     }
 
     /**
@@ -269,7 +354,9 @@ public final class Simulated<C, Q, R> {
         lines.add("to repeat this run, replace the call of check by: replay("
                 + run.seed()
                 + run.faults().stream().map(number -> ", " + number).collect(Collectors.joining()) + ")");
-        lines.add("picture: " + writePage(run, String.join("\n", lines)));
+        if (hosts == null) {
+lines.add("picture: " + writePage(run, String.join("\n", lines)));
+}
         return new AssertionError(String.join("\n", lines), problem);
     }
 

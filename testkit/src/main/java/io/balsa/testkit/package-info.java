@@ -15,6 +15,16 @@
  *   Replicas         compares the results of all nodes
  * </pre>
  *
+ * <p>For a service with several groups, four hosts run the same checks for each group, while groups split and move.
+ *
+ * <pre>
+ *   Sharding         the user's description of keys, commands and splits
+ *   GroupTrial       one run: what each host shares, and the client
+ *   KeyGroup         the keys and timers that a group must have
+ *   KeyWatch         reads all keys of one replica, before each command and after a split
+ *   SplitCheck       compares these answers
+ * </pre>
+ *
  * <p>{@link io.balsa.testkit.StorageContract} tests the storage of a {@code RawNode}. It needs only {@code balsa-consensus} and JUnit.
  *
  * <pre>

@@ -74,7 +74,7 @@ public final class FaultPlan {
         return with(kind, NONE, rate);
     }
 
-    FaultPlan with(final FaultKind kind, final Moment moment, final double rate) {
+    public FaultPlan with(final FaultKind kind, final Moment moment, final double rate) {
         perSecond.put(new Aim(kind, moment), rate);
         return this;
     }

@@ -17,9 +17,12 @@ import static io.balsa.simulation.fault.FaultKind.SLOW_NODE;
 import static io.balsa.simulation.fault.FaultKind.SNAPSHOT;
 import static io.balsa.simulation.fault.FaultKind.TRANSFER;
 
+import io.balsa.simulation.Moment;
 import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.fault.Fault;
+import io.balsa.simulation.fault.FaultKind;
 import io.balsa.simulation.fault.FaultPlan;
+import io.balsa.simulation.service.GroupService;
 import io.balsa.simulation.service.ServiceMachines;
 import io.balsa.simulation.trace.RecordedTrace;
 import io.balsa.simulation.trace.SpaceTimePage;
@@ -31,7 +34,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run of the simulator with three nodes that have the state machine of a service. The seed and the selected faults determine it.
+ * A run of the simulator with three nodes or four hosts that have the state machine of a service. The seed and the selected faults determine it.
  *
  * <p>Threading: immutable. Each run uses the calling thread only.
  */
@@ -44,6 +47,23 @@ public final class ServiceRun {
             .with(ROLLING_RESTART, 0.2)
             .with(DOWNGRADE, 0.6)
             .withUpgrade();
+
+    /** One more than a group has voters, so that replicas can move. */
+    private static final int HOSTS = 4;
+
+    private static final FaultPlan GROUPS = new FaultPlan("service groups", 3)
+            .with(FaultKind.SPLIT, 1.5)
+            .with(FaultKind.MEMBERSHIP, 2)
+            .with(CRASH, 0.6)
+            .with(CRASH, Moment.SPLITTING, 0.3)
+            .with(BLACKOUT, 0.05)
+            .with(RESTART, 0.3)
+            .with(PAUSE, 0.2)
+            .with(PARTITION, 0.2)
+            .with(ISOLATE, 0.3)
+            .with(TRANSFER, 0.5)
+            .with(CLIENT_KILL, 0.5)
+            .with(CLIENT_RESTART, 0.5);
 
     private final RunSpec spec;
 
@@ -78,16 +98,20 @@ public final class ServiceRun {
         return new ServiceRun(RunSpec.of(seed, isUpgrade ? UPGRADE : PLAN, NODES));
     }
 
+    /** Returns the run of a seed on hosts, with all its faults. Splits and moves count as faults. */
+    public static ServiceRun ofGroups(final long seed) {
+        return new ServiceRun(RunSpec.of(seed, GROUPS, HOSTS));
+    }
+
     /**
-     * Returns the run of a seed with some of its faults.
+     * Returns the same run with some of its faults.
      *
-     * @param isUpgrade as above
      * @throws IllegalArgumentException if the seed has no fault with one of these numbers
      */
-    public static ServiceRun of(final long seed, final boolean isUpgrade, final List<Integer> faults) {
-        final RunSpec spec = new RunSpec(seed, isUpgrade ? UPGRADE : PLAN, NODES, faults);
-        spec.faults();
-        return new ServiceRun(spec);
+    public ServiceRun with(final List<Integer> faults) {
+        final RunSpec smaller = spec.with(faults);
+        smaller.faults();
+        return new ServiceRun(smaller);
     }
 
     /** Returns the seed. */
@@ -114,6 +138,11 @@ public final class ServiceRun {
         final Simulation simulation = new Simulation(spec.seed(), NODES, spec.plan(), spec.faults(), trace);
         simulation.host(service);
         return simulation.run().violation();
+    }
+
+    /** Executes a run on hosts. Returns the property of Balsa that does not hold, or null. */
+    public @Nullable AssertionError executeGroups(final GroupService service) {
+        return new ServiceHosts(spec, service).run();
     }
 
     /** Returns a run that still fails, with as few of the faults as possible. */
