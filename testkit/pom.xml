@@ -11,7 +11,7 @@
 
   <artifactId>balsa-testkit</artifactId>
   <name>Balsa Test Kit</name>
-  <description>Tests the state machine of a service on three simulated nodes under faults, and the storage of a RawNode.</description>
+  <description>Tests the state machine of a service on simulated nodes or hosts under faults, and the storage of a RawNode.</description>
 
   <dependencies>
     <dependency>
@@ -37,6 +37,11 @@
       <scope>provided</scope>
     </dependency>
 
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +160,26 @@ final class CallBatch implements Batch {
     }
 
     @Override
+    public NavigableMap<Long, Long> timers() {
+        if (lateView.get() != null) {
+            return Batch.super.timers();
+        }
+        checkInCall();
+        final NavigableMap<Long, Long> expiries = new TreeMap<>();
+        if (timers != null) {
+            for (final long timerId : timers.ids()) {
+                expiries.put(timerId, timers.expiryMs(timerId));
+            }
+        }
+        for (final Runnable effect : effects) {
+            if (effect instanceof TimerChange change) {
+                change.showIn(expiries);
+            }
+        }
+        return expiries;
+    }
+
+    @Override
     public void put(final byte[] key, final byte[] value) {
         checkChanging();
         database().put(key, value);
@@ -177,13 +199,12 @@ final class CallBatch implements Batch {
             throw new IllegalArgumentException("the expiry time of a timer is invalid: timerId=" + timerId + ", timeMs="
                     + timeMs + "; cancel a timer that must never expire");
         }
-        effects.add(() -> target.schedule(timerId, timeMs));
+        effects.add(new TimerChange(target, timerId, timeMs));
     }
 
     @Override
     public void cancel(final long timerId) {
-        final Timers target = declared(timers, "TimedStateMachine");
-        effects.add(() -> target.cancel(timerId));
+        effects.add(new TimerChange(declared(timers, "TimedStateMachine"), timerId, Timers.NOT_SCHEDULED));
     }
 
     @Override
@@ -257,6 +278,26 @@ final class CallBatch implements Batch {
         if (openCursors > 0) {
             throw new IllegalStateException(
                     "the state is changed while a cursor is open; collect the changes, and make them after withCursor");
+        }
+    }
+
+    /** @param timeMs {@link Timers#NOT_SCHEDULED} cancels the timer */
+    private record TimerChange(Timers target, long timerId, long timeMs) implements Runnable {
+        @Override
+        public void run() {
+            if (timeMs == Timers.NOT_SCHEDULED) {
+                target.cancel(timerId);
+            } else {
+                target.schedule(timerId, timeMs);
+            }
+        }
+
+        void showIn(final Map<Long, Long> expiries) {
+            if (timeMs == Timers.NOT_SCHEDULED) {
+                expiries.remove(timerId);
+            } else {
+                expiries.put(timerId, Math.max(timeMs, target.timeMs() + 1));
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.balsa.rocksdb;
 
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,4 +40,14 @@ public interface StateReader {
 
     /** Returns the {@linkplain io.balsa.statemachine.Timers#timeMs time of the cluster}, or 0 if the state machine does not use the clock. */
     long timeMs();
+
+    /**
+     * Returns a copy of the timers that have not expired: the expiry time of each id. Use it to choose the timers that a
+     * {@linkplain Batch#split split} moves. The node keeps the timers in its memory, so {@link RocksStateMachine#loadCache} cannot rely on them.
+     *
+     * @throws IllegalStateException in an answer on a reader thread
+     */
+    default NavigableMap<Long, Long> timers() {
+        throw new IllegalStateException("a slow query cannot read the timers; answer it without later or isSlow");
+    }
 }

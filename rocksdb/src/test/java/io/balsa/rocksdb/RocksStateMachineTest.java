@@ -141,6 +141,30 @@ class RocksStateMachineTest {
     }
 
     @Test
+    void shouldListTimersWithTheChangesOfTheRunningCommand() {
+        machine.useTimers((Timers) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Timers.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "ids" -> new long[] {1, 2};
+                    case "expiryMs" -> 100 * (long) arguments[0];
+                    case "timeMs" -> 50L;
+                    default -> true;
+                }));
+        final List<Map<Long, Long>> seen = new ArrayList<>();
+
+        machine.run(batch -> {
+            batch.cancel(1);
+            batch.schedule(3, 300);
+            batch.schedule(4, 0);
+            seen.add(batch.timers());
+        });
+        machine.ask(state -> seen.add(state.timers()));
+
+        assertThat(seen).containsExactly(Map.of(2L, 200L, 3L, 300L, 4L, 51L), Map.of(1L, 100L, 2L, 200L));
+    }
+
+    @Test
     @SuppressWarnings("unchecked")
     void shouldAnswerLaterFromTheStateOfTheQuery() {
         final List<Consumer<ResponseWriter>> open = new ArrayList<>();

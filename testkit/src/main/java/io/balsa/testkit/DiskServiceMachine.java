@@ -116,7 +116,7 @@ class DiskServiceMachine extends ServiceMachine implements DiskStateMachine {
                 olderCopy = folders.copy(Objects.requireNonNull(folder));
             }
             final ByteBuffer both = ByteBuffer.allocate(Long.BYTES + emptyImage.length + length);
-            record.getBytes(offset, both.putLong(index).put(ownImage(hash())), length);
+            record.getBytes(offset, both.putLong(index).put(ownImage(hashAfterBatch())), length);
             machine.writeBatch(index, new UnsafeBuffer(both.array()), 0, both.capacity());
             return index;
         });

@@ -115,6 +115,10 @@ final class KeyWatch<K, C, Q, R> implements StateMachine {
         }
     }
 
+    boolean isSplitting() {
+        return unexamined != null;
+    }
+
     /** Called when the state shows the effects of the last command. A state on disk drops the part only with its next batch. */
     void onSettled(final ServiceMachine machine) {
         if (unexamined != null) {

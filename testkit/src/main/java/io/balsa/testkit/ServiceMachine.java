@@ -51,6 +51,9 @@ class ServiceMachine implements SessionStateMachine {
     private static final long NEW_BUILD = 0;
     private static final long PREVIOUS_BUILD = 1;
     private static final long PART = 2;
+
+    /** In place of the hash of a state that is about to change. */
+    private static final long UNKNOWN_HASH = Long.MIN_VALUE;
     /**
      * If this many timers expire without a command in between, the clients are assumed to have stopped. The service is then no longer
      * notified of expired timers. Otherwise, timers that start other timers would add entries forever, and the logs could not be compared.
@@ -380,7 +383,13 @@ onLoaded(head);
 
     /** Compares the state with the hash in a head of the same build. Another build may save the same state in a different way. */
     final boolean differsFrom(final UnsafeBuffer head) {
-        return head.getLong(BUILD_OFFSET) == build() && hash() != head.getLong(Long.BYTES);
+        final long expected = head.getLong(Long.BYTES);
+        return head.getLong(BUILD_OFFSET) == build() && expected != UNKNOWN_HASH && hash() != expected;
+    }
+
+    /** Returns the hash that a state on disk will have after its next batch. That batch may drop the part of a split. */
+    final long hashAfterBatch() {
+        return keys != null && keys.isSplitting() ? UNKNOWN_HASH : hash();
     }
 
     private long build() {
