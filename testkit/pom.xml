@@ -38,11 +38,6 @@
     </dependency>
 
     <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-rocksdb</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

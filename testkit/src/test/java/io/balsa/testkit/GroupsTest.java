@@ -3,8 +3,6 @@ package io.balsa.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.rocksdb.Batch;
-import io.balsa.rocksdb.SharedDatabase;
 import io.balsa.testkit.Shelves.Mistake;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,15 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupsTest {
-    private static final Simulated.Opener<SharedDatabase> DATABASE = folder -> SharedDatabase.open(folder, 4 << 20);
-
     private record Host(Path folder) implements AutoCloseable {
         @Override
         public void close() {}
@@ -66,14 +61,6 @@ class GroupsTest {
         assertThat(startedGroups).contains(10, 11, 12).doesNotContain(0);
     }
 
-    @UnderFaults(runs = 3)
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
-    void shouldPassACorrectServiceInASharedDatabase(final long seed) {
-        Simulated.groups(DATABASE, RocksShelves::new, new ShelfKeys())
-                .timedModel(GroupsTest::model)
-                .check(seed);
-    }
-
     @ParameterizedTest
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @CsvSource(
@@ -113,32 +100,6 @@ class GroupsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
-    void shouldNameMistakesInASharedDatabase() {
-        final Simulated<String, String, String> wrongRange = Simulated.groups(
-                DATABASE,
-                (database, id) -> new RocksShelves(database, id) {
-                    @Override
-                    int firstMovedKey(final int first) {
-                        return first + 3;
-                    }
-                },
-                new ShelfKeys());
-        final Simulated<String, String, String> noTimers = Simulated.groups(
-                DATABASE,
-                (database, id) -> new RocksShelves(database, id) {
-                    @Override
-                    long[] movedTimers(final int first, final Batch batch) {
-                        return new long[0];
-                    }
-                },
-                new ShelfKeys());
-
-        assertThatThrownBy(() -> wrongRange.check(1)).hasMessageContaining("a split has lost or changed a key");
-        assertThatThrownBy(() -> noTimers.check(1)).hasMessageContaining("moved a key without its timer");
-    }
-
-    @Test
     void shouldCompareWithTheModelAndRepeatARun() {
         assertThatThrownBy(() -> inMemory(Mistake.NONE, new ShelfKeys())
                         .model(() -> command -> "many")
@@ -166,17 +127,5 @@ class GroupsTest {
                     return new Shelves(mistake, startedGroups.size());
                 },
                 keys);
-    }
-
-    /** Counts on one shelf per key, and knows nothing of groups. */
-    private static BiFunction<String, Long, String> model() {
-        final int[] counts = new int[ShelfKeys.COUNT];
-        final long[] expiries = new long[ShelfKeys.COUNT];
-        return (command, timeMs) -> {
-            final int key = ShelfKeys.word(command, 1);
-            counts[key] = expiries[key] <= timeMs ? 1 : counts[key] + 1;
-            expiries[key] = timeMs + Math.max(1, ShelfKeys.word(command, 2));
-            return String.valueOf(counts[key]);
-        };
     }
 }

@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * The requests of {@link Shelves} and {@link RocksShelves}. A key is a number from 0 to 19. The command {@code "add KEY MS"} puts an item on a
+ * The requests of {@link Shelves}. A key is a number from 0 to 19. The command {@code "add KEY MS"} puts an item on a
  * shelf, which a timer empties later. {@code "split KEY CHILD"} hands over the keys from that one on. The answer is a count, or {@code "moved GROUP"}.
  */
 class ShelfKeys implements Sharding<Integer, String, String, String> {
