@@ -63,6 +63,7 @@ public final class Keeper {
     private final Host host;
     private final KeeperRules rules;
     private final Chores chores;
+    private final SweepBudget budget;
     private final AtomicLongArray counts = new AtomicLongArray(Chore.values().length);
     private final Overdue<Commit> commits = new Overdue<>();
     private final Overdue<Change> changes = new Overdue<>();
@@ -77,6 +78,7 @@ public final class Keeper {
         this.rules = rules;
         chores = new Chores(groups, chore -> counts.incrementAndGet(chore.ordinal()));
         removalNs = groups.nanoTime();
+        budget = new SweepBudget(removalNs);
     }
 
     /** Returns how often this keeper has completed a chore. */
@@ -94,7 +96,7 @@ public final class Keeper {
             watch.measureLoad(nowNs);
         }
         start(watch -> watch.reshape(chores, nowNs));
-        start(watch -> watch.sweep(chores, nowNs));
+        start(watch -> watch.sweep(chores, budget, nowNs));
         if (registerWork.isDone() && host.leads(Route.REGISTER_GROUP)) {
             watchRegister(nowNs);
         }

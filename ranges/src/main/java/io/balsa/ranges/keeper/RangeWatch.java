@@ -25,11 +25,9 @@ final class RangeWatch {
     /** Least time between two sweeps, and between two tries to split or merge a range that has not changed. */
     private static final long AGAIN_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** A sweep reads the whole range. So it is due when a quarter is old, or when a smaller share has been old for a long time. */
+    /** A sweep reads the whole range. So it is due when the old rows are a quarter of the live ones. Before that, it needs the budget. */
     private static final int OLD_SHARE = 4;
 
-    private static final long CHEAP_SWEEP_BYTES = 64 << 10;
-    private static final double OLD_SHARE_SECONDS = 600;
     private static final int SWEEPS_PER_REPEAT = 10;
     private static final int QUIET_RATE_SHARE = 20;
 
@@ -123,14 +121,12 @@ final class RangeWatch {
 
     /** Starts a sweep if one is due, and returns it. */
     @Nullable
-    CompletableFuture<?> sweep(final Chores chores, final long nowNs) {
+    CompletableFuture<?> sweep(final Chores chores, final SweepBudget budget, final long nowNs) {
         final Head head = range.head();
-        final long sinceNs = nowNs - sweptNs;
         if (head.oldBytes() == 0
                 || head.isFrozen()
-                || sinceNs < AGAIN_NS
-                || ((head.oldBytes() + CHEAP_SWEEP_BYTES) * OLD_SHARE < head.liveBytes()
-                        && head.oldBytes() * (sinceNs / 1e9) < head.liveBytes() * OLD_SHARE_SECONDS)) {
+                || nowNs - sweptNs < AGAIN_NS
+                || (head.oldBytes() * OLD_SHARE < head.liveBytes() && !budget.tryTake(head.bytes(), nowNs))) {
             return null;
         }
         sweptNs = nowNs;

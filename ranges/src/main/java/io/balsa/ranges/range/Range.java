@@ -218,7 +218,8 @@ public final class Range {
     /** Returns whether a command needs room on the disk: for new values, or for the copy of a split. */
     boolean addsData(final In command) {
         return switch (RangeOperation.read(command)) {
-            case PREPARE -> Lock.read(command).footprint().writes().values().stream().anyMatch(Objects::nonNull);
+            case PREPARE ->
+                Lock.read(command).footprint().writes().values().stream().anyMatch(Objects::nonNull);
             case SPLIT -> Change.read(command).id() > head.lastChangeId();
             default -> false;
         };

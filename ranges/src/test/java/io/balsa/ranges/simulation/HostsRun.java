@@ -1,0 +1,329 @@
+package io.balsa.ranges.simulation;
+
+import io.balsa.consensus.Role;
+import io.balsa.disk.SimDisk;
+import io.balsa.node.Environment;
+import io.balsa.node.FatalErrorPolicy;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.RaftHost;
+import io.balsa.node.SteppedAgents;
+import io.balsa.node.SteppedHost;
+import io.balsa.ranges.client.Futures;
+import io.balsa.ranges.keeper.Keeper;
+import io.balsa.ranges.keeper.KeeperRules;
+import io.balsa.ranges.protocol.Route;
+import io.balsa.ranges.range.Range;
+import io.balsa.simulation.RunTrace;
+import io.balsa.simulation.SimRandom;
+import io.balsa.simulation.SimScheduler;
+import io.balsa.simulation.cluster.ClientProcess;
+import io.balsa.simulation.cluster.Ending;
+import io.balsa.simulation.cluster.SimCluster;
+import io.balsa.simulation.cluster.SimHosts;
+import io.balsa.simulation.cluster.SimMachine;
+import io.balsa.simulation.fault.Fault;
+import io.balsa.simulation.fault.FaultKind;
+import io.balsa.simulation.fault.FaultPlan;
+import io.balsa.simulation.run.FaultInjector;
+import io.balsa.simulation.safety.Checkers;
+import io.balsa.simulation.settings.SimLoad;
+import io.balsa.statemachine.StateMachine;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/**
+ * The store on real hosts with placement, in Balsa's simulator, under its faults of networks, machines, disks and clients. The wall clocks of the
+ * hosts also jump. Each keeper is a process of its own, so it is paused and killed like a client.
+ */
+final class HostsRun implements SimHosts {
+    private static final int CALLERS = 3;
+    private static final int STORM_SECONDS = 15;
+    private static final int MESSAGE_BYTES = 30 << 10;
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int[] FOUNDERS = {1, 2, 3};
+
+    final Overseer overseer;
+
+    private final long seed;
+    private final SimCluster cluster;
+    private final SimRandom random;
+    private final List<SimulatedProgram> programs = new ArrayList<>();
+    private final Caller[] callers = new Caller[CALLERS];
+    private final Map<Integer, Map<Integer, Range>> rangesOfHosts = new HashMap<>();
+    private final Set<SteppedHost> awaitingRestart = new HashSet<>();
+    private final long[] clockOffsetsMs;
+    private int wipedId;
+
+    HostsRun(final long seed) {
+        this.seed = seed;
+        final int hosts = 4 + (int) (seed % 2);
+        cluster = new SimCluster(seed, hosts, 0, 0, SimLoad.ofLongCommands(0), true, RunTrace.NONE);
+        if (seed % 3 == 0) {
+            cluster.useApplyThreads();
+        }
+        random = cluster.random("store", 0);
+        overseer = new Overseer(cluster.scheduler());
+        clockOffsetsMs = new long[hosts + 1];
+    }
+
+    private static FaultPlan plan() {
+        final FaultPlan plan = new FaultPlan("ranges", STORM_SECONDS);
+        final Set<FaultKind> kinds = EnumSet.range(FaultKind.DROP, FaultKind.GUEST);
+        kinds.add(FaultKind.ROLLING_RESTART);
+        kinds.add(FaultKind.WIPE);
+        kinds.forEach(kind -> plan.with(kind, 0.04));
+        return plan.with(FaultKind.CLIENT_KILL, 0.5).with(FaultKind.CLIENT_PAUSE, 0.3);
+    }
+
+    void run() {
+        final SimScheduler scheduler = cluster.scheduler();
+        cluster.runHosts(this);
+        cluster.start();
+        for (final int hostId : FOUNDERS) {
+            Futures.ignore(host(hostId).create(Route.REGISTER_GROUP, FOUNDERS));
+            Futures.ignore(host(hostId).create(Route.FIRST_GROUP, FOUNDERS));
+        }
+        overseer.judge.await(
+                5, () -> Arrays.stream(FOUNDERS).allMatch(id -> host(id).groups().length == 2) ? null : "no groups");
+        startPrograms();
+        final FaultInjector injector = new FaultInjector(cluster);
+        injector.plan(plan().draw(seed, cluster.machines().size()));
+        while (scheduler.nowNs() < STORM_SECONDS * SECOND_NS) {
+            final int number = random.below(CALLERS);
+            if (callers[number].running() < 4 && !programs.get(number).isPaused()) {
+                callers[number].call();
+            }
+            if (random.happens(0.002)) {
+                clockOffsetsMs[random.below(clockOffsetsMs.length)] = random.below(2) * (1L << random.below(28));
+            }
+            scheduler.runUntil(scheduler.nowNs() + random.exponential(15e6));
+        }
+        injector.calm();
+        // To wake each other, groups need connections that have lost no single message.
+        for (int high = 2; high <= cluster.machines().size(); high++) {
+            for (int low = 1; low < high; low++) {
+                cluster.network().breakConnection(cluster.network().connection(low, high));
+            }
+        }
+        scheduler.runUntil(scheduler.nowNs() + SECOND_NS);
+        callers[0].checkCalm(
+                () -> Arrays.stream(callers).mapToInt(Caller::running).sum(), this::endedReplica);
+        for (int hostId = FOUNDERS.length + 1; hostId <= cluster.machines().size(); hostId++) {
+            Arrays.stream(host(hostId).groups()).forEach(groupId -> overseer.count("moved replicas"));
+        }
+    }
+
+    private void startPrograms() {
+        for (int i = 0; i < CALLERS; i++) {
+            final int number = i;
+            programs.add(new SimulatedProgram(
+                    cluster, i + 1, groups -> callers[number] = new Caller(groups, overseer, random, 40)));
+        }
+        for (final SimMachine machine : cluster.machines()) {
+            programs.add(new SimulatedProgram(cluster, programs.size() + 1, groups -> {
+                final Keeper keeper =
+                        new Keeper(groups, new KeeperHost(machine.nodeId()), new KeeperRules(2 << 10, 80, SECOND_NS));
+                Futures.ignore(Futures.repeat(
+                        () -> groups.pause(Keeper.TICK_NS).thenRun(keeper::tick).handle((none, error) -> {
+                            overseer.judge.require(error == null, Invariant.SOUND, () -> "a keeper throws " + error);
+                            return true;
+                        })));
+            }));
+        }
+    }
+
+    private RaftHost host(final int hostId) {
+        final SteppedHost host = cluster.machine(hostId).host();
+        return host == null ? null : host.host();
+    }
+
+    private String endedReplica() {
+        final Set<Integer> serving = overseer.serving().keySet();
+        for (final SimMachine machine : cluster.machines()) {
+            for (final int groupId : new KeeperHost(machine.nodeId()).groups()) {
+                if (groupId != Route.REGISTER_GROUP && !serving.contains(groupId)) {
+                    return "host=" + machine.nodeId() + " still has group=" + groupId;
+                }
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public Program program(
+            final SimMachine machine,
+            final Environment environment,
+            final NodeConfig config,
+            final FatalErrorPolicy policy) {
+        final Map<Integer, Range> ranges = new HashMap<>();
+        rangesOfHosts.put(machine.nodeId(), ranges);
+        final IntFunction<StateMachine> machines = groupId -> {
+            cluster.checkers(groupId).onDestroyed(machine.nodeId());
+            if (groupId == Route.REGISTER_GROUP) {
+                return new WatchedRegister(overseer);
+            }
+            final WatchedRange created = new WatchedRange(groupId, overseer);
+            ranges.put(groupId, created.range);
+            return created;
+        };
+        final Properties settings = config.toProperties();
+        Stream.of("ingress.ring.bytes", "egress.ring.bytes", "read.queue.bytes")
+                .forEach(key -> settings.setProperty(key, "512k"));
+        final NodeConfig adapted = NodeConfig.builder()
+                .properties(settings)
+                .set(NodeSetting.MAX_COMMAND_BYTES, MESSAGE_BYTES)
+                .set(NodeSetting.MAX_RESPONSE_BYTES, MESSAGE_BYTES)
+                .set(NodeSetting.CONNECTION_BUFFER_BYTES, 2 * MESSAGE_BYTES)
+                .set(NodeSetting.MAX_CONNECTIONS, 32)
+                .set(NodeSetting.PLACEMENT, 1)
+                .set(NodeSetting.PLACEMENT_REPLACE_MS, 1_000)
+                .build();
+        return new Program(
+                () -> new SteppedHost(
+                        RaftHost.launch(withJumps(environment, machine.nodeId()), adapted, machines, policy)),
+                true);
+    }
+
+    private Environment withJumps(final Environment environment, final int hostId) {
+        return (Environment) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Environment.class}, (proxy, method, arguments) -> {
+                    try {
+                        return method.getName().equals("timeMs")
+                                ? environment.timeMs() + clockOffsetsMs[hostId]
+                                : method.invoke(environment, arguments);
+                    } catch (final InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+    }
+
+    @Override
+    public boolean strike(final Fault fault) {
+        final RaftHost host = host(fault.node());
+        switch (fault.kind()) {
+            case TRANSFER -> {
+                if (host != null) {
+                    Arrays.stream(host.groups())
+                            .forEach(id -> Futures.ignore(host.group(id).transferLeadership(fault.other())));
+                }
+            }
+            case WIPE -> {
+                // One disk may be lost, once the groups have their first entries.
+                if (wipedId == 0 && overseer.store.version() > 0) {
+                    wipedId = fault.node();
+                    overseer.count("lost disks");
+                    cluster.machine(wipedId).startEmpty();
+                }
+            }
+            case MEMBERSHIP, BIT_ROT -> {
+                // Placement makes the moves. The plans for hosts test the repair of a damaged log.
+            }
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A replica that its disk has stopped starts again with its host. */
+    @Override
+    public void look(final SimMachine machine, final SteppedAgents running) {
+        final SteppedHost host = (SteppedHost) running;
+        for (final int groupId : host.host().groups()) {
+            final Throwable failure = host.failureOf(groupId);
+            final Throwable cause =
+                    failure == null ? null : Ending.of(null, failure).root();
+            if (cause instanceof SimDisk.PowerCut cut) {
+                throw cut;
+            }
+            overseer.judge.require(
+                    cause == null || cause instanceof SimDisk.Refused,
+                    Invariant.SOUND,
+                    () -> "group=" + groupId + " stops: " + failure);
+            if (cause != null && awaitingRestart.add(host)) {
+                cluster.scheduler().after(SECOND_NS, () -> {
+                    if (host.equals(machine.host())) {
+                        machine.restart(0);
+                    }
+                });
+            }
+        }
+    }
+
+    @Override
+    public void onStart(final SimMachine machine, final SteppedAgents started, final Runnable look) {
+        look.run();
+    }
+
+    @Override
+    public boolean checksEachCycle(final SimMachine machine) {
+        return false;
+    }
+
+    @Override
+    public Ending onDied(final SimMachine machine, final SteppedAgents agents, final Throwable reason) {
+        return new Ending(reason, agents != null, agents == null);
+    }
+
+    @Override
+    public Checkers checkersOf(final int groupId) {
+        return cluster.checkers(groupId);
+    }
+
+    @Override
+    public boolean mend(final SimMachine machine, final Throwable complaint) {
+        return false;
+    }
+
+    @Override
+    public List<? extends ClientProcess> clients() {
+        return programs;
+    }
+
+    private final class KeeperHost implements Keeper.Host {
+        private final int hostId;
+
+        KeeperHost(final int hostId) {
+            this.hostId = hostId;
+        }
+
+        @Override
+        public int[] groups() {
+            return host(hostId) == null ? new int[0] : host(hostId).groups();
+        }
+
+        @Override
+        public boolean leads(final int groupId) {
+            return Arrays.binarySearch(groups(), groupId) >= 0
+                    && host(hostId).group(groupId).status().role() == Role.LEADER;
+        }
+
+        @Override
+        public Range range(final int groupId) {
+            return rangesOfHosts.get(hostId).get(groupId);
+        }
+
+        @Override
+        public CompletableFuture<?> remove(final int groupId) {
+            // The future of a host that dies never completes, and a real keeper would die with it.
+            if (host(hostId) != null) {
+                Futures.ignore(host(hostId).remove(groupId));
+            }
+            return Futures.done();
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.balsa.ranges.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.Test;
+
+/** Runs the {@link HostsRun}. {@code -Dbalsa.seed=N} repeats one run, and {@code -Dbalsa.runs=N} tries more. */
+class HostsTest {
+    private static final Logger EVENTS = Logger.getLogger("io.balsa");
+
+    @Test
+    void shouldKeepAllInvariantsOnHostsUnderFaults() {
+        final Level before = EVENTS.getLevel();
+        EVENTS.setLevel(Long.getLong("balsa.seed") == null ? Level.OFF : before);
+        try {
+            final Map<String, Integer> counts = Runs.each(HostsTest.class, 1, 12, seed -> {
+                final HostsRun run = new HostsRun(seed);
+                run.run();
+                return run.overseer;
+            });
+
+            assertThat(counts).containsKeys("commits", "splits", "merges", "moved replicas");
+        } finally {
+            EVENTS.setLevel(before);
+        }
+    }
+}

@@ -1,0 +1,316 @@
+package io.balsa.ranges.simulation;
+
+import io.balsa.apply.StateImage;
+import io.balsa.client.IndeterminateOutcomeException;
+import io.balsa.client.NoLeaderException;
+import io.balsa.client.UnknownGroupException;
+import io.balsa.ranges.client.Futures;
+import io.balsa.ranges.client.Groups;
+import io.balsa.ranges.keeper.Keeper;
+import io.balsa.ranges.keeper.KeeperRules;
+import io.balsa.ranges.protocol.Route;
+import io.balsa.ranges.range.Range;
+import io.balsa.simulation.SimRandom;
+import io.balsa.simulation.SimScheduler;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateMachine;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The store without Raft: each group is one state machine, and requests reach it late, out of order, or with an unknown outcome. Clients and
+ * keepers pause and die, and the register's clock jumps. A run takes a fraction of a second, so it tries many orders of events.
+ */
+final class ModelRun {
+    private static final long MILLI_NS = 1_000_000;
+    private static final long STORM_NS = 24_000 * MILLI_NS;
+    private static final int CALLERS = 4;
+    private static final int KEEPERS = 3;
+
+    final Overseer overseer;
+
+    private final long seed;
+    private final SimScheduler scheduler = new SimScheduler();
+    private final SimRandom random;
+    private final Map<Integer, StateMachine> machines = new TreeMap<>();
+    private final Program[] programs = new Program[CALLERS + KEEPERS];
+    private final Caller[] callers = new Caller[CALLERS];
+    private final int valueBytes;
+    private double faultShare;
+    private long index;
+    private long clockOffsetMs;
+    private int leaderTurn;
+
+    ModelRun(final long seed) {
+        this.seed = seed;
+        random = SimRandom.of(seed, "model", 0);
+        overseer = new Overseer(scheduler);
+        // With long values, pages end early, and ranges refuse to freeze.
+        valueBytes = seed % 8 == 0 ? 40_000 : 60;
+        machines.put(Route.REGISTER_GROUP, new WatchedRegister(overseer));
+        machines.put(Route.FIRST_GROUP, new WatchedRange(Route.FIRST_GROUP, overseer));
+        IntStream.range(0, programs.length).forEach(this::start);
+    }
+
+    SimScheduler scheduler() {
+        return scheduler;
+    }
+
+    Caller caller(final int number) {
+        return callers[number];
+    }
+
+    void run() {
+        faultShare = new double[] {0.002, 0.01, 0.04}[(int) (seed % 3)];
+        for (long atNs = 0; atNs < STORM_NS; atNs += random.exponential(valueBytes > 100 ? 40e6 : 8e6)) {
+            scheduler.at(atNs, this::call);
+            if (random.happens(0.01)) {
+                scheduler.at(atNs, this::strike);
+            }
+            if (seed % 2 == 0 && random.happens(0.03)) {
+                scheduler.at(atNs, this::beginChange);
+            }
+            scheduler.runUntil(atNs);
+        }
+        faultShare = 0;
+        callers[0].checkCalm(
+                () -> Arrays.stream(callers).mapToInt(Caller::running).sum(),
+                () -> machines.size() == overseer.serving().size() + 1 ? null : "groups=" + machines.keySet());
+    }
+
+    private void call() {
+        final int number = random.below(CALLERS);
+        if (callers[number].running() < 6 && programs[number].pausedUntilNs <= scheduler.nowNs()) {
+            callers[number].call();
+        }
+    }
+
+    /** A keeper records a change for a range that has become busy meanwhile, and dies. */
+    private void beginChange() {
+        final List<Map.Entry<Integer, Span>> ranges = List.copyOf(overseer.serving().entrySet());
+        if (!ranges.isEmpty()) {
+            final Map.Entry<Integer, Span> range = ranges.get(random.below(ranges.size()));
+            final Key start = range.getValue().from();
+            final Out request = random.happens(0.6)
+                    ? Out.of(RegisterOperation.BEGIN_MERGE).number(range.getKey()).key(start)
+                    : Out.of(RegisterOperation.BEGIN_SPLIT).number(range.getKey()).key(callers[0].nextKey());
+            Futures.ignore(programs[CALLERS].command(Route.REGISTER_GROUP, request.toBytes()));
+        }
+    }
+
+    private void strike() {
+        final int number = random.below(programs.length);
+        switch (random.below(6)) {
+            case 0, 1 -> start(number);
+            case 2 -> programs[number].pausedUntilNs = scheduler.nowNs() + random.exponential(1_500 * MILLI_NS);
+            case 3 -> clockOffsetMs += random.happens(0.5) ? 0 : 1L << random.below(28);
+            case 4 -> leaderTurn += random.happens(0.2) ? 1 : 0;
+            default ->
+                machines.values()
+                        .forEach(machine ->
+                                machine.loadSnapshot(StateImage.source(ByteBuffer.wrap(StateImage.of(machine)))));
+        }
+    }
+
+    /** Starts a client or a keeper, and kills the one before it. */
+    void start(final int number) {
+        if (programs[number] != null) {
+            programs[number].isDead = true;
+        }
+        final Program program = new Program();
+        programs[number] = program;
+        if (number < CALLERS) {
+            callers[number] = new Caller(program, overseer, random, valueBytes);
+        } else {
+            // A keeper sends few commands, and each late one is of interest.
+            program.faultFactor = 10;
+            final Keeper keeper =
+                    new Keeper(program, new Host(number), new KeeperRules(100L * valueBytes, 150, 1_000 * MILLI_NS));
+            Futures.ignore(Futures.repeat(
+                    () -> program.pause(Keeper.TICK_NS).thenRun(keeper::tick).handle((none, error) -> {
+                        overseer.judge.require(error == null, Invariant.SOUND, () -> "a keeper throws " + error);
+                        return true;
+                    })));
+        }
+    }
+
+    /** Two of the three keepers believe that they lead each group. */
+    private final class Host implements Keeper.Host {
+        private final int number;
+
+        Host(final int number) {
+            this.number = number;
+        }
+
+        @Override
+        public int[] groups() {
+            return machines.keySet().stream().mapToInt(id -> id).toArray();
+        }
+
+        @Override
+        public boolean leads(final int groupId) {
+            return (groupId + leaderTurn + number) % KEEPERS != 0;
+        }
+
+        @Override
+        public Range range(final int groupId) {
+            return machines.get(groupId) instanceof WatchedRange machine ? machine.range : null;
+        }
+
+        @Override
+        public CompletableFuture<?> remove(final int groupId) {
+            overseer.judge.require(
+                    !overseer.serving().containsKey(groupId),
+                    Invariant.ONE_OWNER,
+                    () -> "a serving group is removed: " + groupId);
+            machines.remove(groupId);
+            return Futures.done();
+        }
+    }
+
+    private final class Entry implements CommittedCommand {
+        private final long entryIndex = ++index;
+        private final UnsafeBuffer buffer;
+
+        Entry(final byte[] command) {
+            buffer = new UnsafeBuffer(command);
+        }
+
+        @Override
+        public long index() {
+            return entryIndex;
+        }
+
+        @Override
+        public long term() {
+            return 1;
+        }
+
+        @Override
+        public long sessionId() {
+            return 1;
+        }
+
+        @Override
+        public long timeMs() {
+            return (scheduler.nowNs() / MILLI_NS + clockOffsetMs) / 100 * 100;
+        }
+
+        @Override
+        public DirectBuffer buffer() {
+            return buffer;
+        }
+
+        @Override
+        public int offset() {
+            return 0;
+        }
+
+        @Override
+        public int length() {
+            return buffer.capacity();
+        }
+
+        @Override
+        public void split(final int groupId, final StateMachine part, final long... timerIds) {
+            overseer.judge.require(
+                    machines.put(groupId, part) == null, Invariant.ONE_OWNER, () -> "an id is used again: " + groupId);
+        }
+    }
+
+    /** The process of a client or a keeper. */
+    private final class Program implements Groups {
+        private int faultFactor = 1;
+        private boolean isDead;
+        private long pausedUntilNs;
+
+        private long delayNs() {
+            return random.exponential(random.happens(faultShare) ? 700 * MILLI_NS : MILLI_NS);
+        }
+
+        private void deliver(final long delayNs, final Runnable event) {
+            scheduler.after(delayNs, () -> {
+                if (scheduler.nowNs() < pausedUntilNs) {
+                    deliver(pausedUntilNs - scheduler.nowNs(), event);
+                } else if (!isDead) {
+                    event.run();
+                }
+            });
+        }
+
+        private CompletableFuture<byte[]> send(
+                final int groupId, final BiConsumer<StateMachine, ResponseWriter> request) {
+            final CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            if (random.happens(faultShare / 8)) {
+                deliver(delayNs(), () -> answer.completeExceptionally(new NoLeaderException("lost")));
+                return answer;
+            }
+            scheduler.after(delayNs(), () -> {
+                final StateMachine machine = machines.get(groupId);
+                final byte[] response = machine == null ? null : Answer.of(writer -> request.accept(machine, writer));
+                deliver(delayNs(), () -> {
+                    if (response == null) {
+                        answer.completeExceptionally(new UnknownGroupException("removed"));
+                    } else {
+                        answer.complete(response);
+                    }
+                });
+            });
+            return answer;
+        }
+
+        @Override
+        public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
+            final BiConsumer<StateMachine, ResponseWriter> request =
+                    (machine, writer) -> machine.apply(new Entry(command), writer);
+            if (!random.happens(faultShare * faultFactor)) {
+                return send(groupId, request);
+            }
+            // The command may be applied long after its sender has given up.
+            scheduler.after(
+                    random.happens(0.5) ? 0 : random.exponential(random.happens(0.5) ? 5 * MILLI_NS : 1_500 * MILLI_NS),
+                    () -> Futures.ignore(send(groupId, request)));
+            return pause(delayNs()).thenApply(none -> {
+                throw new IndeterminateOutcomeException("no answer");
+            });
+        }
+
+        @Override
+        public CompletableFuture<byte[]> query(final int groupId, final byte[] query) {
+            return send(groupId, (machine, writer) -> machine.query(new UnsafeBuffer(query), 0, query.length, writer));
+        }
+
+        @Override
+        public void forget(final int groupId) {}
+
+        @Override
+        public CompletableFuture<Void> pause(final long durationNs) {
+            final CompletableFuture<Void> pause = new CompletableFuture<>();
+            deliver(durationNs, () -> pause.complete(null));
+            return pause;
+        }
+
+        @Override
+        public long timeoutNs() {
+            return 5_000 * MILLI_NS;
+        }
+
+        @Override
+        public long nanoTime() {
+            return scheduler.nowNs();
+        }
+
+        @Override
+        public long random() {
+            return random.nextLong() & Long.MAX_VALUE;
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.balsa.ranges.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.ranges.LimitExceededException;
+import io.balsa.ranges.client.Futures;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Runs the {@link ModelRun}. {@code -Dbalsa.seed=N} repeats one run, and {@code -Dbalsa.runs=N} tries more. */
+class ModelTest {
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+
+    @Test
+    void shouldKeepAllInvariantsUnderFaults() {
+        final Map<String, Integer> counts = Runs.each(ModelTest.class, 4, 100, seed -> {
+            final ModelRun run = new ModelRun(seed);
+            run.run();
+            return run.overseer;
+        });
+
+        assertThat(counts)
+                .containsKeys(
+                        "splits",
+                        "merges",
+                        "snapshots",
+                        "settled",
+                        "finished by a keeper",
+                        "reads LOCKED",
+                        "commands CONFLICT");
+    }
+
+    @Test
+    void shouldRepeatARunExactly() {
+        final List<ModelRun> runs = List.of(new ModelRun(1), new ModelRun(1));
+
+        runs.forEach(ModelRun::run);
+
+        assertThat(runs.get(0).scheduler().hash())
+                .isEqualTo(runs.get(1).scheduler().hash());
+    }
+
+    @Test
+    void shouldLetASlowFunctionWinAHotKey() {
+        final ModelRun run = new ModelRun(1);
+        for (int i = 0; i < 12; i++) {
+            final Caller quick = run.caller(1 + i % 3);
+            Futures.ignore(Futures.repeat(() -> quick.update(0).thenApply(none -> true)));
+        }
+
+        final CompletableFuture<?> slow = run.caller(0).update(SECOND_NS);
+        run.scheduler().runUntil(8 * SECOND_NS);
+
+        assertThat(slow).isCompleted();
+        assertThat(run.overseer.counts().get("commits")).isGreaterThan(100);
+    }
+
+    @Test
+    void shouldRefuseAFunctionThatTakesTooLongAtItsFirstRun() {
+        final ModelRun run = new ModelRun(1);
+
+        final CompletableFuture<?> slow = run.caller(0).update(5 * SECOND_NS + 1_000_000);
+        run.scheduler().runUntil(6 * SECOND_NS);
+
+        assertThat(slow).isDone();
+        assertThatThrownBy(slow::join)
+                .hasCauseInstanceOf(LimitExceededException.class)
+                .hasMessageContaining("takes too long");
+    }
+
+    /** The client dies at each step of its commit. All times are simulated. */
+    @Test
+    void shouldFreeTheKeysOfADeadClientWithinTwoSeconds() {
+        int blocked = 0;
+        for (long killNs = 0; killNs < 20_000_000; killNs += 500_000) {
+            final ModelRun run = new ModelRun(1);
+            Futures.ignore(run.caller(0).update(0));
+            run.scheduler().runUntil(killNs);
+            run.start(0);
+
+            final CompletableFuture<?> next = run.caller(1).update(0);
+            run.scheduler().runUntil(SECOND_NS / 2);
+            blocked += next.isDone() ? 0 : 1;
+            run.scheduler().runUntil(2 * SECOND_NS);
+
+            assertThat(next).isCompleted();
+        }
+        assertThat(blocked).isPositive();
+    }
+}

@@ -1,0 +1,166 @@
+package io.balsa.ranges.simulation;
+
+import io.balsa.ranges.protocol.Change;
+import io.balsa.ranges.protocol.Commit;
+import io.balsa.ranges.protocol.Id;
+import io.balsa.ranges.protocol.In;
+import io.balsa.ranges.protocol.RegisterOperation;
+import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.range.Head;
+import io.balsa.ranges.range.MemoryRows;
+import io.balsa.ranges.range.Range;
+import io.balsa.simulation.SimScheduler;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Sees each command when its first replica applies it, and so knows the newest state of every group. */
+final class Overseer {
+    /** A little less than the register keeps a pin. */
+    private static final long PIN_MS = 59_000;
+
+    private record Applied(int groupId, long index) {}
+
+    private record State(Head head, Set<Id> locks, int claims) {}
+
+    final Judge judge;
+    final SerialStore store;
+
+    private final Map<Applied, Integer> responseHashes = new HashMap<>();
+    private final Map<Integer, State> ranges = new TreeMap<>();
+    private final Map<Id, Long> pinnedAtMs = new HashMap<>();
+    private final Set<Id> records = new HashSet<>();
+    private final Set<Long> changes = new HashSet<>();
+    private final Map<String, Integer> counts = new TreeMap<>();
+    private long horizon;
+
+    Overseer(final SimScheduler scheduler) {
+        judge = new Judge(scheduler);
+        store = new SerialStore(judge);
+    }
+
+    void count(final String event) {
+        counts.merge(event, 1, Integer::sum);
+    }
+
+    Map<String, Integer> counts() {
+        return counts;
+    }
+
+    /** Returns whether no replica has applied this command before. */
+    boolean isFirst(final int groupId, final long index, final byte[] response, final Object state) {
+        final int hash = Objects.hash(Arrays.hashCode(response), state);
+        final Integer earlier = responseHashes.putIfAbsent(new Applied(groupId, index), hash);
+        judge.require(
+                earlier == null || earlier == hash,
+                Invariant.SOUND,
+                () -> "group=" + groupId + " differs at index=" + index);
+        return earlier == null;
+    }
+
+    void onRange(final int groupId, final Range range, final MemoryRows rows) {
+        final Head head = range.head();
+        judge.require(
+                head.bytes() == rows.dataBytes() && head.liveBytes() >= 0 && head.oldBytes() >= 0,
+                Invariant.SOUND,
+                () -> "group=" + groupId + " has " + rows.dataBytes() + " bytes, but " + head);
+        judge.require(
+                head.horizon() <= horizon, Invariant.HORIZON, () -> "the register's is " + horizon + ", but " + head);
+        final State before = ranges.put(
+                groupId,
+                new State(
+                        head,
+                        range.locks().locks().stream()
+                                .map(held -> held.lock().id())
+                                .collect(Collectors.toSet()),
+                        range.locks().claims().size()));
+        if (before == null || !before.head.span().equals(head.span()) || before.head.isFrozen() != head.isFrozen()) {
+            count(before == null ? "splits" : head.isFrozen() ? "merges" : "new bounds");
+            serving()
+                    .forEach((otherId, span) -> judge.require(
+                            otherId == groupId
+                                    || head.isFrozen()
+                                    || span.within(head.span()).isEmpty(),
+                            Invariant.ONE_OWNER,
+                            () -> "group=" + otherId + " has " + span + ", and group=" + groupId + " has "
+                                    + head.span()));
+        }
+    }
+
+    Map<Integer, Span> serving() {
+        final Map<Integer, Span> spans = new TreeMap<>();
+        ranges.forEach((groupId, state) ->
+                spans.compute(groupId, (id, none) -> state.head.isFrozen() ? null : state.head.span()));
+        return spans;
+    }
+
+    void onRegister(final In request, final In response, final long timeMs) {
+        switch (RegisterOperation.read(request)) {
+            case COMMIT -> {
+                final Id id = request.id();
+                final long version = response.number();
+                request.list(In::span);
+                request.list(In::id).forEach(this::onRecordDeleted);
+                count(version == Commit.NONE ? "refused commits" : "commits");
+                if (version != Commit.NONE) {
+                    records.add(id);
+                    store.onCommitted(id, version);
+                }
+            }
+            case RELEASE -> request.list(In::id).forEach(this::onRecordDeleted);
+            case FINISHED -> {
+                count("finished by a keeper");
+                onRecordDeleted(request.id());
+            }
+            case PIN -> {
+                if (response.flag()) {
+                    onPinned(new Id(response.number(), request.number()), timeMs);
+                }
+            }
+            case UNPIN -> pinnedAtMs.remove(request.id());
+            case HORIZON -> onHorizon(response.number(), timeMs);
+            case BEGIN_SPLIT, BEGIN_MERGE -> response.list(Change::read).forEach(change -> changes.add(change.id()));
+            case END_CHANGE -> changes.remove(request.number());
+            default -> count("settled");
+        }
+    }
+
+    private void onRecordDeleted(final Id id) {
+        records.remove(id);
+        ranges.forEach((groupId, state) -> judge.require(
+                !state.locks.contains(id), Invariant.RECORD, () -> "group=" + groupId + " has a lock of id=" + id));
+    }
+
+    private void onPinned(final Id pin, final long timeMs) {
+        pinnedAtMs.put(pin, timeMs);
+        onHorizon(horizon, timeMs);
+    }
+
+    private void onHorizon(final long version, final long timeMs) {
+        horizon = Math.max(horizon, version);
+        pinnedAtMs.forEach((pin, sinceMs) -> judge.require(
+                horizon <= pin.version() || timeMs - sinceMs > PIN_MS,
+                Invariant.HORIZON,
+                () -> "horizon=" + horizon + ", pin=" + pin));
+    }
+
+    /** Returns what the keepers have still to do, or null. */
+    String unfinished() {
+        if (!records.isEmpty() || !changes.isEmpty()) {
+            return "records=" + records + ", changes=" + changes;
+        }
+        return ranges.entrySet().stream()
+                .filter(range -> !range.getValue().head.isFrozen())
+                .filter(range -> !range.getValue().locks.isEmpty()
+                        || range.getValue().claims > 0
+                        || range.getValue().head.oldBytes() > 0)
+                .map(range -> "group=" + range.getKey() + ": " + range.getValue())
+                .findFirst()
+                .orElse(null);
+    }
+}
