@@ -8,7 +8,11 @@ import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.keeper.Keeper;
 import io.balsa.ranges.keeper.KeeperRules;
+import io.balsa.ranges.protocol.Key;
+import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Route;
+import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.range.Range;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
@@ -17,6 +21,7 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -314,3 +319,4 @@ final class ModelRun {
         }
     }
 }
+
