@@ -247,7 +247,9 @@
           </additionalOptions>
           <sourceFileIncludes>
             <include>io/balsa/backup/ArchiveBackup.java</include>
+            <include>io/balsa/backup/GroupBackups.java</include>
             <include>io/balsa/backup/OfflineBackup.java</include>
+            <include>io/balsa/backup/PartialBackupException.java</include>
             <include>io/balsa/backup/ReplayedState.java</include>
             <include>io/balsa/client/BalsaClient.java</include>
             <include>io/balsa/client/ClientConfig.java</include>

@@ -21,9 +21,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
-/** Sends calls to hosts, and keeps the connections for later calls. Threading: any thread; the calls block. */
-final class HostCalls implements AutoCloseable {
+/** Sends calls to hosts, and keeps the connections for later calls. This class is internal. Threading: any thread; the calls block. */
+public final class HostCalls implements AutoCloseable {
     private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(3);
     private static final long PAUSE_MS = 100;
 
@@ -34,7 +35,7 @@ final class HostCalls implements AutoCloseable {
     /** Without a configured id, the first host decides. Hosts of two clusters must never end up in one plan. */
     private volatile long clusterId;
 
-    HostCalls(final ClientConfig config) {
+    public HostCalls(final ClientConfig config) {
         this.config = config;
         clusterId = config.clusterId();
         timeout = Duration.ofNanos(config.requestTimeoutNs());
@@ -46,7 +47,7 @@ final class HostCalls implements AutoCloseable {
     }
 
     /** @param goneIds hosts that are not reported if they are silent */
-    HostSurvey survey(final int firstId, final int lastId, final Set<Integer> goneIds) {
+    public HostSurvey survey(final int firstId, final int lastId, final Set<Integer> goneIds) {
         final Map<Integer, HostStatus> reports = new TreeMap<>();
         final Map<String, String> silent = new LinkedHashMap<>();
         final Map<String, Integer> expectedIds = new HashMap<>();
@@ -93,7 +94,7 @@ final class HostCalls implements AutoCloseable {
                     List.of());
             final boolean isShort = nextId == firstId && FIRST_ANSWER_TIMEOUT.compareTo(timeout) < 0;
             page = HostPage.decode(
-                    address, bodyOf(address, probe.askHost(call, isShort ? FIRST_ANSWER_TIMEOUT : timeout)));
+                    address, bodyOf(address, probe.askHost(call.encode(), isShort ? FIRST_ANSWER_TIMEOUT : timeout)));
             replicas.addAll(page.replicas());
             nextId = page.replicas().isEmpty()
                     ? Long.MAX_VALUE
@@ -108,6 +109,11 @@ final class HostCalls implements AutoCloseable {
      * host ends a change that makes no progress.
      */
     byte[] change(final HostSurvey survey, final int hostId, final HostCall call) {
+        return send(survey, hostId, call.encode(), () -> {});
+    }
+
+    /** Like {@link #change}, for an encoded call. Runs a task each time the host has not finished yet. */
+    public byte[] send(final HostSurvey survey, final int hostId, final byte[] call, final Runnable onDelay) {
         final String address = addressOf(survey, hostId);
         final Queue<StatusProbe> probes = idle.computeIfAbsent(address, any -> new ConcurrentLinkedQueue<>());
         final StatusProbe probe = Objects.requireNonNullElseGet(probes.poll(), () -> open(address));
@@ -122,6 +128,7 @@ final class HostCalls implements AutoCloseable {
                 answer = probe.askHost(call, timeout);
             }
             while (answer.status() == ResponseStatus.CHANGE_DELAYED) {
+                onDelay.run();
                 pause();
                 answer = probe.askHost(call, timeout);
             }
@@ -131,7 +138,7 @@ final class HostCalls implements AutoCloseable {
         }
     }
 
-    static String addressOf(final HostSurvey survey, final int hostId) {
+    public static String addressOf(final HostSurvey survey, final int hostId) {
         final HostStatus host = survey.hosts().get(hostId);
         if (host == null) {
             throw new ClientException("the host does not answer: host=" + hostId + ", hosts found="
@@ -154,8 +161,23 @@ final class HostCalls implements AutoCloseable {
         return probe;
     }
 
+    /** Opens a probe that the caller must close. Without credentials, it has those of the settings. */
+    public StatusProbe probe(final String address, final byte @Nullable [] credentials) {
+        final StatusProbe probe = open(address);
+        probe.credentials(credentials == null ? config.credentials() : credentials);
+        return probe;
+    }
+
+    public Duration timeout() {
+        return timeout;
+    }
+
     static void pause() {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
+        pause(PAUSE_MS);
+    }
+
+    public static void pause(final long pauseMs) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
         checkInterrupt();
     }
 

@@ -5,7 +5,6 @@ import io.balsa.client.connection.MessageReader;
 import io.balsa.client.connection.NodeConnection;
 import io.balsa.client.connection.Welcome;
 import io.balsa.client.connection.WrongPort;
-import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.ClientFrame;
@@ -213,11 +212,11 @@ public final class StatusProbe implements AutoCloseable {
         return foundClusterId;
     }
 
-    HostDesk.Answer askHost(final HostCall call, final Duration timeout) {
+    HostDesk.Answer askHost(final byte[] call, final Duration timeout) {
         hostAnswer = null;
         ask(
                 timeout,
-                () -> encoder.hostRequest(connection.sendBuffer(), CORRELATION_ID, call.encode()),
+                () -> encoder.hostRequest(connection.sendBuffer(), CORRELATION_ID, call),
                 () -> hostAnswer != null);
         return Objects.requireNonNull(hostAnswer);
     }

@@ -1,5 +1,6 @@
 package io.balsa.snapshot;
 
+import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.SessionOpenPayload;
 import io.balsa.codec.StoredRecord;
 import io.balsa.consensus.membership.Membership;
@@ -120,6 +121,18 @@ public final class SnapshotCopy {
             final StorageIdentity owner,
             final Membership membership,
             final LongConsumer progress) {
+        return adopt(disk, from, dataDirectory, owner, membership, 0, progress);
+    }
+
+    /** Like the other {@code adopt}, but raises the index of the copy to {@code leastIndex}, as if entries without effect had followed. */
+    public static SnapshotFile adopt(
+            final Disk disk,
+            final Path from,
+            final Path dataDirectory,
+            final StorageIdentity owner,
+            final Membership membership,
+            final long leastIndex,
+            final LongConsumer progress) {
         final Path directory = dataDirectory.resolve(SnapshotStore.DIRECTORY);
         try (SnapshotReader reader = SnapshotReader.open(disk, from)) {
             disk.createDirectories(directory);
@@ -128,7 +141,8 @@ public final class SnapshotCopy {
             // Always store a limit for the size of responses. All members of the new cluster then use this limit,
             // even if their own settings differ.
             final int limit = old.maxResponseBytes() == 0 ? SessionOpenPayload.FIRST_LIMIT : old.maxResponseBytes();
-            final SnapshotHead head = new SnapshotHead(owner, 1, old.index(), old.term(), membership, old.chunkLength())
+            final SnapshotHead head = new SnapshotHead(
+                            owner, 1, Math.max(old.index(), leastIndex), old.term(), membership, old.chunkLength())
                     .with(limit, old.commandVersion());
             final Path to = directory.resolve(SnapshotNames.name(head.index(), head.term()) + SnapshotNames.SNAPSHOT);
             if (!old.hasFiles()) {
@@ -262,8 +276,11 @@ public final class SnapshotCopy {
             final int length = reader.partLength(number);
             final DirectBuffer part = reader.part(number);
             found.add(ChunkLayout.checksum(part));
-            written.add(ChunkLayout.checksum(part));
             chunk.putBytes(0, part, 0, length);
+            if (head.index() != reader.head().index()) {
+                ChunkLayout.seal(chunk, ChunkLayout.length(chunk), length, number, head, new FrameChecksum());
+            }
+            written.add(ChunkLayout.checksum(chunk));
             file.write(position, bytes.clear().limit(length));
             position += length;
             progress.accept(length);
@@ -274,7 +291,8 @@ public final class SnapshotCopy {
         }
         reader.requireChecksum(found.value());
         final SnapshotEnd end = reader.end();
-        new SnapshotEnd(end.index(), end.term(), end.chunkCount(), written.value(), end.contentLength()).encode(record);
+        new SnapshotEnd(head.index(), end.term(), end.chunkCount(), written.value(), end.contentLength())
+                .encode(record);
         file.write(position, record.bytes());
         if (packsFiles) {
             appendPieces(reader, 0, reader.openFiles().pieceCount(), file, progress);

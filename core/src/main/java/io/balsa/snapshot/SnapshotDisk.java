@@ -55,7 +55,8 @@ public final class SnapshotDisk {
         return groupFolders.contains(groupDirectory);
     }
 
-    synchronized void onFolderCreated(final Path groupDirectory) {
+    /** Announces the folder of a group, so that its next store reads it. */
+    public synchronized void onFolderCreated(final Path groupDirectory) {
         if (groupFolders != null) {
             groupFolders.add(groupDirectory);
         }

@@ -181,10 +181,44 @@ class HostToolsTest {
             final String create = "create --to ROOT/all --at " + hosts.clientAddresses();
 
             backup(2, create + " --group 7 --without 1");
-            backup(1, create + " --all-groups --without 1");
+            backup(1, create.replace("all", "unsure") + " --all-groups --without 1");
+            backup(1, "verify ROOT/unsure");
             backup(0, create + " --all-groups --without 1,2,3");
         }
         assertThat(root.resolve("all/groups.txt")).content().matches("7 [0-9a-f]{64}\nend\n");
+    }
+
+    @Test
+    void shouldSaveTheOtherGroupsWhenOneHasStopped() {
+        try (TestHosts hosts = start("old", 2, config -> config.adminUsers("*"))) {
+            fill(hosts, 1);
+            hosts.create(IntStream.of(9), 1, 2);
+            hosts.leader(9);
+            backup(0, "create --group 9 --to ROOT/earlier --at " + hosts.clientAddresses());
+            hosts.stop(2);
+            Spin.until(() -> hosts.host(1).group(9).status().leaderId() == 0);
+            backup(1, "create --all-groups --without 2 --to ROOT/all --at " + hosts.clientAddresses());
+            assertThat(errors.toString()).contains("not saved: groups [9]: no leader");
+            backup(1, "recover-group --group 1 --yes --to ROOT/needless --at " + hosts.clientAddresses());
+            backup(0, "recover-group --group 9 --yes --to ROOT/nine --at " + hosts.clientAddresses());
+            assertThat(errors.toString()).contains("needs no recovery", "MAY BE LOST");
+        }
+        backup(1, "verify --json ROOT/all");
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .contains("partial: ", "lacks groups [9]", "\"missingGroups\":[9]");
+        backup(1, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
+        backup(1, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1 --group 9");
+        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1 --partial");
+
+        try (TestHosts hosts = start("new", 1, config -> config.clusterId(46).adminUsers("*"))) {
+            final String at = " --at " + hosts.clientAddresses();
+            backup(2, "restore-group ROOT/nine --group 9" + at);
+            backup(0, "restore-group ROOT/nine --group 9 --on 1" + at);
+            backup(1, "restore-group ROOT/all --group 2" + at);
+            backup(0, "restore-group ROOT/all --group 2 --replace" + at);
+            assertThat(hosts.host(1).groups()).containsExactly(0, 1, 2, 3, 4, 5, 9);
+            IntStream.range(0, GROUPS).forEach(id -> check(hosts, id));
+        }
     }
 
     @Test

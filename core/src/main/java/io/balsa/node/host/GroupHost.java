@@ -36,6 +36,7 @@ public final class GroupHost {
     private final ParkUntil workerIdle = new ParkUntil(tasks::isPending, () -> ParkUntil.USUAL_NS);
     private final Host host;
     private final Groups groups;
+    private final RestoreDesk restores;
     private final RemoteAdmin desk;
     private final List<Metric> metrics;
     /** Null when the groups are open. */
@@ -80,7 +81,8 @@ public final class GroupHost {
             }
             openPorts();
             final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));
-            desk = new RemoteAdmin(config, groups, process, environment.clock());
+            restores = resources.add(new RestoreDesk(host, groups.restores()));
+            desk = new RemoteAdmin(config, groups, restores, process, environment.clock());
             PlacementSurroundings.connect(host, loops.get(0), tasks, desk);
             host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);
@@ -171,6 +173,7 @@ public final class GroupHost {
 
         @Override
         public int doWork() throws Exception {
+            restores.expire();
             return tasks.doWork() + groups.deleteFolders();
         }
     }

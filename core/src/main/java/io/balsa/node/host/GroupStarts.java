@@ -1,6 +1,7 @@
 package io.balsa.node.host;
 
 import io.balsa.apply.disk.DiskState;
+import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.ReplicaStorage;
@@ -16,7 +17,9 @@ import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import org.agrona.CloseHelper;
@@ -54,14 +57,35 @@ final class GroupStarts {
 
     /** May block. */
     void createMachine(final HostedGroup group) {
-        group.onMachine(machines.apply(group.id));
+        group.onMachine(newMachine(group.id));
         opened.put(group.id, group);
+    }
+
+    /** May block. The caller must close the result. */
+    StateMachine newMachine(final int groupId) {
+        return machines.apply(groupId);
+    }
+
+    /** Makes a folder that has a first snapshot the folder of a new group. May block. */
+    void moveFolder(final Path from, final Path groupFolder) {
+        final Disk disk = host.environment().disk();
+        try {
+            disk.rename(from, groupFolder);
+            disk.syncDirectory(Objects.requireNonNull(groupFolder.getParent()));
+        } catch (final IOException e) {
+            throw StorageException.of("the folder of a group cannot be created", groupFolder, e);
+        }
+        snapshotDisk.onFolderCreated(groupFolder);
+    }
+
+    /** May block. */
+    SnapshotStore openSnapshots(final ReplicaStorage storage, final long baseIndex) {
+        return SnapshotStore.open(snapshotDisk, storage.directory(), storage.snapshotSlot(), baseIndex);
     }
 
     /** May block. */
     OpenFolder openFolder(final HostedGroup group, final ReplicaStorage storage, final long baseIndex) {
-        final SnapshotStore snapshots =
-                SnapshotStore.open(snapshotDisk, storage.directory(), storage.snapshotSlot(), baseIndex);
+        final SnapshotStore snapshots = openSnapshots(storage, baseIndex);
         if (!(group.machine() instanceof DiskStateMachine machine)) {
             return new OpenFolder(snapshots, null);
         }

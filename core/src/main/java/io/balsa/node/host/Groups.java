@@ -110,6 +110,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         }
     }
 
+    GroupRestores restores() {
+        return new GroupRestores(this, starts, folders);
+    }
+
     int loopNumberOf(final int groupId) {
         return earlierLoops.getOrDefault(groupId, groupId % loops.size());
     }
@@ -179,15 +183,16 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return Membership.ofVoters(memberIds);
     }
 
-    private CompletableFuture<Void> add(
-            final int groupId, final Membership members, final boolean isJoin, final long origin) {
+    /** Only inside an operation of the group. */
+    CompletableFuture<Void> add(final int groupId, final Membership members, final boolean isJoin, final long origin) {
         final HostedGroup known = listed.get(groupId);
         if (known != null) {
             checkSame(known, members);
             return CompletableFuture.completedFuture(null);
         }
         final GroupLoop loop = loopOf(groupId);
-        final boolean reusesId = loop.log().isDissolved(groupId);
+        final boolean reusesId = loop.log().isDissolved(groupId)
+                || Origin.replaces(origin, loop.log().originOf(groupId));
         if (reusesId && (origin == 0 || origin == loop.log().originOf(groupId))) {
             throw new IllegalStateException(
                     "the group was removed from all hosts: groupId=" + groupId + "; choose another id");
@@ -241,6 +246,15 @@ public final class Groups implements GroupAdmin, AutoCloseable {
      */
     CompletableFuture<Void> add(
             final HostedGroup group, final @Nullable NewGroup split, final Supplier<ReplicaStorage> store) {
+        return add(group, split, store, Runnable::run);
+    }
+
+    /** @param loader loads the first snapshot, and may block for that unless it runs the task on the loop */
+    CompletableFuture<Void> add(
+            final HostedGroup group,
+            final @Nullable NewGroup split,
+            final Supplier<ReplicaStorage> store,
+            final Executor loader) {
         return CompletableFuture.runAsync(
                         () -> reporting("the factory of state machines", group, () -> starts.createMachine(group)),
                         worker)
@@ -249,26 +263,34 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                             if (!group.loop.log().contains(group.id)) {
                                 checkRoom(group.loop, group.id);
                             }
-                            return open(group, store.get(), split);
+                            return open(group, store.get(), split, loader);
                         },
                         group.loop)
                 .exceptionallyComposeAsync(error -> abandon(group, GroupOperations.causeOf(error)), group.loop);
     }
 
     private CompletableFuture<Void> open(
-            final HostedGroup group, final ReplicaStorage storage, final @Nullable NewGroup split) {
+            final HostedGroup group,
+            final ReplicaStorage storage,
+            final @Nullable NewGroup split,
+            final Executor loader) {
         group.onStored(storage);
         final long baseIndex = storage.log().baseIndex();
         return group.loop
                 .whenDurable()
                 .thenApplyAsync(none -> starts.openFolder(group, storage, baseIndex), worker)
-                .thenApplyAsync(
+                .thenComposeAsync(
                         folder -> {
                             final StartingState state = starts.prepare(group, storage, folder, split);
-                            state.load();
-                            final Runnable serve = starts.start(group, state, split);
-                            listed.put(group.id, group);
-                            return serve;
+                            final Supplier<Runnable> start = () -> {
+                                final Runnable serve = starts.start(group, state, split);
+                                listed.put(group.id, group);
+                                return serve;
+                            };
+                            final CompletableFuture<Void> loaded = CompletableFuture.runAsync(state::load, loader);
+                            return loaded.isDone()
+                                    ? loaded.thenApply(none -> start.get())
+                                    : loaded.thenApplyAsync(none -> start.get(), group.loop);
                         },
                         group.loop)
                 .thenAcceptAsync(Runnable::run, loops.get(0))
@@ -376,12 +398,13 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                         loop);
     }
 
-    private CompletableFuture<Void> delete(final HostedGroup group) {
+    /** Only inside an operation of the group. */
+    CompletableFuture<Void> delete(final HostedGroup group) {
         return withdraw(group, group.loop.stop(group)).thenCompose(none -> bury(group));
     }
 
     /** Sends the clients of a stopped replica away, and waits until the other threads have released it. */
-    private CompletableFuture<Void> withdraw(final HostedGroup group, final CompletableFuture<Void> released) {
+    CompletableFuture<Void> withdraw(final HostedGroup group, final CompletableFuture<Void> released) {
         return CompletableFuture.runAsync(() -> host.clientPort().removeGroup(group.id), loops.get(0))
                 .thenCompose(none -> released);
     }

@@ -6,6 +6,7 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk;
 import io.balsa.client.hosts.HostPage;
+import io.balsa.client.hosts.RestoreCall;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
@@ -41,15 +42,22 @@ final class RemoteAdmin implements HostDesk {
 
     private final NodeConfig config;
     private final Groups groups;
+    private final RestoreDesk restores;
     private final NodeStatus process;
     private final NanoClock clock;
     private final long startNs;
     private @Nullable Placement placement;
 
     /** @param process provides the figures that belong to no group */
-    RemoteAdmin(final NodeConfig config, final Groups groups, final NodeStatus process, final NanoClock clock) {
+    RemoteAdmin(
+            final NodeConfig config,
+            final Groups groups,
+            final RestoreDesk restores,
+            final NodeStatus process,
+            final NanoClock clock) {
         this.config = config;
         this.groups = groups;
+        this.restores = restores;
         this.process = process;
         this.clock = clock;
         startNs = clock.nanoTime();
@@ -84,16 +92,21 @@ final class RemoteAdmin implements HostDesk {
     @Override
     public CompletableFuture<Answer> answer(final String user, final byte[] call, final int maxBytes) {
         return CompletableFuture.completedFuture(call)
-                .thenCompose(bytes -> begin(user, HostCall.decode(bytes), maxBytes))
+                .thenCompose(bytes -> begin(user, bytes, maxBytes))
                 .exceptionally(error -> Answer.of(
                         ResponseStatus.QUERY_FAILED,
                         String.valueOf(GroupOperations.causeOf(error).getMessage())));
     }
 
-    private CompletableFuture<Answer> begin(final String user, final HostCall call, final int maxBytes) {
-        if (call.operation() != HostCall.Operation.LIST
-                && !config.adminUsers().contains(user)
-                && !config.adminUsers().contains("*")) {
+    private CompletableFuture<Answer> begin(final String user, final byte[] bytes, final int maxBytes) {
+        final boolean isAdministrator =
+                config.adminUsers().contains(user) || config.adminUsers().contains("*");
+        final RestoreCall restore = RestoreCall.decode(bytes);
+        if (restore != null && isAdministrator) {
+            return restores.answer(user, restore, maxBytes);
+        }
+        final HostCall call = restore == null ? HostCall.decode(bytes) : null;
+        if (call == null || (call.operation() != HostCall.Operation.LIST && !isAdministrator)) {
             return CompletableFuture.completedFuture(Answer.of(
                     ResponseStatus.CHANGE_REFUSED,
                     "this client may not change the groups of the host: user=" + (user.isEmpty() ? "none" : user)

@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * <p>Threading: the consensus duty cycle.
  */
-final class PastSplits {
+public final class PastSplits {
     /** Covers all splits, until a replica that has joined or has lost entries knows what is committed. */
     private static final long UNKNOWN = Long.MAX_VALUE;
 
@@ -32,13 +32,19 @@ final class PastSplits {
         this.nodeId = nodeId;
         this.raft = raft;
         this.state = state;
-        final Map<Integer, Long> stored = state.readPeers(damaged -> {});
-        untilIndex = stored.getOrDefault(nodeId, 0L);
-        // Older releases have only the first index, and raise it with each split.
-        completeIndex = stored.getOrDefault(COMPLETE_ID, untilIndex == UNKNOWN ? 0 : untilIndex);
+        untilIndex = state.readPeers(damaged -> {}).getOrDefault(nodeId, 0L);
+        completeIndex = completeIndexIn(state, nodeId);
         if (raft.lastIndex() == 0 && !raft.membership().contains(nodeId)) {
             store(UNKNOWN);
         }
+    }
+
+    /** Returns the stored index up to which all splits are complete. */
+    public static long completeIndexIn(final ReplicaState state, final int nodeId) {
+        final Map<Integer, Long> stored = state.readPeers(damaged -> {});
+        final long first = stored.getOrDefault(nodeId, 0L);
+        // Older releases have only the first index, and raise it with each split.
+        return stored.getOrDefault(COMPLETE_ID, first == UNKNOWN ? 0 : first);
     }
 
     /** Called in each turn, so the record that clears the loss mark already has {@link #UNKNOWN}. */

@@ -2,8 +2,10 @@ package io.balsa.node.restore;
 
 import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ChildGroup;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
+import io.balsa.apply.Splits;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.client.EgressRing;
@@ -144,6 +146,18 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
         return apply.state().timeMs();
     }
 
+    Splits splits() {
+        return apply.splits();
+    }
+
+    /** Discards the part that the last entry has handed to a new group. */
+    void endSplit(final ChildGroup child) {
+        splits().onSettled(child);
+        while (splits().isUnderWay()) {
+            apply.doWork();
+        }
+    }
+
     /** Answers a query. An exception of the state machine is passed on. */
     public byte[] query(final byte[] query) {
         final ResponseBuffer answer = response == null ? new ResponseBuffer(1) : response;
@@ -190,7 +204,7 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(apply::onClose, () -> {
+        CloseHelper.closeAll(apply.splits()::discard, apply::onClose, () -> {
             if (workFolder != null) {
                 Folders.delete(disk, workFolder);
             }

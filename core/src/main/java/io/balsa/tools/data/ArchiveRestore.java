@@ -2,6 +2,7 @@ package io.balsa.tools.data;
 
 import io.balsa.archive.ArchiveReport;
 import io.balsa.backup.ArchiveBackup;
+import io.balsa.backup.ReadingProgress;
 import io.balsa.backup.ReplayedState;
 import io.balsa.disk.Disk;
 import io.balsa.node.NodeRestore;
@@ -11,7 +12,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.function.Function;
-import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +45,7 @@ final class ArchiveRestore {
             machineName = machine.getClass().getName();
             stepMs = machine instanceof TimedStateMachine timed ? timed.timeStepMs() : 0;
         }
-        archive = ArchiveBackup.of(disk, directory, new ReadingProgress(err, SystemNanoClock.INSTANCE));
+        archive = ArchiveBackup.of(disk, directory, new ReadingProgress(err::println));
         for (final ArchiveReport node : archive.nodes()) {
             NodeRestore.requireNewCluster(node.owner().clusterId(), clusterId);
             final String stateMachine = node.owner().stateMachine();

@@ -2,11 +2,15 @@ package io.balsa.tools.data;
 
 import io.balsa.archive.ArchiveReport;
 import io.balsa.backup.ArchiveBackup;
-import io.balsa.backup.BackupSplits;
+import io.balsa.backup.ClusterBackup;
+import io.balsa.backup.GroupBackups;
+import io.balsa.backup.GroupSet;
 import io.balsa.backup.OfflineBackup;
+import io.balsa.backup.PartialBackupException;
+import io.balsa.backup.ReadingProgress;
 import io.balsa.backup.ReplayedState;
 import io.balsa.client.ClientConfig;
-import io.balsa.client.HostAdmin;
+import io.balsa.client.StatusProbe;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.PathText;
@@ -28,7 +32,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
-import org.agrona.concurrent.SystemNanoClock;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -56,6 +61,7 @@ import picocli.CommandLine.Spec;
 public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
     private static final String SOURCE =
             "A backup file or folder, an archive, a snapshot of etcd, or the file member/snap/db of etcd."
                     + " For an archive, give the folder from the setting archive.dir, or one node's folder inside it.";
@@ -119,7 +125,11 @@ public final class BackupProgram {
                     final long timeoutSeconds,
             @Option(names = "--group", paramLabel = "ID", description = "Back up this group of hosts with many groups.")
                     final @Nullable Integer groupId,
-            @Option(names = "--all-groups", description = "Back up all groups of the hosts. FILE is then a new folder.")
+            @Option(
+                            names = "--all-groups",
+                            description =
+                                    "Back up all groups of the hosts. FILE is then a new folder. If a group does not answer, the others are still"
+                                            + " saved, and the exit code is 1.")
                     final boolean allGroups,
             @Option(
                             names = "--without",
@@ -146,21 +156,32 @@ public final class BackupProgram {
                 : new LocalClusters.Cluster(ANY_CLUSTER, addresses);
         final String nodes = cluster.clientAddresses();
         final long clusterId = cluster.id();
+        final IntFunction<byte[]> credentials = id -> user.credentials(ClientConfig.builder()
+                .members(nodes)
+                .clusterId(clusterId)
+                .group(id)
+                .build());
+        final ClientConfig config =
+                ClientConfig.builder().members(nodes).clusterId(clusterId).build();
         if (allGroups) {
-            final HostAdmin hosts = HostAdmin.of(
-                    ClientConfig.builder().members(nodes).clusterId(clusterId).build());
-            final HostsBackup.Copy copy = (id, at, part) -> {
-                new ClusterBackup(disk, user, err, id, GroupSet::asPart).create(at, clusterId, part, timeout);
-                return BackupSplits.childIds(disk, part);
-            };
-            new HostsBackup(disk, () -> goneIds == null ? hosts.survey() : hosts.surveyWithout(goneIds), copy, err)
-                    .create(file);
-            print("backup", file, GroupSet.verify(disk, file, err));
-        } else {
-            print(
-                    "backup",
-                    new ClusterBackup(disk, user, err, groupId, head -> head).create(nodes, clusterId, file, timeout));
+            try {
+                GroupBackups.of(config, err::println)
+                        .create(file, timeout, credentials::apply, goneIds == null ? new int[0] : goneIds);
+            } catch (final PartialBackupException e) {
+                err.println(e.getMessage());
+            }
+            return report("backup", file);
         }
+        final byte[] token = groupId == null ? user.credentials(config) : credentials.apply(groupId);
+        final Function<String, StatusProbe> probes = address -> {
+            final StatusProbe probe = StatusProbe.of(address, clusterId);
+            probe.credentials(token);
+            return probe;
+        };
+        print(
+                "backup",
+                new ClusterBackup(disk, probes, err::println, groupId, LEADER_TIMEOUT)
+                        .create(nodes, file, head -> head, timeout));
         return CommandLine.ExitCode.OK;
     }
 
@@ -215,8 +236,8 @@ public final class BackupProgram {
         try (ReplayedState state = backup.replay(service::newStateMachine, lastIndex, lastMs)) {
             final LossList losses = new LossList(new EntryText(service), backup, state, limit);
             losses.lines().forEach(spec.commandLine().getErr()::println);
-            if (!isConfirmed) {
-                confirm();
+            if (!isConfirmed && !confirm()) {
+                throw new ClusterException("not confirmed, so nothing was written; type yes, or add --yes in a script");
             }
             final SnapshotFile created = state.write(file);
             out.println(asJson ? Json.line(Json.of(created, losses)) : "backup: " + description(created));
@@ -224,29 +245,80 @@ public final class BackupProgram {
         return CommandLine.ExitCode.OK;
     }
 
-    private void confirm() {
+    @Command(
+            name = "recover-group",
+            description = "Back up a group that has lost its majority, from the best replica on the running hosts. The"
+                    + " command says what may be lost, and asks for confirmation. Then use restore-group --replace.")
+    void recoverGroup(
+            @Mixin final GroupOnHosts group,
+            @Option(
+                            names = "--to",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "The new backup. An existing file is never replaced.")
+                    final Path to,
+            @Option(names = "--yes", description = "Accept the losses without asking. Use this in scripts.")
+                    final boolean isConfirmed) {
+        final PrintWriter err = spec.commandLine().getErr();
+        print("backup", group.backups(err).recover(group.id, requirePlace(to), warning -> {
+            warning.forEach(err::println);
+            return isConfirmed || confirm();
+        }));
+    }
+
+    @Command(
+            name = "restore-group",
+            description = "Restore one group into running hosts, under its own id or a new one."
+                    + " After an interruption, run this command again.")
+    void restoreGroup(
+            @Parameters(
+                            paramLabel = "FILE",
+                            description = "A backup file, or the folder of a backup of all groups that has this id.")
+                    final Path source,
+            @Mixin final GroupOnHosts group,
+            @Option(
+                            names = "--on",
+                            split = ",",
+                            paramLabel = "I",
+                            description = "The hosts that vote; default with --replace: the old voters.")
+                    final int @Nullable [] hostIds,
+            @Option(
+                            names = "--replace",
+                            description =
+                                    "Delete the group that has this id now, with all its writes since the backup.")
+                    final boolean replaces) {
+        final GroupBackups backups = group.backups(spec.commandLine().getErr());
+        final Path backup = GroupSet.isAt(disk, source) ? absolute(source) : requireFile(source);
+        final int[] voters = hostIds == null ? new int[0] : hostIds;
+        if (replaces) {
+            backups.replace(backup, group.id, voters);
+        } else {
+            backups.restore(backup, group.id, voters);
+        }
+        out.println(
+                asJson
+                        ? Json.line(Json.object().put("group", group.id).put("source", backup.toString()))
+                        : "restored: group=" + group.id + ", source=" + backup);
+    }
+
+    private boolean confirm() {
         final PrintWriter err = spec.commandLine().getErr();
         err.print(System.lineSeparator() + "Type yes to accept this and write the backup: ");
         err.flush();
         final Scanner answers = new Scanner(in, StandardCharsets.UTF_8);
         if (!answers.hasNextLine()) {
             err.println();
-        } else if ("yes".equalsIgnoreCase(answers.nextLine().strip())) {
-            return;
+            return false;
         }
-        throw new ClusterException("not confirmed, so nothing was written; type yes, or add --yes in a script");
+        return "yes".equalsIgnoreCase(answers.nextLine().strip());
     }
 
     @Command(
             description = "Check a whole backup or archive, and describe it. For an archive, list the time ranges"
                     + " that it covers. A gap between these ranges counts as damage.")
     int verify(@Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source) {
-        if (GroupSet.isAt(source)) {
-            print(
-                    "whole",
-                    absolute(source),
-                    GroupSet.verify(disk, absolute(source), spec.commandLine().getErr()));
-            return CommandLine.ExitCode.OK;
+        if (GroupSet.isAt(disk, source)) {
+            return report("whole", absolute(source));
         }
         if (service.isForeign(source)) {
             try (ImportedBackup imported = service.importFile(disk, absolute(source), ANY_CLUSTER, progress())) {
@@ -255,7 +327,7 @@ public final class BackupProgram {
             return CommandLine.ExitCode.OK;
         }
         if (!Files.isDirectory(source)) {
-            print("whole", ClusterRestore.verify(disk, requireFile(source), progress()));
+            print("whole", GroupSet.verifyFile(disk, requireFile(source), progress()));
             return CommandLine.ExitCode.OK;
         }
         final List<ArchiveReport> nodes =
@@ -308,14 +380,14 @@ public final class BackupProgram {
             throw new IllegalArgumentException("--at and --at-index cannot be used together; give only one of them");
         }
         final Path target = absolute(folder);
-        if (hosts.isWanted(source)) {
+        if (hosts.isWanted(disk, source)) {
             if (time != null || index != null || bump.isWanted()) {
                 throw new IllegalArgumentException(
                         "groups are restored as they were saved; leave out --at, --at-index and --bump-revision");
             }
             final GroupSet set = hosts.read(
                     disk,
-                    GroupSet.isAt(source) ? absolute(source) : requireFile(source),
+                    GroupSet.isAt(disk, source) ? absolute(source) : requireFile(source),
                     spec.commandLine().getErr());
             hosts.restore(disk, set, target, clusterId, size, spec.commandLine().getErr());
             print("restored", target, set);
@@ -376,7 +448,7 @@ public final class BackupProgram {
             spec.commandLine().getErr().println(warning);
             return exitCode;
         }
-        final SnapshotFile file = ClusterRestore.verify(disk, backup, progress());
+        final SnapshotFile file = GroupSet.verifyFile(disk, backup, progress());
         NodeRestore.requireNewCluster(file, clusterId);
         return target.withBackup(
                 ".restoring-bumped",
@@ -412,16 +484,24 @@ public final class BackupProgram {
                                 + file.head().membership());
     }
 
+    /** Verifies and describes a backup of all groups, and returns the exit code. */
+    private int report(final String outcome, final Path folder) {
+        final GroupSet set = GroupSet.verify(disk, folder, spec.commandLine().getErr()::println);
+        print(set.gaps().isEmpty() ? outcome : "partial", folder, set);
+        return set.gaps().isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+    }
+
     private void print(final String outcome, final Path folder, final GroupSet set) {
         out.println(
                 asJson
                         ? Json.line(Json.of(folder, set))
                         : outcome + ": folder=" + folder + ", groups="
-                                + set.files().size());
+                                + set.files().size()
+                                + (set.gaps().isEmpty() ? "" : "; the backup lacks " + set.gaps()));
     }
 
     private ReadingProgress progress() {
-        return new ReadingProgress(spec.commandLine().getErr(), SystemNanoClock.INSTANCE);
+        return new ReadingProgress(spec.commandLine().getErr()::println);
     }
 
     private static String description(final SnapshotFile file) {

@@ -1,10 +1,8 @@
 package io.balsa.tools.data;
 
+import io.balsa.backup.GroupSet;
 import io.balsa.disk.Disk;
-import io.balsa.disk.StorageException;
 import io.balsa.node.NodeRestore;
-import io.balsa.snapshot.SnapshotCopy;
-import io.balsa.snapshot.SnapshotFile;
 import io.balsa.tools.ClusterException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +39,7 @@ final class ClusterRestore {
             final int size,
             final int firstPort,
             final LongConsumer progress) {
-        NodeRestore.requireNewCluster(verify(disk, backup, progress), clusterId);
+        NodeRestore.requireNewCluster(GroupSet.verifyFile(disk, backup, progress), clusterId);
         final List<Integer> nodeIds = IntStream.rangeClosed(1, size).boxed().toList();
         target.fill(folder -> {
             for (final int nodeId : nodeIds) {
@@ -65,22 +63,5 @@ final class ClusterRestore {
                     "a cluster on one machine has 1 to " + clusters.maxSize() + " nodes: --nodes=" + size);
         }
         return new RestoreFolder(disk, target);
-    }
-
-    /**
-     * Reads the whole backup to check it.
-     *
-     * @throws ClusterException when the backup is damaged
-     */
-    static SnapshotFile verify(final Disk disk, final Path backup, final LongConsumer progress) {
-        try {
-            return SnapshotCopy.verify(disk, backup, progress);
-        } catch (final StorageException e) {
-
-            throw e.isDamage()
-                    ? new ClusterException(
-                            e.finding() + "; use another backup, or unpack this one if it is compressed", e)
-                    : e;
-        }
     }
 }

@@ -1,5 +1,8 @@
 package io.balsa.tools.data;
 
+import io.balsa.backup.GroupSet;
+import io.balsa.backup.GroupSteps;
+import io.balsa.backup.ReadingProgress;
 import io.balsa.codec.RestoreTag;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
@@ -12,6 +15,7 @@ import io.balsa.node.NodeRestore;
 import io.balsa.node.NodeSetting;
 import io.balsa.snapshot.BackupDigest;
 import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -20,13 +24,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -53,24 +55,34 @@ final class HostsRestore {
             description = "The setting host.loops of the restored hosts; default: 1.")
     private int loopCount = 1;
 
-    boolean isWanted(final Path source) {
-        return groupId != null || replicas != null || loopCount != 1 || GroupSet.isAt(source);
+    @Option(
+            names = "--partial",
+            description = "Accept a backup of all groups that lacks some. The new hosts lack them, too.")
+    private boolean acceptsGaps;
+
+    boolean isWanted(final Disk disk, final Path source) {
+        return acceptsGaps || groupId != null || replicas != null || loopCount != 1 || GroupSet.isAt(disk, source);
     }
 
     /** Returns the verified groups to restore. */
     GroupSet read(final Disk disk, final Path source, final PrintWriter err) {
-        if (groupId == null && GroupSet.isAt(source)) {
-            return GroupSet.verify(disk, source, err);
+        if (groupId == null && GroupSet.isAt(disk, source)) {
+            final GroupSet set = GroupSet.verify(disk, source, err::println);
+            if (!set.gaps().isEmpty() && !acceptsGaps) {
+                throw new ClusterException(
+                        "the backup is partial: it lacks " + set.gaps() + "; use another backup, or add"
+                                + " --partial, and later add the missing groups from another backup with restore-group");
+            }
+            return set;
         }
         if (groupId == null || groupId < 0) {
             throw new IllegalArgumentException(
                     "the group needs an id: source=" + source + "; add --group with 0 or more");
         }
-        if (GroupSet.isAt(source)) {
-            return GroupSet.verifyOne(disk, source, groupId, err);
+        if (GroupSet.isAt(disk, source)) {
+            return GroupSet.of(groupId, GroupSet.verifyOne(disk, source, groupId, err::println));
         }
-        return new GroupSet(new TreeMap<>(Map.of(
-                groupId, ClusterRestore.verify(disk, source, new ReadingProgress(err, SystemNanoClock.INSTANCE)))));
+        return GroupSet.of(groupId, GroupSet.verifyFile(disk, source, new ReadingProgress(err::println)));
     }
 
     /** Creates {@code host-1}, {@code host-2} and so on in a new or empty folder. */
@@ -87,7 +99,7 @@ final class HostsRestore {
         NodeSetting.HOST_LOOPS.check(loopCount);
         set.files().values().forEach(file -> NodeRestore.requireNewCluster(file, clusterId));
         final RestoreFolder target = new RestoreFolder(disk, to);
-        final LongConsumer progress = new ReadingProgress(err, SystemNanoClock.INSTANCE);
+        final LongConsumer progress = new ReadingProgress(err::println);
         final BackupDigest all = new BackupDigest().add(clusterId, hostCount, voters);
         set.files().forEach((id, file) -> all.add(id).addState(disk, file.path(), progress));
         final long digest = all.toOrigin();
@@ -116,7 +128,7 @@ final class HostsRestore {
                 hosts.add(new HostLayout(disk, folder.resolve("host-" + hostId), identity, false, loopCount));
                 writeLogs(hosts.get(hostId - 1), groups.values());
             }
-            GroupSteps.run(groups.keySet(), err, id -> {
+            GroupSteps.run(groups.keySet(), "group", err::println, id -> {
                 final int[] members = Objects.requireNonNull(groups.get(id)).firstMembers();
                 final Path backup = Objects.requireNonNull(set.files().get(id)).path();
                 for (final int hostId : members) {

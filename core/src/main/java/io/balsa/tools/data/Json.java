@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.balsa.backup.GroupSet;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.DirectoryInspection;
 import io.balsa.log.directory.HardStateSlot;
@@ -66,6 +67,8 @@ public final class Json {
         final ObjectNode node = object().put("directory", folder.toString());
         final ArrayNode groups = node.putArray("groups");
         set.files().forEach((id, file) -> groups.add(of(file).put("group", id)));
+        set.missingIds().forEach(node.putArray("missingGroups")::add);
+        node.put("whole", set.gaps().isEmpty());
         return node;
     }
 

@@ -4,6 +4,7 @@ import io.balsa.archive.ArchiveCheck;
 import io.balsa.archive.ArchiveReport;
 import io.balsa.backup.ArchiveBackup;
 import io.balsa.backup.LogHistory;
+import io.balsa.backup.ReadingProgress;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
@@ -333,7 +334,7 @@ public final class LogProgram {
     }
 
     private ReadingProgress newProgress() {
-        return new ReadingProgress(spec.commandLine().getErr(), clock);
+        return new ReadingProgress(spec.commandLine().getErr()::println, clock);
     }
 
     private static int exitCode(final DataReport report) {

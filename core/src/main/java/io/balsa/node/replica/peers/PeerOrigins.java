@@ -113,6 +113,10 @@ public final class PeerOrigins implements OriginHandler {
 
     @Override
     public void onReport(final int from, final OriginReport origin) {
+        if (origin.isCommitted() && Origin.replaces(origin.number(), own.get().number())) {
+            // Together with other old replicas, this one would serve a second version of the group.
+            throw new ReplacedByRestore(from);
+        }
         // Nearly all peers have the same origin as this node. Sharing its object saves memory with many groups.
         final OriginReport known = origins.of(nodeId);
         origins.onReport(from, origin.isCommitted() && origin.equals(known) ? known : origin);

@@ -1,7 +1,7 @@
-package io.balsa.tools.data;
+package io.balsa.backup;
 
-import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
+import io.balsa.client.HostCalls;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.client.SnapshotPromise;
 import io.balsa.client.StatusProbe;
@@ -16,90 +16,85 @@ import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
-import io.balsa.tools.ClusterException;
-import io.balsa.tools.Polling;
-import io.balsa.tools.UserOption;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Backs up a running cluster. The backup contains every write that was acknowledged before the backup started.
+ * Backs up a running cluster. The backup contains every write that was acknowledged before the backup started. This class is internal.
  *
  * <p>One node writes a snapshot. Nodes on this machine are preferred, and followers are preferred to the leader. The file is copied from
  * the node's data directory, or over its client port if the node is on another machine. The cluster keeps serving its clients.
  *
  * <p>Threading: one owner; blocks.
  */
-final class ClusterBackup {
+public final class ClusterBackup {
+    static final long POLL_MS = 20;
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     private static final long TELL_INTERVAL_NS = 2_000_000_000L;
-    private static final long LEADER_TIMEOUT_NS = 30_000_000_000L;
 
     private final Disk disk;
-    private final UserOption user;
-    private final PrintWriter err;
+    private final Function<String, StatusProbe> probes;
+    private final Consumer<String> notes;
     private final @Nullable Integer groupId;
-    private final UnaryOperator<SnapshotHead> headOfCopy;
+    private final Duration leaderTimeout;
 
     /**
-     * @param user the user who requests the snapshot
+     * @param probes opens a probe for an address, with the credentials of the user who requests the snapshot
      * @param groupId the group on hosts with many groups, otherwise null
+     * @param leaderTimeout for how long the nodes may know no leader
      */
-    ClusterBackup(
+    public ClusterBackup(
             final Disk disk,
-            final UserOption user,
-            final PrintWriter err,
+            final Function<String, StatusProbe> probes,
+            final Consumer<String> notes,
             final @Nullable Integer groupId,
-            final UnaryOperator<SnapshotHead> headOfCopy) {
-        this.headOfCopy = headOfCopy;
-        this.groupId = groupId;
+            final Duration leaderTimeout) {
         this.disk = disk;
-        this.user = user;
-        this.err = err;
+        this.probes = probes;
+        this.notes = notes;
+        this.groupId = groupId;
+        this.leaderTimeout = leaderTimeout;
     }
 
     /**
      * Creates the backup.
      *
      * @param addresses client addresses of the nodes, as {@code host:port,host:port}
-     * @param clusterId required cluster id of the nodes, 0 for any
      * @param to the backup file to create; must not exist
      * @param timeout time limit for each of two steps: the node gets the commit index from the leader, and then it writes its snapshot
-     * @throws ClusterException when no node answers, or the node cannot write a snapshot in time
+     * @throws ClientException when no node answers, or the node cannot write a snapshot in time
      */
-    SnapshotFile create(final String addresses, final long clusterId, final Path to, final Duration timeout) {
-        final ClientConfig.Builder config =
-                ClientConfig.builder().members(addresses).clusterId(clusterId);
-        final byte[] credentials = user.credentials((groupId == null ? config : config.group(groupId)).build());
-        final SnapshotPromise promise =
-                askForSnapshot(nodes(addresses.split(",", -1), clusterId), clusterId, credentials, timeout);
+    public SnapshotFile create(
+            final String addresses,
+            final Path to,
+            final UnaryOperator<SnapshotHead> headOfCopy,
+            final Duration timeout) {
+        final SnapshotPromise promise = askForSnapshot(nodes(addresses.split(",", -1)), timeout);
         final StatusReport status;
-        try (StatusProbe probe = probe(promise.address(), clusterId, credentials)) {
+        try (StatusProbe probe = probe(promise.address())) {
             status = await(probe, promise, timeout);
         }
         final Path local = localDirectory(status);
         final SnapshotFile copy = local != null
-                ? copyNewest(local, to)
+                ? copyNewest(local, to, headOfCopy)
                 : SnapshotCopy.copy(
                         disk,
                         SnapshotReader.of(
-                                disk,
-                                RemoteFile.openNewest(
-                                        promise.address(), probe(promise.address(), clusterId, credentials), timeout)),
+                                disk, RemoteFile.openNewest(promise.address(), probe(promise.address()), timeout)),
                         to,
                         headOfCopy,
                         progress());
         if (copy.head().index() < promise.index()) {
-            throw new ClusterException("the newest snapshot in the node's directory is older than the snapshot"
+            throw new ClientException("the newest snapshot in the node's directory is older than the snapshot"
                     + " that the node reported: dir="
                     + status.dataDirectory() + ", expected index=" + promise.index() + " or later, found index="
                     + copy.head().index() + ", backup=" + to + "; do not rely on this backup");
@@ -107,9 +102,8 @@ final class ClusterBackup {
         return copy;
     }
 
-    private StatusProbe probe(final String address, final long clusterId, final byte[] credentials) {
-        final StatusProbe probe = StatusProbe.of(address, clusterId);
-        probe.credentials(credentials);
+    private StatusProbe probe(final String address) {
+        final StatusProbe probe = probes.apply(address);
         if (groupId != null) {
             probe.group(groupId);
         }
@@ -125,23 +119,23 @@ final class ClusterBackup {
                 return status;
             }
             if (status.failedSnapshotIndex() >= promise.index()) {
-                throw new ClusterException("the node could not write its snapshot: node=" + promise.nodeId()
+                throw new ClientException("the node could not write its snapshot: node=" + promise.nodeId()
                         + ", address=" + promise.address() + ", index=" + status.failedSnapshotIndex()
                         + "; the node's log shows the cause, such as a full disk; fix the cause and try again");
             }
             final long nowNs = System.nanoTime();
             if (nowNs - startNs >= timeout.toNanos()) {
-                throw new ClusterException("no snapshot within " + timeout.toSeconds() + " s: node="
+                throw new ClientException("no snapshot within " + timeout.toSeconds() + " s: node="
                         + promise.nodeId() + ", address=" + promise.address() + ", expected index=" + promise.index()
                         + " or later, found index=" + status.snapshotIndex()
                         + "; raise --timeout");
             }
             if (nowNs - toldNs >= TELL_INTERVAL_NS) {
                 toldNs = nowNs;
-                err.println("node " + promise.nodeId() + " is writing a snapshot of index " + promise.index()
+                notes.accept("node " + promise.nodeId() + " is writing a snapshot of index " + promise.index()
                         + " or later, " + (nowNs - startNs) / 1_000_000_000L + " s ...");
             }
-            Polling.pause();
+            HostCalls.pause(POLL_MS);
         }
     }
 
@@ -149,12 +143,12 @@ final class ClusterBackup {
      * Returns the nodes to ask, best first. If there are nodes on this machine, returns only those. Followers come before the leader,
      * because a snapshot on a follower does not slow down clients.
      */
-    private Deque<SnapshotPromise> nodes(final String[] addresses, final long clusterId) {
+    private Deque<SnapshotPromise> nodes(final String[] addresses) {
         final Deque<SnapshotPromise> here = new ArrayDeque<>();
         final Deque<SnapshotPromise> elsewhere = new ArrayDeque<>();
         final List<String> problems = new ArrayList<>();
         for (final String address : addresses) {
-            final StatusProbe probe = probe(address, clusterId, new byte[0]);
+            final StatusProbe probe = probe(address);
             try (probe) {
                 final StatusReport status = probe.ask(PROBE_TIMEOUT);
                 final SnapshotPromise node = new SnapshotPromise(address, status.nodeId(), 0);
@@ -175,7 +169,7 @@ final class ClusterBackup {
             }
         }
         if (here.isEmpty() && elsewhere.isEmpty()) {
-            throw new ClusterException("no node answers: " + String.join("; ", problems)
+            throw new ClientException("no node answers: " + String.join("; ", problems)
                     + "; give the client address of a running node with --at");
         }
         return here.isEmpty() ? elsewhere : here;
@@ -187,7 +181,7 @@ final class ClusterBackup {
      */
     private @Nullable Path localDirectory(final StatusReport status) {
         final Path directory = Path.of(status.dataDirectory());
-        if (!Files.isDirectory(directory)) {
+        if (!disk.isDirectory(directory)) {
             return null;
         }
         try {
@@ -216,34 +210,30 @@ final class ClusterBackup {
      * Asks one node after the other for a snapshot, until one accepts. The request fails on a follower that cannot get the commit index
      * from its leader.
      */
-    private SnapshotPromise askForSnapshot(
-            final Deque<SnapshotPromise> nodes,
-            final long clusterId,
-            final byte[] credentials,
-            final Duration timeout) {
+    private SnapshotPromise askForSnapshot(final Deque<SnapshotPromise> nodes, final Duration timeout) {
         final long startNs = System.nanoTime();
         while (true) {
             final SnapshotPromise node = nodes.removeFirst();
             nodes.addLast(node);
-            try (StatusProbe probe = probe(node.address(), clusterId, credentials)) {
+            try (StatusProbe probe = probe(node.address())) {
                 return new SnapshotPromise(node.address(), node.nodeId(), probe.askForSnapshot(timeout));
             } catch (final RequestRejectedException e) {
                 throw e;
             } catch (final ClientException e) {
-                if (System.nanoTime() - startNs >= LEADER_TIMEOUT_NS) {
+                if (System.nanoTime() - startNs >= leaderTimeout.toNanos()) {
                     throw e;
                 }
                 // Wait and retry: the cluster may have no leader for a moment, for example during an election.
-                Polling.pause();
+                HostCalls.pause(POLL_MS);
             }
         }
     }
 
-    private SnapshotFile copyNewest(final Path directory, final Path to) {
+    private SnapshotFile copyNewest(final Path directory, final Path to, final UnaryOperator<SnapshotHead> headOfCopy) {
         while (true) {
             final Path newest = SnapshotCopy.newest(disk, directory);
             if (newest == null) {
-                throw new ClusterException("no snapshot in the node's directory: dir=" + directory);
+                throw new ClientException("no snapshot in the node's directory: dir=" + directory);
             }
             try {
                 return SnapshotCopy.copy(disk, SnapshotReader.open(disk, newest), to, headOfCopy, progress());
@@ -257,6 +247,6 @@ final class ClusterBackup {
     }
 
     private ReadingProgress progress() {
-        return new ReadingProgress(err, SystemNanoClock.INSTANCE);
+        return new ReadingProgress(notes);
     }
 }

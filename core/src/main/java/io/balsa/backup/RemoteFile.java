@@ -1,15 +1,15 @@
-package io.balsa.tools.data;
+package io.balsa.backup;
 
 import io.balsa.client.ClientException;
+import io.balsa.client.HostCalls;
 import io.balsa.client.SnapshotPiece;
 import io.balsa.client.StatusProbe;
 import io.balsa.disk.ReadOnlyFile;
-import io.balsa.tools.ClusterException;
-import io.balsa.tools.Polling;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,16 +22,18 @@ import org.jspecify.annotations.Nullable;
 final class RemoteFile implements ReadOnlyFile {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final StatusProbe node;
-    private final String address;
-    private final long index;
+    private final Path path;
+    private final LongFunction<SnapshotPiece> pieces;
+    private final Runnable onClose;
+
     private @Nullable SnapshotPiece piece;
     private long pieceOffset;
 
-    private RemoteFile(final String address, final StatusProbe node, final long index) {
-        this.address = address;
-        this.index = index;
-        this.node = node;
+    /** @param pieces fetches the piece at an offset */
+    RemoteFile(final Path path, final LongFunction<SnapshotPiece> pieces, final Runnable onClose) {
+        this.path = path;
+        this.pieces = pieces;
+        this.onClose = onClose;
     }
 
     /**
@@ -46,17 +48,20 @@ final class RemoteFile implements ReadOnlyFile {
         try {
             long failedIndex = -1;
             while (true) {
-                final RemoteFile file =
-                        new RemoteFile(address, node, node.ask(TIMEOUT).snapshotIndex());
+                final long index = node.ask(TIMEOUT).snapshotIndex();
+                final RemoteFile file = new RemoteFile(
+                        Path.of("snapshot-" + index + "-of-" + address),
+                        offset -> read(node, index, offset),
+                        node::close);
                 try {
                     file.pieceAt(0);
                     return file;
-                } catch (final ClusterException e) {
-                    if (file.index == failedIndex || System.nanoTime() - startNs >= patience.toNanos()) {
+                } catch (final ClientException e) {
+                    if (index == failedIndex || System.nanoTime() - startNs >= patience.toNanos()) {
                         throw e;
                     }
-                    failedIndex = file.index;
-                    Polling.pause();
+                    failedIndex = index;
+                    HostCalls.pause(ClusterBackup.POLL_MS);
                 }
             }
         } catch (final RuntimeException e) {
@@ -67,7 +72,7 @@ final class RemoteFile implements ReadOnlyFile {
 
     @Override
     public Path path() {
-        return Path.of("snapshot-" + index + "-of-" + address);
+        return path;
     }
 
     @Override
@@ -97,14 +102,18 @@ final class RemoteFile implements ReadOnlyFile {
                 && position < pieceOffset + present.bytes().limit()) {
             return present;
         }
+        final SnapshotPiece found = pieces.apply(position);
+        piece = found;
+        pieceOffset = position;
+        return found;
+    }
+
+    private static SnapshotPiece read(final StatusProbe node, final long index, final long position) {
         try {
-            final SnapshotPiece found = node.readSnapshot(index, position, TIMEOUT);
-            piece = found;
-            pieceOffset = position;
-            return found;
+            return node.readSnapshot(index, position, TIMEOUT);
         } catch (final ClientException e) {
             // Do not throw an IOException: the caller would wrongly report that the file is damaged.
-            throw new ClusterException("the node's snapshot cannot be copied over the network: " + e.getMessage()
+            throw new ClientException("the node's snapshot cannot be copied over the network: " + e.getMessage()
                     + "; try again, or run this command on the node's machine."
                     + " On that machine, the command also works if the node runs an older release");
         }
@@ -112,6 +121,6 @@ final class RemoteFile implements ReadOnlyFile {
 
     @Override
     public void close() {
-        node.close();
+        onClose.run();
     }
 }

@@ -1,20 +1,20 @@
-package io.balsa.tools.data;
+package io.balsa.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.ClientException;
 import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
+import io.balsa.client.RequestRejectedException;
 import io.balsa.disk.FileDisk;
 import io.balsa.testing.Thorough;
-import io.balsa.tools.ClusterException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,11 +62,10 @@ class HostsBackupTest {
 
     @Thorough
     @Test
-    void shouldWriteNothingIfGroupsMayBeMissing() {
+    void shouldWriteNothingIfSplitsNeverEnd() {
         children = id -> List.of(id + 1);
         assertThatThrownBy(() -> create(() -> survey(surveyCount.incrementAndGet(), 0)))
                 .hasMessageContaining("pause splits");
-        assertThatThrownBy(() -> create(() -> survey(1, 3))).hasMessageContaining("do not answer");
 
         assertThat(root).isEmptyDirectory();
     }
@@ -74,16 +73,46 @@ class HostsBackupTest {
     @Test
     void shouldRepeatOnlyTheCopyThatHasFailed() {
         failuresLeft.set(5);
-        assertThatThrownBy(() -> create(() -> survey(1, 0))).hasMessage("group 0: no answer");
+        assertThatThrownBy(() -> create(() -> survey(1, 0)))
+                .hasMessageContainingAll("no backup was written", "groups [0]: no answer");
 
         create(() -> survey(3, 0));
 
         assertThat(copied).containsExactlyInAnyOrder(0, 1, 2);
     }
 
+    @Test
+    void shouldSaveTheOtherGroupsAndAskOnlyOnceWhenOneRefusesTheCaller() {
+        final AtomicInteger refusals = new AtomicInteger();
+        final HostsBackup.Copy copy = (groupId, addresses, file) -> {
+            if (groupId == 0) {
+                refusals.incrementAndGet();
+                throw new RequestRejectedException("no rights");
+            }
+            return copy(groupId, addresses, file);
+        };
+
+        assertThatThrownBy(() -> new HostsBackup(new FileDisk(), () -> survey(2, 0), copy, note -> {})
+                        .create(root.resolve("all")))
+                .isInstanceOfSatisfying(PartialBackupException.class, e -> assertThat(e.missingGroups())
+                        .isEqualTo(Map.of(0, "no rights")));
+
+        assertThat(refusals).hasValue(1);
+        assertThat(root.resolve("all/groups.txt")).hasContent("0 missing\n1 " + SHA_OF_NOTHING + "\nend\n");
+    }
+
+    @Test
+    void shouldMarkTheBackupWhenWholeGroupsMayBeOnSilentHosts() {
+        assertThatThrownBy(() -> create(() -> survey(1, 3)))
+                .isInstanceOf(PartialBackupException.class)
+                .hasMessageContaining("do not answer");
+
+        assertThat(root.resolve("all/groups.txt")).hasContent("0 " + SHA_OF_NOTHING + "\nsilent hosts\nend\n");
+    }
+
     private List<Integer> copy(final int groupId, final String addresses, final Path file) {
         if (groupId == 0 && failuresLeft.getAndDecrement() > 0) {
-            throw new ClusterException("no answer");
+            throw new ClientException("no answer");
         }
         assertThatCode(() -> Files.createFile(file)).doesNotThrowAnyException();
         copied.add(groupId);
@@ -91,8 +120,7 @@ class HostsBackupTest {
     }
 
     private void create(final Supplier<HostSurvey> hosts) {
-        new HostsBackup(new FileDisk(), hosts, this::copy, new PrintWriter(Writer.nullWriter()))
-                .create(root.resolve("all"));
+        new HostsBackup(new FileDisk(), hosts, this::copy, note -> {}).create(root.resolve("all"));
     }
 
     private static HostSurvey survey(final int groupCount, final int silentCount) {

@@ -1,21 +1,26 @@
-package io.balsa.tools.data;
+package io.balsa.backup;
 
 import io.balsa.client.ClientException;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
+import io.balsa.client.RequestRejectedException;
 import io.balsa.disk.Disk;
 import io.balsa.disk.Folders;
-import io.balsa.tools.ClusterException;
+import io.balsa.disk.StorageException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -25,11 +30,30 @@ import java.util.stream.Collectors;
  * <p>Groups may split meanwhile. The file of a parent either still contains the part, or lists the child. So the backup takes the groups that
  * existed at its start, and then exactly the children that its files list.
  *
- * @param hosts asks all hosts for their groups
+ * <p>Threading: one caller, and the threads of {@link GroupSteps}. An instance makes one backup.
  */
-record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter err) {
+final class HostsBackup {
     private static final int ATTEMPTS = 3;
     private static final int MOST_ROUNDS = 1_000;
+
+    private final Disk disk;
+    private final Supplier<HostSurvey> hosts;
+    private final Copy copy;
+    private final Consumer<String> notes;
+
+    /** Why each group that is not saved has failed. */
+    private final SortedMap<Integer, String> missing = new ConcurrentSkipListMap<>();
+
+    /** The silent hosts, if they are enough to have a whole group. */
+    private List<String> silentHosts = List.of();
+
+    /** @param hosts asks all hosts for their groups */
+    HostsBackup(final Disk disk, final Supplier<HostSurvey> hosts, final Copy copy, final Consumer<String> notes) {
+        this.disk = disk;
+        this.hosts = hosts;
+        this.copy = copy;
+        this.notes = notes;
+    }
 
     /** Writes the backup of one group, from one of the replicas at these addresses. Returns the children that it lists. */
     @FunctionalInterface
@@ -37,8 +61,36 @@ record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter
         List<Integer> write(int groupId, String addresses, Path file);
     }
 
+    /** @throws PartialBackupException after it has written a backup that lacks groups */
     void create(final Path to) {
-        Folders.createWhole(disk, to, folder -> GroupSet.writeManifest(disk, folder, copyAll(folder), err));
+        Folders.createWhole(disk, to, folder -> {
+            final Set<Integer> groupIds = copyAll(folder);
+            if (missing.size() == groupIds.size() && isPartial()) {
+                throw new ClientException("no group could be saved, so no backup was written: " + problems());
+            }
+            GroupSet.writeManifest(disk, folder, groupIds, missing.keySet(), !silentHosts.isEmpty(), notes);
+        });
+        if (isPartial()) {
+            throw new PartialBackupException("the backup is partial: folder=" + to + "; " + problems(), missing);
+        }
+    }
+
+    private boolean isPartial() {
+        return !missing.isEmpty() || !silentHosts.isEmpty();
+    }
+
+    /** Names the groups with the same problem together. */
+    private String problems() {
+        final Map<String, List<Integer>> groups = new LinkedHashMap<>();
+        missing.forEach((id, reason) ->
+                groups.computeIfAbsent(reason, any -> new ArrayList<>()).add(id));
+        final List<String> problems = new ArrayList<>();
+        groups.forEach((reason, ids) -> problems.add("not saved: groups " + ids + ": " + reason));
+        if (!silentHosts.isEmpty()) {
+            problems.add("whole groups may be on hosts that do not answer: " + String.join("; ", silentHosts)
+                    + "; start these hosts, or name drained ones with --without");
+        }
+        return String.join("; ", problems);
     }
 
     private Set<Integer> copyAll(final Path folder) throws IOException {
@@ -48,10 +100,10 @@ record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter
         HostSurvey before = survey();
         wanted.addAll(before.groups().keySet());
         before.silentHosts()
-                .forEach(host -> err.println("warning: a group that is only on this host is left out: " + host));
+                .forEach(host -> notes.accept("warning: a group that is only on this host is left out: " + host));
         for (int round = 1; !wanted.isEmpty(); round++) {
             if (round > MOST_ROUNDS) {
-                throw new ClusterException(
+                throw new ClientException(
                         "new groups split faster than they can be copied, so no backup was written: rounds="
                                 + MOST_ROUNDS + "; pause splits, and try again");
             }
@@ -59,7 +111,7 @@ record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter
             saved.addAll(wanted);
             final HostSurvey after = survey();
             wanted = stillWanted(children, saved, before, after);
-            if (wanted.isEmpty() && !children.containsKey(saved.first())) {
+            if (wanted.isEmpty() && !children.containsKey(saved.first()) && !missing.containsKey(saved.first())) {
                 // This group may count the ids. An older copy would hand out those of the saved children again.
                 wanted.add(saved.first());
             }
@@ -92,27 +144,41 @@ record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter
     /** Writes or replaces the files of groups, and returns the children of each. */
     private Map<Integer, List<Integer>> copyGroups(
             final Set<Integer> groupIds, final HostSurvey survey, final Path folder) throws IOException {
-        for (final int id : groupIds) {
-            if (disk.exists(GroupSet.fileOf(folder, id))) {
-                disk.delete(GroupSet.fileOf(folder, id));
-            }
-        }
+        deleteFiles(groupIds, folder);
         final Map<Integer, List<Integer>> children = new ConcurrentHashMap<>();
-        GroupSteps.run(groupIds, err, id -> children.put(id, copyGroup(id, survey, GroupSet.fileOf(folder, id))));
+        GroupSteps.run(groupIds, "group", notes, id -> {
+            try {
+                children.put(id, copyGroup(id, survey, GroupSet.fileOf(folder, id)));
+            } catch (final ClientException | StorageException e) {
+                if (e instanceof StorageException local && !local.isDamage()) {
+                    // The disk of the backup has failed, not the group.
+                    throw e;
+                }
+                missing.put(id, String.valueOf(e.getMessage()));
+            }
+        });
+        deleteFiles(missing.keySet(), folder);
         return children;
+    }
+
+    private void deleteFiles(final Set<Integer> groupIds, final Path folder) throws IOException {
+        for (final int id : groupIds) {
+            Folders.delete(disk, GroupSet.fileOf(folder, id));
+        }
     }
 
     /** Repeats a failed copy at the group's current hosts. Among thousands of groups, one is likely to move or to time out. */
     private List<Integer> copyGroup(final int groupId, final HostSurvey first, final Path file) {
         HostSurvey survey = first;
         for (int attempt = 1; ; attempt++) {
+            final String addresses = addressesOf(survey, groupId);
             try {
-                return copy.write(groupId, addressesOf(survey, groupId), file);
-            } catch (final ClusterException | ClientException e) {
-                if (attempt == ATTEMPTS || disk.exists(file)) {
+                return copy.write(groupId, addresses, file);
+            } catch (final ClientException e) {
+                if (attempt == ATTEMPTS || e instanceof RequestRejectedException || disk.exists(file)) {
                     throw e;
                 }
-                err.println("trying group " + groupId + " again: " + e.getMessage());
+                notes.accept("trying group " + groupId + " again: " + e.getMessage());
                 final HostSurvey now = hosts.get();
                 survey = now.groups().containsKey(groupId) ? now : survey;
             }
@@ -126,9 +192,7 @@ record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter
                 .min()
                 .orElse(0);
         if (survey.silentHosts().size() >= Math.max(1, fewestVoters)) {
-            throw new ClusterException(
-                    "whole groups may be on hosts that do not answer: " + String.join("; ", survey.silentHosts())
-                            + "; start these hosts, name drained ones with --without, or back up single groups with --group");
+            silentHosts = survey.silentHosts();
         }
         return survey;
     }
@@ -136,7 +200,19 @@ record HostsBackup(Disk disk, Supplier<HostSurvey> hosts, Copy copy, PrintWriter
     private static String addressesOf(final HostSurvey survey, final int groupId) {
         final List<ReplicaReport> replicas = survey.groups().get(groupId);
         if (replicas == null) {
-            throw new ClusterException("no host has the group any more; run the backup again");
+            throw new ClientException("no host has the group any more; run the backup again");
+        }
+        final List<Integer> voters = replicas.get(0).voters();
+        final long lostCount = voters.stream()
+                .filter(id -> !survey.hosts().containsKey(id)
+                        || replicas.stream()
+                                .anyMatch(each ->
+                                        each.hostId() == id && !each.problem().isEmpty()))
+                .count();
+        if (!replicas.get(0).isLeader() && 2 * lostCount >= voters.size()) {
+            // Each attempt would wait for a leader.
+            throw new ClientException(
+                    survey.problemOf(groupId) + "; start a majority of the replicas, or use recover-group");
         }
         return replicas.stream()
                 .filter(replica ->

@@ -1,0 +1,216 @@
+package io.balsa.backup;
+
+import io.balsa.client.ClientException;
+import io.balsa.client.HostCalls;
+import io.balsa.client.HostSurvey;
+import io.balsa.client.ReplicaReport;
+import io.balsa.client.hosts.RestoreCall;
+import io.balsa.client.hosts.RestoreCall.Step;
+import io.balsa.client.hosts.RestoreMark;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.Disk;
+import io.balsa.disk.DiskFile;
+import io.balsa.disk.StorageException;
+import io.balsa.log.state.Origin;
+import io.balsa.snapshot.BackupDigest;
+import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Puts a backup into running hosts as one group. The group gets a new log, whose {@linkplain Origin#replacing origin} names both the backup and
+ * the group that it replaces. So this class keeps no state: a repeated run recognises the replicas of an earlier one.
+ *
+ * <p>All new voters store the backup before any replica is deleted. They then start it one after the other. If the first cannot load it, the
+ * other replicas of the old group go on.
+ *
+ * <p>Threading: one caller, and the threads of {@link GroupSteps}.
+ */
+final class GroupRestore {
+    /** A new log begins at the next multiple of this index. So no id of a session or a split repeats one of the old log. */
+    private static final long INDEX_STEP = 1_000_000_000_000L;
+
+    private static final long POLL_MS = 100;
+
+    private final Disk disk;
+    private final RestoreCalls hosts;
+    private final SnapshotFile backup;
+    private final Consumer<String> notes;
+    private final long stateDigest;
+
+    /** The new log. */
+    private record Target(long origin, long index, List<Integer> memberIds, boolean exists) {}
+
+    GroupRestore(final Disk disk, final RestoreCalls hosts, final SnapshotFile backup, final Consumer<String> notes) {
+        this.disk = disk;
+        this.hosts = hosts;
+        this.backup = backup;
+        this.notes = notes;
+        if (SnapshotCopy.lengthOfCopy(disk, backup) != backup.length()) {
+            throw new IllegalArgumentException("this snapshot needs the folder beside it: file=" + backup.path()
+                    + "; use a backup, which contains all files");
+        }
+        stateDigest = new BackupDigest()
+                .addState(disk, backup.path(), new ReadingProgress(notes))
+                .toOrigin();
+    }
+
+    void run(final int[] hostIds, final boolean replaces) {
+        final List<Integer> named =
+                IntStream.of(hostIds).distinct().sorted().boxed().toList();
+        if (named.size() != hostIds.length || named.size() > Membership.MAX_MEMBERS) {
+            throw new IllegalArgumentException("bad hosts of a group: hosts=" + Arrays.toString(hostIds)
+                    + "; name at most " + Membership.MAX_MEMBERS + ", and each only once");
+        }
+        final HostSurvey survey = hosts.claim();
+        final List<ReplicaReport> replicas = survey.groups().getOrDefault(hosts.groupId, List.of());
+        final Target target = targetOf(replicas, named);
+        // A replica without an origin may just have joined the new group.
+        final Map<Boolean, List<ReplicaReport>> byAge = replicas.stream()
+                .collect(Collectors.partitioningBy(
+                        each -> target.exists && (each.logOrigin() == target.origin || each.logOrigin() == 0)));
+        final List<ReplicaReport> fresh = byAge.getOrDefault(true, List.of());
+        final List<ReplicaReport> old = byAge.getOrDefault(false, List.of());
+        check(target, fresh, old, replaces);
+        survey.silentHosts()
+                .forEach(host -> notes.accept("warning: a silent host may have a replica of group " + hosts.groupId
+                        + ", which serves its old data until it meets the restored group: " + host));
+
+        // A host that lacks a group in use may have lost its disk, so it must join.
+        final boolean isInUse =
+                fresh.stream().anyMatch(each -> hosts.markOf(each.hostId()).lastIndex() > target.index);
+        final List<Integer> lacking = (isInUse ? fresh.get(0).voters() : target.memberIds)
+                .stream()
+                        .filter(id ->
+                                !isOn(id, fresh) && (!isInUse || survey.hosts().containsKey(id)))
+                        .sorted(Comparator.comparing(id -> isOn(id, old)))
+                        .toList();
+        final List<Integer> starting = lacking.stream()
+                .filter(id -> !isInUse && hosts.markOf(id).origin() != target.origin)
+                .toList();
+        GroupSteps.run(Set.copyOf(starting), "host", line -> {}, hostId -> upload(hostId, target));
+        hosts.checkClaims();
+        for (final int hostId : lacking) {
+            send(hostId, starting.contains(hostId) ? Step.START : Step.JOIN, target, replaces);
+        }
+        old.stream()
+                .filter(each -> !lacking.contains(each.hostId()))
+                .forEach(each -> send(each.hostId(), Step.RETIRE, target, true));
+        awaitLeader(target);
+    }
+
+    private void send(final int hostId, final Step step, final Target target, final boolean replaces) {
+        final RestoreCall call = hosts.call(step, target.origin, target.index, target.memberIds);
+        hosts.send(hostId, replaces ? call.replacing() : call);
+    }
+
+    private static boolean isOn(final int hostId, final List<ReplicaReport> replicas) {
+        return replicas.stream().anyMatch(replica -> replica.hostId() == hostId);
+    }
+
+    private Target targetOf(final List<ReplicaReport> replicas, final List<Integer> named) {
+        final long newest = hosts.newestOrigin(replicas);
+        final List<ReplicaReport> current =
+                replicas.stream().filter(each -> each.logOrigin() == newest).toList();
+        if (!current.isEmpty()) {
+            final List<Integer> first = current.get(0).firstMembers();
+            if (Origin.isFrom(newest, digestWith(first)) && (named.isEmpty() || named.equals(first))) {
+                notes.accept("group " + hosts.groupId + " already comes from this backup, and keeps its later writes;"
+                        + " to go back to the backup again, first remove the group");
+                final long lastIndex = current.stream()
+                        .mapToLong(each -> hosts.markOf(each.hostId()).lastIndex())
+                        .reduce(0, Math::max);
+                return new Target(newest, lastIndex / INDEX_STEP * INDEX_STEP, first, true);
+            }
+        }
+        if (named.isEmpty() && current.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the group needs hosts: groupId=" + hosts.groupId + "; name its voters, as in --on 1,2,3");
+        }
+        final List<Integer> memberIds = named.isEmpty() ? current.get(0).voters() : named;
+        final long highestIndex = hosts.marks().stream()
+                .mapToLong(RestoreMark::lastIndex)
+                .reduce(backup.head().index(), Math::max);
+        return new Target(
+                Origin.replacing(newest != 0 ? newest : new SecureRandom().nextLong(), digestWith(memberIds)),
+                Math.multiplyExact(highestIndex / INDEX_STEP + 1, INDEX_STEP),
+                memberIds,
+                false);
+    }
+
+    private long digestWith(final List<Integer> memberIds) {
+        return new BackupDigest()
+                .add(stateDigest)
+                .add(memberIds.stream().mapToLong(id -> id).toArray())
+                .toOrigin();
+    }
+
+    private void check(
+            final Target target,
+            final List<ReplicaReport> fresh,
+            final List<ReplicaReport> old,
+            final boolean replaces) {
+        if (!old.isEmpty() && !replaces) {
+            throw new ClientException("a group has this id: groupId=" + hosts.groupId + ", hosts="
+                    + old.stream().map(ReplicaReport::hostId).sorted().toList()
+                    + "; choose another id, or delete that group and its writes with --replace");
+        }
+        for (final ReplicaReport replica : old) {
+            if (replica.commitIndex() > 0
+                    && replica.logOrigin() != 0
+                    && !Origin.replaces(target.origin, replica.logOrigin())) {
+                throw new ClientException("two groups have this id: groupId=" + hosts.groupId + ", one is on host "
+                        + replica.hostId() + "; first remove the replicas of one");
+            }
+        }
+        for (final ReplicaReport replica : fresh) {
+            if (!replica.problem().isEmpty()) {
+                throw new ClientException("the restored replica does not run: host=" + replica.hostId() + ", "
+                        + replica.problem() + "; remove the cause, and restart the host or remove that replica");
+            }
+        }
+    }
+
+    private void upload(final int hostId, final Target target) {
+        final int pieceBytes = hosts.markOf(hostId).pieceBytes();
+        final long length = backup.length();
+        try (DiskFile file = disk.openToRead(backup.path())) {
+            for (long at = 0; at < length; at += pieceBytes) {
+                final ByteBuffer piece = ByteBuffer.allocate((int) Math.min(pieceBytes, length - at));
+                file.read(at, piece);
+                hosts.send(hostId, hosts.call(Step.WRITE, length, at, List.of()).with(piece.array()));
+                final long sent = at + piece.capacity();
+                hosts.tell(() -> "sent " + sent + " of " + length + " bytes to host " + hostId + " ...");
+            }
+        } catch (final IOException e) {
+            throw StorageException.of("the backup cannot be read", backup.path(), e);
+        }
+        send(hostId, Step.ADOPT, target, false);
+    }
+
+    private void awaitLeader(final Target target) {
+        final long startNs = System.nanoTime();
+        HostSurvey survey = hosts.survey();
+        while (survey.groups().getOrDefault(hosts.groupId, List.of()).stream()
+                .noneMatch(each ->
+                        each.isLeader() && each.logOrigin() == target.origin && each.commitIndex() > target.index)) {
+            if (System.nanoTime() - startNs >= hosts.timeout().toNanos()) {
+                throw new ClientException("the group is restored, but does not serve yet: groupId=" + hosts.groupId
+                        + ", " + survey.problemOf(hosts.groupId) + "; solve that, and repeat the restore");
+            }
+            hosts.tell(() -> "waiting for a leader ...");
+            HostCalls.pause(POLL_MS);
+            survey = hosts.survey();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.balsa.client.hosts;
+
+import java.nio.ByteBuffer;
+
+/**
+ * What a host has under the id of a group: the answer to {@link RestoreCall.Step#CLAIM}. The fields are sent in this order, big endian.
+ *
+ * @param origin number of the origin of its replica or its tombstone, 0 for none
+ * @param lastIndex the last entry of the replica, or the index at which the log of a tombstone began
+ * @param hasLoss whether the replica may lack entries that it has acknowledged
+ * @param pieceBytes most bytes of a file that the host takes in one call
+ */
+public record RestoreMark(long origin, long lastIndex, long lastTerm, boolean hasLoss, int pieceBytes) {
+
+    public byte[] encode() {
+        return ByteBuffer.allocate(3 * Long.BYTES + 1 + Integer.BYTES)
+                .putLong(origin)
+                .putLong(lastIndex)
+                .putLong(lastTerm)
+                .put((byte) (hasLoss ? 1 : 0))
+                .putInt(pieceBytes)
+                .array();
+    }
+
+    public static RestoreMark decode(final byte[] bytes) {
+        final ByteBuffer in = ByteBuffer.wrap(bytes);
+        return new RestoreMark(in.getLong(), in.getLong(), in.getLong(), in.get() != 0, in.getInt());
+    }
+}

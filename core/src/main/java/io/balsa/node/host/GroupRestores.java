@@ -1,0 +1,130 @@
+package io.balsa.node.host;
+
+import io.balsa.client.hosts.RestoreCall;
+import io.balsa.client.hosts.RestoreMark;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.ReplicaLog;
+import io.balsa.log.directory.ReplicaStorage;
+import io.balsa.log.shared.SharedLog;
+import io.balsa.log.state.Origin;
+import io.balsa.log.state.OriginMark;
+import io.balsa.node.restore.ReplicaReplay;
+import io.balsa.node.status.PublishedStatus.Figure;
+import io.balsa.snapshot.SnapshotHead;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The steps of a restore or a recovery that use a group. Each is an operation of {@link Groups}, so it never overlaps a move or a split.
+ *
+ * <p>Threading: any thread.
+ */
+record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
+
+    StorageIdentity identity() {
+        return groups.loops().get(0).log().identity();
+    }
+
+    private <T> CompletableFuture<T> inTurn(final int groupId, final Supplier<CompletableFuture<T>> steps) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        return groups.inTurn(groupId, () -> steps.get().thenAccept(result::complete))
+                .thenCompose(none -> result);
+    }
+
+    CompletableFuture<RestoreMark> markOf(final int groupId, final int pieceBytes) {
+        return inTurn(groupId, () -> {
+            final SharedLog log = groups.loopOf(groupId).log();
+            final Origin origin = log.originMarkOf(groupId).origin();
+            if (!log.contains(groupId)) {
+                return CompletableFuture.completedFuture(
+                        new RestoreMark(origin.number(), origin.index(), 0, false, pieceBytes));
+            }
+            final ReplicaLog entries = log.open(groupId).log();
+            return CompletableFuture.completedFuture(new RestoreMark(
+                    origin.number(),
+                    entries.lastIndex(),
+                    StoppedReplica.termAt(entries, entries.lastIndex()),
+                    log.lostIndexOf(groupId) != 0,
+                    pieceBytes));
+        });
+    }
+
+    /** Starts the replica of a restored group, from a folder with its first snapshot. */
+    CompletableFuture<Void> start(
+            final RestoreCall call, final Path staged, final SnapshotHead head, final Executor loader) {
+        final int groupId = call.groupId();
+        final GroupLoop loop = groups.loopOf(groupId);
+        final Supplier<ReplicaStorage> store = () -> {
+            final ReplicaStorage storage =
+                    loop.log().create(groupId, head.membership().voters(), head.index(), head.term());
+            storage.state().writeOrigin(OriginMark.restored(call.number(), head.index(), head.term()));
+            // The mark of a tombstone is about the entries of another log.
+            storage.state().writeLoss(0);
+            return storage;
+        };
+        return replace(call, () -> folders.setAside(groupId)
+                .thenRunAsync(() -> starts.moveFolder(staged, loop.log().directoryOf(groupId)), folders.worker())
+                .thenCompose(none -> groups.add(groups.newGroup(groupId, head.membership()), null, store, loader)));
+    }
+
+    CompletableFuture<Void> join(final RestoreCall call) {
+        return replace(
+                call, () -> groups.add(call.groupId(), Membership.ofVoters(call.members()), true, call.number()));
+    }
+
+    CompletableFuture<Void> retire(final RestoreCall call) {
+        return replace(call, () -> CompletableFuture.completedFuture(null));
+    }
+
+    /** Deletes a replica of another log, and then takes the next step. Does nothing if the host has a replica of the new log. */
+    private CompletableFuture<Void> replace(final RestoreCall call, final Supplier<CompletableFuture<Void>> next) {
+        final GroupLoop loop = groups.loopOf(call.groupId());
+        return groups.inTurn(call.groupId(), () -> {
+            final HostedGroup old = groups.find(call.groupId());
+            if (old == null) {
+                return next.get();
+            }
+            if (old.origin() == call.number()) {
+                return CompletableFuture.completedFuture(null);
+            }
+            if (!call.replaces() && loop.log().open(old.id).log().lastIndex() > 0) {
+                throw new IllegalStateException(
+                        "a group has taken the id meanwhile: groupId=" + old.id + "; choose another id");
+            }
+            if (call.step() != RestoreCall.Step.RETIRE) {
+                groups.checkRoom(loop, old.id);
+            }
+            return groups.delete(old).thenComposeAsync(none -> next.get(), loop);
+        });
+    }
+
+    /** Stops a replica that knows no leader, and lets a task read it. The replica stays stopped, so it acknowledges nothing that the task misses. */
+    <T> CompletableFuture<T> whileStopped(
+            final int groupId, final Function<ReplicaReplay.Source, CompletableFuture<T>> task) {
+        return inTurn(groupId, () -> {
+            final HostedGroup group = groups.find(groupId);
+            if (group == null || (group.isRunning() && group.published.get(Figure.LEADER_ID) != 0)) {
+                throw new IllegalStateException((group == null ? "the replica is gone" : "the replica knows a leader")
+                        + ": groupId=" + groupId + "; look at the group again");
+            }
+            final CompletableFuture<Void> released = groups.withdraw(group, group.loop.stop(group));
+            if (group.failure() == null) {
+                starts.report(group, new StoppedForRecovery(groupId));
+            }
+            return released.thenComposeAsync(
+                    none -> task.apply(new StoppedReplica(group, groups, starts, folders.worker())), group.loop);
+        });
+    }
+
+    /** The status of a replica shows the name of this class. */
+    private static final class StoppedForRecovery extends IllegalStateException {
+        StoppedForRecovery(final int groupId) {
+            super("an administrator recovers the group from this replica: groupId=" + groupId
+                    + "; replace the group with that backup, or restart this host to run the replica again");
+        }
+    }
+}

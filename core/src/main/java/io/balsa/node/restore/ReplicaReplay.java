@@ -1,0 +1,120 @@
+package io.balsa.node.restore;
+
+import io.balsa.apply.ChildGroup;
+import io.balsa.apply.Split;
+import io.balsa.codec.EntryFrame;
+import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotReader;
+import io.balsa.statemachine.StateMachine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a backup from the snapshot and the whole log of a stopped replica, including the entries that it does not know to be committed. The
+ * replica itself must never apply these: its majority could still return with others.
+ *
+ * <p>Threading: one thread, which blocks.
+ */
+public final class ReplicaReplay {
+
+    /** The stopped replica, and its host. */
+    public interface Source {
+        /** Opens the newest snapshot. Returns null if there is none. */
+        @Nullable
+        SnapshotReader openSnapshot();
+
+        /** Returns the index of the last entry that continues from a snapshot, which is 0 and 0 for none. */
+        long lastIndexAfter(long index, long term);
+
+        /** Returns the frames of one or more entries from an index on. */
+        DirectBuffer entriesFrom(long index);
+
+        /** Closes the state machine of the replica, and returns an empty one. */
+        StateMachine newMachine();
+
+        /** Returns whether the part that a split has handed over is stored elsewhere. */
+        boolean isHandedOver(int childId, long index);
+    }
+
+    private final RestoreFiles files;
+    private final int groupId;
+    private final Source source;
+
+    public ReplicaReplay(final RestoreFiles files, final int groupId, final Source source) {
+        this.files = files;
+        this.groupId = groupId;
+        this.source = source;
+    }
+
+    /**
+     * Writes the backup. Returns a text about the entries that it leaves out, or an empty text.
+     *
+     * @param user must pass {@link StateMachine#checkAdministrator}, as for any backup
+     */
+    public String run(final String user) throws IOException {
+        files.disk().createDirectories(files.folder());
+        try (SnapshotReader snapshot = source.openSnapshot()) {
+            if (snapshot != null) {
+                // Without an intact snapshot, the state on disk is the last copy. The new state machine may overwrite
+                // that.
+                snapshot.verify();
+                files.requireRoom(snapshot.packedLength());
+            }
+            final long lastIndex = snapshot == null
+                    ? source.lastIndexAfter(0, 0)
+                    : source.lastIndexAfter(
+                            snapshot.head().index(), snapshot.head().term());
+            final long splitIndex = tryWrite(snapshot, lastIndex, user);
+            if (splitIndex == 0) {
+                return "";
+            }
+            tryWrite(snapshot, splitIndex - 1, user);
+            return "the entries " + splitIndex + " to " + lastIndex
+                    + " are left out. The first one splits the group, but"
+                    + " this host lacks the new group. So the backup still contains the part of that group";
+        }
+    }
+
+    /** Returns 0, or the index of a split whose part would be lost. */
+    private long tryWrite(final @Nullable SnapshotReader snapshot, final long lastIndex, final String user)
+            throws IOException {
+        final Path folder = files.folder().resolve("replay");
+        final StateMachine machine = source.newMachine();
+        try (LogReplay replay = new LogReplay(files.disk(), machine, folder)) {
+            replay.splits().allow(groupId);
+            if (snapshot != null) {
+                replay.restore(snapshot);
+            }
+            while (replay.appliedIndex() < lastIndex) {
+                if (!tryApply(replay, source.entriesFrom(replay.appliedIndex() + 1), lastIndex)) {
+                    return replay.appliedIndex();
+                }
+            }
+            machine.checkAdministrator(user, new byte[0]);
+            SnapshotCopy.copy(
+                    files.disk(), replay.writeIn(folder, files.owner(), 0).path(), files.backup(), bytes -> {});
+            return 0;
+        }
+    }
+
+    private boolean tryApply(final LogReplay replay, final DirectBuffer frames, final long lastIndex) {
+        for (int at = 0;
+                at < frames.capacity() && replay.appliedIndex() < lastIndex;
+                at += EntryFrame.align(EntryFrame.length(frames, at))) {
+            final long index = replay.appliedIndex() + 1;
+            final int length = EntryFrame.length(frames, at) - EntryFrame.HEADER_LENGTH;
+            replay.onEntry(index, EntryFrame.term(frames, at), EntryFrame.type(frames, at), frames, at, length);
+            final Split split = replay.splits().awaited();
+            if (split != null) {
+                if (!source.isHandedOver(split.groupId(), index)) {
+                    return false;
+                }
+                replay.endSplit(new ChildGroup(split.groupId(), index, List.of()));
+            }
+        }
+        return true;
+    }
+}

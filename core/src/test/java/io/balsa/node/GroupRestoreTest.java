@@ -1,0 +1,294 @@
+package io.balsa.node;
+
+import static io.balsa.node.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.balsa.apply.JournaledMachine;
+import io.balsa.backup.GroupBackups;
+import io.balsa.backup.ReplayedState;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
+import io.balsa.client.RequestRejectedException;
+import io.balsa.disk.FileDisk;
+import io.balsa.disk.StorageException;
+import io.balsa.node.PurseMachine.Kind;
+import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Background;
+import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Restores and recovers single groups of running hosts. */
+class GroupRestoreTest extends SplittingHosts {
+    private final Queue<String> notes = new ConcurrentLinkedQueue<>();
+    private Consumer<String> onNote = notes::add;
+
+    @Test
+    void shouldRestoreUnderANewIdAndReplaceOnlyOnRequest() {
+        start(1, false);
+        final Path file = save();
+        await(send(0, Kind.ADD, 1));
+
+        backups().restore(file, 7, 1);
+        assertThatThrownBy(() -> backups().restore(file, 0, 1)).hasMessageContaining("a group has this id");
+        assertThat(List.of(coins(0), coins(7))).containsExactly(101L, 100L);
+        backups().replace(file, 0);
+        await(send(0, Kind.ADD, 2));
+        backups().replace(file, 0);
+
+        assertThat(coins(0)).isEqualTo(102);
+        assertThat(notes).singleElement().asString().contains("already comes from this backup");
+    }
+
+    @Thorough
+    @Test
+    void shouldGoBackToTheSameBackupAfterARemovalAndKeepItOverARestart() {
+        start(3, true);
+        final Path file = save();
+        for (int round = 1; round <= 2; round++) {
+            admin().remove(0, 1);
+            backups().restore(file, 0, 1, 2, 3);
+            assertThat(CountingMachine.countOf(send(0, Kind.ADD, 5))).isEqualTo(105);
+            assertThat(hosts.leader(0).status().lastIndex() / 1_000_000_000_000L)
+                    .isEqualTo(round);
+        }
+
+        IntStream.rangeClosed(1, 3).forEach(hosts::kill);
+        IntStream.rangeClosed(1, 3).forEach(hosts::start);
+
+        await(send(0, Kind.SPLIT, 1));
+        assertThat(coins(0) + coins(1)).isEqualTo(105);
+        Spin.until(() -> isEmpty(directory.resolve("host-1/restores")));
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRecoverAllEntriesOfTheSurvivorAndStopOldReplicasThatReturn(final boolean isOnDisk) {
+        start(3, isOnDisk);
+        await(send(0, Kind.SPLIT, 1));
+        await(send(0, Kind.ADD, 3));
+        catchUp(1, 0);
+        hosts.kill(1);
+        await(send(0, Kind.ADD, 10));
+        IntStream.of(2, 3).forEach(hosts::kill);
+        // After its start, host 1 knows of no committed entry.
+        IntStream.of(1, 4, 5).forEach(hosts::start);
+        Spin.until(() -> admin().survey().hosts().size() == 3);
+
+        final Path file = directory.resolve("recovered");
+        assertThatThrownBy(() -> backups().recover(0, file, lines -> false)).hasMessageContaining("not confirmed");
+        assertThat(hosts.host(1).group(0).failure()).isNull();
+        backups().recover(0, directory.resolve("first"), notes::addAll);
+        backups().recover(0, file, lines -> true);
+        backups().replace(file, 0, 1, 4, 5);
+
+        assertThat(notes).anyMatch(line -> line.contains("MAY BE LOST") && line.contains("[2, 3]"));
+        assertThat(CountingMachine.countOf(send(0, Kind.ADD, 1))).isEqualTo(54);
+        IntStream.of(2, 3).forEach(hosts::start);
+        Spin.until(
+                () -> IntStream.of(2, 3).allMatch(id -> hosts.host(id).group(0).failure() != null));
+        assertThat(hosts.host(2).group(0).failure()).hasMessageContaining("replaced by a backup");
+        assertThat(List.of(coins(0), coins(1))).containsExactly(54L, 50L);
+
+        admin().remove(0, 1, 2, 3);
+        admin().drain(1, line -> {});
+        assertThat(admin().survey().problemOf(0)).isEmpty();
+        assertThat(CountingMachine.countOf(send(0, Kind.ADD, 1))).isEqualTo(55);
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepThePartOfASplitThatTheSurvivorHasNotStored() {
+        start(3, false);
+        catchUp(1, 0);
+        purse(1, 0).writesParts = false;
+        await(send(0, Kind.ADD, 0));
+        final CompletableFuture<byte[]> unused = send(0, Kind.SPLIT, 1);
+        Spin.until(() -> purse(1, 0).hasOpenPart);
+        IntStream.of(2, 3).forEach(hosts::kill);
+        Spin.until(() -> hosts.host(1).group(0).status().leaderId() == 0);
+
+        final Path file = backups()
+                .recover(0, directory.resolve("recovered"), lines -> true)
+                .path();
+
+        assertThat(notes).anyMatch(line -> line.contains("left out"));
+        try (ReplayedState state = ReplayedState.of(file, new PurseMachine())) {
+            assertThat(new UnsafeBuffer(state.query(new byte[1])).getLong(0)).isEqualTo(100);
+        }
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepTheOldGroupWhenTheFirstHostCannotLoadTheBackup() {
+        start(3, false);
+        final Path other = directory.resolve("other");
+        try (TestHosts onDisk = new TestHosts(
+                directory.resolve("on-disk"),
+                1,
+                (hostId, groupId) -> new JournaledMachine<>(new PurseMachine(), new FileDisk()),
+                config -> config)) {
+            onDisk.create(IntStream.of(0), 1);
+            GroupBackups.of(ClientConfig.of(onDisk.clientAddresses()), onNote).create(other);
+        }
+
+        assertThatThrownBy(() -> backups().replace(other, 0)).hasMessageContaining("could not be loaded");
+        assertThatThrownBy(() -> backups().replace(other, 0)).hasMessageContaining("does not run");
+
+        assertThat(CountingMachine.countOf(send(0, Kind.ADD, 1))).isEqualTo(101);
+        backups().replace(save(), 0, 1, 2, 3);
+        assertThat(coins(0)).isEqualTo(101);
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void shouldCompleteARestoreThatHasEndedAtAnyHost(final int failingId) {
+        start(3, false);
+        final Path file = save();
+        await(send(0, Kind.ADD, 1));
+        beforeMachine = (hostId, groupId) -> assertThat(hostId).isNotEqualTo(failingId);
+        assertThatThrownBy(() -> backups().replace(file, 0)).isInstanceOf(ClientException.class);
+        beforeMachine = (hostId, groupId) -> {};
+        hosts.kill(failingId);
+        hosts.start(failingId);
+        if (failingId == 3) {
+            await(send(0, Kind.ADD, 5));
+        }
+
+        backups().replace(file, 0);
+
+        IntStream.rangeClosed(1, 3).forEach(id -> catchUp(id, 0));
+        assertThat(coins(0)).isEqualTo(failingId == 3 ? 105 : 100);
+    }
+
+    @Thorough
+    @Test
+    void shouldReplaceAGroupWhileItMoves() {
+        start(3, false);
+        final Path file = save();
+        hosts.start(4);
+        Spin.until(() -> admin().survey().hosts().size() == 4);
+        final AtomicBoolean isOver = new AtomicBoolean();
+        final CompletableFuture<Void> moves = Background.run(() -> {
+            for (int round = 0; !isOver.get(); round++) {
+                final int hostId = round % 4 + 1;
+                catchThrowable(() -> admin().drain(hostId, line -> {}));
+            }
+        });
+
+        for (int round = 0; round < 4; round++) {
+            await(send(0, Kind.ADD, 1));
+            // Other voters make it another restore.
+            backups().replace(file, 0, round % 2 + 1, 3, 4);
+            assertThat(coins(0)).isEqualTo(100);
+        }
+        isOver.set(true);
+        await(moves);
+
+        admin().balance(line -> {});
+        assertThat(CountingMachine.countOf(send(0, Kind.ADD, 1))).isEqualTo(101);
+    }
+
+    @Thorough
+    @Test
+    void shouldEndARunThatALaterOneHasOvertaken() {
+        start(3, false);
+        final Path file = save();
+        hosts.stop(3);
+        final GroupBackups later = backups();
+        // The warning about the silent host comes after the claim.
+        onNote = note -> later.restore(file, 7, 2);
+
+        assertThatThrownBy(() -> backups().restore(file, 7, 1)).hasMessageContaining("lost its claim");
+
+        assertThat(hosts.host(1).groups()).containsExactly(0);
+        assertThat(coins(7)).isEqualTo(100);
+    }
+
+    @Thorough
+    @Test
+    void shouldChangeNothingForABadRequest() throws IOException {
+        start(2, false);
+        final Path file = save();
+        final Path text = Files.writeString(directory.resolve("text"), "no backup");
+
+        assertThatThrownBy(() -> backups().replace(text, 0)).isInstanceOf(StorageException.class);
+        assertThatThrownBy(() -> backups().replace(file, 0, 1, 9)).hasMessageContaining("does not answer");
+        assertThatThrownBy(() -> backups().replace(file, 0, 1, 1)).hasMessageContaining("only once");
+        assertThatThrownBy(() -> backups().recover(8, directory.resolve("x"), lines -> true))
+                .hasMessageContaining("check the id");
+        hosts.stop(2);
+        hosts.start(hosts.config(2).adminUsers("anna").build());
+        assertThatThrownBy(() -> backups().replace(file, 0, 1)).isInstanceOf(RequestRejectedException.class);
+        assertThatThrownBy(() -> backups().recover(0, directory.resolve("x"), lines -> true))
+                .isInstanceOf(RequestRejectedException.class);
+
+        assertThat(CountingMachine.countOf(send(0, Kind.ADD, 1))).isEqualTo(101);
+    }
+
+    @Thorough
+    @Test
+    void shouldRecoverOnlyForACallerThatTheStateMachineAccepts() {
+        hosts = new TestHosts(directory, 2, (hostId, groupId) -> new Guarded(), config -> config.adminUsers("*"));
+        hosts.create(IntStream.of(0), 1, 2);
+        hosts.leader(0);
+        hosts.stop(2);
+        Spin.until(() -> hosts.host(1).group(0).status().leaderId() == 0);
+
+        assertThatThrownBy(() -> backups().recover(0, directory.resolve("x"), lines -> true))
+                .hasMessageContaining("not you");
+        assertThat(directory.resolve("x")).doesNotExist();
+    }
+
+    private static final class Guarded implements StateMachine {
+        @Override
+        public void apply(final CommittedCommand command, final ResponseWriter response) {}
+
+        @Override
+        public void query(
+                final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
+
+        @Override
+        public void checkAdministrator(final byte[] credentials) {
+            throw new CommandRejectedException("not you");
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static boolean isEmpty(final Path folder) {
+        final String[] names = folder.toFile().list();
+        return names == null || names.length == 0;
+    }
+
+    private Path save() {
+        backups().create(directory.resolve("all"));
+        return directory.resolve("all/group-0.snapshot");
+    }
+
+    private GroupBackups backups() {
+        return GroupBackups.of(ClientConfig.of(hosts.clientAddresses()), onNote);
+    }
+}
