@@ -78,7 +78,9 @@ class Shelves extends TypedRocksStateMachine<byte[], Long, Long> implements Time
 
     /** A test plants its mistakes here. */
     long[] movedTimers(final byte shelf, final Batch batch) {
-        return batch.timers().tailMap((long) shelf).keySet().stream().mapToLong(id -> id).toArray();
+        return batch.timers().tailMap((long) shelf).keySet().stream()
+                .mapToLong(id -> id)
+                .toArray();
     }
 
     @Override
@@ -94,7 +96,12 @@ class Shelves extends TypedRocksStateMachine<byte[], Long, Long> implements Time
             return found;
         }
         if (command[0] == SPLIT) {
-            batch.split(command[2], firstMovedKey(shelf), null, List.of(Map.entry(END, endOf(batch))), movedTimers(shelf, batch));
+            batch.split(
+                    command[2],
+                    firstMovedKey(shelf),
+                    null,
+                    List.of(Map.entry(END, endOf(batch))),
+                    movedTimers(shelf, batch));
             batch.put(END, new byte[] {shelf, command[2]});
             return 0L;
         }

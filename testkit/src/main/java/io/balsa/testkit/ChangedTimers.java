@@ -56,7 +56,9 @@ final class ChangedTimers implements Timers {
 
     @Override
     public long[] ids() {
-        return pretended == null ? timers().ids() : pretended.keySet().stream().mapToLong(id -> id).toArray();
+        return pretended == null
+                ? timers().ids()
+                : pretended.keySet().stream().mapToLong(id -> id).toArray();
     }
 
     /** Returns the expiries of all timers, sorted by id. */

@@ -84,8 +84,8 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
         return groupId -> {
             final StateMachine own = process.machines().apply(groupId);
             final KeyGroup<C, Q, R> group = groups.computeIfAbsent(groupId, id -> firstGroup(id, own));
-            final StateMachine machine =
-                    ServiceMachine.around(hostId, false, new KeyWatch<>(this, group, hostId), own, disk, group.replicas);
+            final StateMachine machine = ServiceMachine.around(
+                    hostId, false, new KeyWatch<>(this, group, hostId), own, disk, group.replicas);
             if (machine instanceof DiskServiceMachine) {
                 open.add(0, machine);
             }
@@ -101,9 +101,11 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
 
     /** Records the child of a split that a replica has applied for the first time. */
     KeyGroup<C, Q, R> addChild(final int id, final KeyGroup<C, Q, R> parent, final SplitCheck split) {
-        final KeyGroup<C, Q, R> child = new KeyGroup<>(id, all.ofGroup(id, parent.replicas.service().isTyped()), split);
+        final KeyGroup<C, Q, R> child =
+                new KeyGroup<>(id, all.ofGroup(id, parent.replicas.service().isTyped()), split);
         if (groups.putIfAbsent(id, child) != null) {
-            throw split.fail("a split uses the id of another group", "", "each child needs an id that no group has had");
+            throw split.fail(
+                    "a split uses the id of another group", "", "each child needs an id that no group has had");
         }
         return child;
     }
@@ -122,13 +124,15 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
         return command(client, key, random.nextInt(NEWCOMER_EVERY) == 0 ? firstGroupOf(key) : routes[key], random);
     }
 
-    private CompletableFuture<Void> command(final GroupClient client, final int key, final int groupId, final Random random) {
+    private CompletableFuture<Void> command(
+            final GroupClient client, final int key, final int groupId, final Random random) {
         final byte[] number = add(new Request<>(key, sharding.command(keys.get(key), random), false));
         return follow(client, key, number, List.of(groupId));
     }
 
     /** Sends a command to the last group of a path, and then to the group that its answer names. */
-    private CompletableFuture<Void> follow(final GroupClient client, final int key, final byte[] number, final List<Integer> path) {
+    private CompletableFuture<Void> follow(
+            final GroupClient client, final int key, final byte[] number, final List<Integer> path) {
         routes[key] = path.get(path.size() - 1);
         return client.group(routes[key]).commandAsync(number).thenCompose(response -> {
             final int named = ByteBuffer.wrap(response).getInt();
@@ -136,7 +140,8 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
                 return CompletableFuture.completedFuture(null);
             }
             final int next = named == Sharding.ELSEWHERE ? ownerOf(key) : named;
-            final List<Integer> longer = Stream.concat(path.stream(), Stream.of(next)).toList();
+            final List<Integer> longer =
+                    Stream.concat(path.stream(), Stream.of(next)).toList();
             if (path.contains(next) || !groups.containsKey(next)) {
                 throw all.fail(
                         "a client cannot find a key: key=" + keys.get(key) + ", named groups=" + longer + ", owner="
@@ -162,13 +167,16 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
         CompletableFuture<?> splits = CompletableFuture.completedFuture(null);
         for (int i = 0; i < keys.size(); i++) {
             final int key = i + keys.size() / 2;
-            splits = splits.thenCompose(none ->
-                    hasSplit() ? CompletableFuture.completedFuture(null) : split(client, key).thenRun(() -> {}));
+            splits = splits.thenCompose(none -> hasSplit()
+                    ? CompletableFuture.completedFuture(null)
+                    : split(client, key).thenRun(() -> {}));
         }
         return splits.thenCompose(none -> {
             if (!hasSplit() && requests.stream().anyMatch(Request::isSplit)) {
-                throw all.fail("no command has split a group, although each key was tried; for example: "
-                        + Objects.requireNonNull(groups.get(firstGroupOf(0))).lastSplitAnswer, null);
+                throw all.fail(
+                        "no command has split a group, although each key was tried; for example: "
+                                + Objects.requireNonNull(groups.get(firstGroupOf(0))).lastSplitAnswer,
+                        null);
             }
             return CompletableFuture.allOf(IntStream.range(0, keys.size())
                     .mapToObj(key -> command(client, key, firstGroupOf(key), new Random(requests.size())))

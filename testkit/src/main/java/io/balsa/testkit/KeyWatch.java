@@ -52,7 +52,8 @@ final class KeyWatch<K, C, Q, R> implements StateMachine {
         outcome = NO_SPLIT;
         isFirst = !group.outcomes.containsKey(entry.index());
         if (isFirst) {
-            group.replicas.expect(entry.index(), request.command(), !request.isSplit() && group.owned.get(request.key()));
+            group.replicas.expect(
+                    entry.index(), request.command(), !request.isSplit() && group.owned.get(request.key()));
             answersBefore = readAll(machine);
             timersBefore = noteTimers(KeyGroup.NO_KEY, machine);
             group.emptyAnswers = group.emptyAnswers.isEmpty() ? answersBefore : group.emptyAnswers;
@@ -65,7 +66,13 @@ final class KeyWatch<K, C, Q, R> implements StateMachine {
         if (isFirst) {
             final GroupTrial.Request<C> request = trial.requestIn(entry);
             final SplitCheck split = new SplitCheck(
-                    group, trial.keys, entry, childId, request.isSplit() ? KeyGroup.NO_KEY : request.key(), answersBefore, moved);
+                    group,
+                    trial.keys,
+                    entry,
+                    childId,
+                    request.isSplit() ? KeyGroup.NO_KEY : request.key(),
+                    answersBefore,
+                    moved);
             timersBefore.forEach((id, expiryMs) -> {
                 if (trial.sharding.followsKey(id)) {
                     split.addTimer(id, group.timerKeys.getOrDefault(Map.entry(id, expiryMs), KeyGroup.NO_KEY));
@@ -107,7 +114,9 @@ final class KeyWatch<K, C, Q, R> implements StateMachine {
         final boolean hasChanged = applied.before() != applied.hash() + applied.events() + applied.timers();
         if (isOwner ? isRefused && unexamined == null : hasChanged || (!isRefused && applied.failure() == null)) {
             throw group.replicas.fail(
-                    (isOwner ? "a command is sent away although the group owns its key: " : "a command is applied although its key has moved: ")
+                    (isOwner
+                                    ? "a command is sent away although the group owns its key: "
+                                    : "a command is applied although its key has moved: ")
                             + group.replicas.textAt(index) + "\n  key: " + trial.keys.get(key) + "\n  answer: "
                             + answer.text()
                             + "\napply must check first whether the group owns the key, as query does; if not, it must change nothing",

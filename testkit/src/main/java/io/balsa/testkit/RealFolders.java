@@ -44,7 +44,8 @@ final class RealFolders implements AutoCloseable {
      */
     Path folderNamedIn(final Disk disk, final Path simulated) throws IOException {
         if (disk.list(simulated).isEmpty()) {
-            disk.createDirectory(simulated.resolve(Files.createDirectory(newPath()).getFileName().toString()));
+            disk.createDirectory(simulated.resolve(
+                    Files.createDirectory(newPath()).getFileName().toString()));
         }
         return resolve(disk.list(simulated).get(0).getFileName().toString());
     }

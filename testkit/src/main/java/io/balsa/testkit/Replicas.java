@@ -184,7 +184,9 @@ final class Replicas<C, Q, R> implements AutoCloseable {
     }
 
     private C commandAt(final long index) {
-        return all != null ? Objects.requireNonNull(chosen.get(index)) : service.commands().apply(new Random(StateHash.mix(seed, index)));
+        return all != null
+                ? Objects.requireNonNull(chosen.get(index))
+                : service.commands().apply(new Random(StateHash.mix(seed, index)));
     }
 
     /** Returns the command at a position of the log. */

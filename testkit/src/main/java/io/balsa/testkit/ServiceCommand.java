@@ -61,7 +61,8 @@ record ServiceCommand(CommittedCommand entry, byte[] bytes, ServiceMachine machi
 
     @Override
     public void splitFiles(final int groupId, final DiskStateMachine.Part part, final long... timerIds) {
-        final DiskStateMachine.Part files = machine instanceof DiskServiceMachine onDisk ? onDisk.inRealFolder(part, index()) : part;
+        final DiskStateMachine.Part files =
+                machine instanceof DiskServiceMachine onDisk ? onDisk.inRealFolder(part, index()) : part;
         machine.split(entry, groupId, timerIds, () -> entry.splitFiles(groupId, files, timerIds));
     }
 }

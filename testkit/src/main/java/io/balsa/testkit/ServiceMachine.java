@@ -88,7 +88,7 @@ class ServiceMachine implements SessionStateMachine {
         this.registers = registers;
         this.machine = machine;
         this.replicas = replicas;
-keys = registers instanceof KeyWatch<?, ?, ?, ?> watch ? watch : null;
+        keys = registers instanceof KeyWatch<?, ?, ?, ?> watch ? watch : null;
         requests = isPrevious ? machine : CheckedAnswers.of(machine, text -> replicas.fail(text, null));
         sessions = machine instanceof SessionStateMachine aware ? aware : null;
     }
@@ -289,7 +289,7 @@ keys = registers instanceof KeyWatch<?, ?, ?, ?> watch ? watch : null;
         final long before = hash();
         try {
             answer(query);
-} catch (final Exception e) {
+        } catch (final Exception e) {
             // Not a failure of the run: a real node would send the error to the client and continue.
         }
         if (hash() != before) {
@@ -345,7 +345,7 @@ keys = registers instanceof KeyWatch<?, ?, ?, ?> watch ? watch : null;
                             + " does not replace, or the order of a HashMap",
                     null);
         }
-onLoaded(head);
+        onLoaded(head);
     }
 
     private UnsafeBuffer head(final long stateHash) {

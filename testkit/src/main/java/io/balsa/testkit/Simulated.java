@@ -128,7 +128,8 @@ public final class Simulated<C, Q, R> {
      */
     public static <K, C, Q, R> Simulated<C, Q, R> groups(
             final IntFunction<? extends StateMachine> machines, final Sharding<K, C, Q, R> sharding) {
-        return Simulated.<AutoCloseable, K, C, Q, R>groups(folder -> () -> {}, (none, groupId) -> machines.apply(groupId), sharding);
+        return Simulated.<AutoCloseable, K, C, Q, R>groups(
+                folder -> () -> {}, (none, groupId) -> machines.apply(groupId), sharding);
     }
 
     /**
@@ -149,7 +150,8 @@ public final class Simulated<C, Q, R> {
             final Sharding<K, C, Q, R> sharding) {
         final List<K> keys = List.copyOf(sharding.keys());
         if (keys.isEmpty() || keys.stream().anyMatch(key -> sharding.firstGroupOf(key) < 0)) {
-            throw new IllegalArgumentException("the test needs keys, each in a first group with an id from 0: keys=" + keys);
+            throw new IllegalArgumentException(
+                    "the test needs keys, each in a first group with an id from 0: keys=" + keys);
         }
         final Opener<GroupTrial.Process> processes = folder -> {
             final S opened = shared.open(folder);
@@ -158,7 +160,8 @@ public final class Simulated<C, Q, R> {
         final Function<Random, K> anyKey = random -> keys.get(random.nextInt(keys.size()));
         final Service<C, Q, R> service = new Service<>(
                 () -> {
-                    throw new UnsupportedOperationException("the test kit upgrades only a cluster of nodes; use Simulated.cluster");
+                    throw new UnsupportedOperationException(
+                            "the test kit upgrades only a cluster of nodes; use Simulated.cluster");
                 },
                 null,
                 sharding.codecs(),
@@ -166,7 +169,8 @@ public final class Simulated<C, Q, R> {
                 random -> sharding.command(anyKey.apply(random), random),
                 anyKey.andThen(sharding::read),
                 null);
-        return new Simulated<>(service, USUAL_RUNS, (chosen, seed) -> new GroupTrial<>(chosen, sharding, processes, seed));
+        return new Simulated<>(
+                service, USUAL_RUNS, (chosen, seed) -> new GroupTrial<>(chosen, sharding, processes, seed));
     }
 
     /** Opens what the state machines of one host share. */
@@ -275,7 +279,7 @@ public final class Simulated<C, Q, R> {
      */
     public void check(final long seed) {
         final ServiceRun run = runOf(seed);
-quietly(() -> {
+        quietly(() -> {
             final AssertionError problem = execute(run, false);
             if (problem != null) {
                 throw report(run.shrink(smaller -> isSame(problem, execute(smaller, false))), problem);
@@ -290,8 +294,7 @@ quietly(() -> {
      * @throws AssertionError if the run fails
      */
     public void replay(final long seed, final int... faults) {
-        final ServiceRun run =
-                runOf(seed).with(Arrays.stream(faults).boxed().toList());
+        final ServiceRun run = runOf(seed).with(Arrays.stream(faults).boxed().toList());
         quietly(() -> {
             final AssertionError problem = execute(run, true);
             if (problem != null) {
@@ -325,7 +328,8 @@ quietly(() -> {
         }
     }
 
-    private static @Nullable AssertionError verdict(final Replicas<?, ?, ?> replicas, final @Nullable AssertionError ofBalsa) {
+    private static @Nullable AssertionError verdict(
+            final Replicas<?, ?, ?> replicas, final @Nullable AssertionError ofBalsa) {
         if (replicas.problem() != null) {
             return replicas.problem();
         }
@@ -355,8 +359,8 @@ quietly(() -> {
                 + run.seed()
                 + run.faults().stream().map(number -> ", " + number).collect(Collectors.joining()) + ")");
         if (hosts == null) {
-lines.add("picture: " + writePage(run, String.join("\n", lines)));
-}
+            lines.add("picture: " + writePage(run, String.join("\n", lines)));
+        }
         return new AssertionError(String.join("\n", lines), problem);
     }
 

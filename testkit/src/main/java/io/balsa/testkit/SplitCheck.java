@@ -109,7 +109,10 @@ final class SplitCheck {
         final Answer moved = inChild.get(key);
         final Answer owner = kept.isHere() ? kept : moved;
         if (!kept.isHere() && kept.movedTo() != childId && kept.movedTo() != Sharding.ELSEWHERE) {
-            throw fail("after a split, the parent names the wrong group", key, "the parent must name the child that has got the key");
+            throw fail(
+                    "after a split, the parent names the wrong group",
+                    key,
+                    "the parent must name the child that has got the key");
         }
         if (!owner.isHere()) {
             throw fail("after a split, neither group owns a key", key, "check the bounds that the child gets");
@@ -123,7 +126,10 @@ final class SplitCheck {
                             : "the part must contain all data of the key; check the bounds, other maps or key ranges, and that the part is a copy");
         }
         if (kept.isHere() && moved.isSame(kept) && hadData(key)) {
-            throw fail("after a split, both groups have a key", key, "the parent must drop the part, and name the child in its answer");
+            throw fail(
+                    "after a split, both groups have a key",
+                    key,
+                    "the parent must drop the part, and name the child in its answer");
         }
     }
 
@@ -161,7 +167,8 @@ final class SplitCheck {
         return fail(
                 what,
                 "\n  key: " + keys.get(key) + "\n  before: " + before.get(key).text() + "\n  parent: "
-                        + inParent.get(key).text() + "\n  child: " + inChild.get(key).text(),
+                        + inParent.get(key).text() + "\n  child: "
+                        + inChild.get(key).text(),
                 advice);
     }
 

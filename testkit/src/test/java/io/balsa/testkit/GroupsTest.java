@@ -32,7 +32,9 @@ class GroupsTest {
         Simulated.groups(
                         Host::new,
                         (host, groupId) -> {
-                            hostsByGroup.computeIfAbsent(groupId, id -> new HashSet<>()).add(host.folder());
+                            hostsByGroup
+                                    .computeIfAbsent(groupId, id -> new HashSet<>())
+                                    .add(host.folder());
                             return new Shelves(Mistake.NONE, 0);
                         },
                         new ShelfKeys())
@@ -63,10 +65,7 @@ class GroupsTest {
 
     @ParameterizedTest
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     PART_LACKS_FIRST_KEY     | a split has lost or changed a key            | the part must contain
                     PARENT_KEEPS_PART        | both groups have a key                       | the parent must drop
                     PARENT_NAMES_NO_CHILD    | a split has lost or changed a key            | or name the child
@@ -83,7 +82,6 @@ class GroupsTest {
                     """)
     void shouldNameAMistake(final Mistake mistake, final String problem, final String detail) {
         assertThatThrownBy(() -> inMemory(mistake, new ShelfKeys()).check())
-                
                 .hasMessageContainingAll(problem, detail, "replay(");
     }
 

@@ -25,7 +25,8 @@ final class Shelves implements TypedStateMachine<String, String, String>, TimedS
         TIMERS_STAY,
         ALL_TIMERS_MOVE,
         TIMERS_ARE_CANCELLED,
-        ID_IS_REUSED, TIMERS_DIFFER_BY_HOST,
+        ID_IS_REUSED,
+        TIMERS_DIFFER_BY_HOST,
         END_IS_NOT_SAVED,
         SPLIT_IS_REJECTED
     }
@@ -79,7 +80,7 @@ final class Shelves implements TypedStateMachine<String, String, String>, TimedS
         part.nextGroup = nextGroup;
         final long[] moved = LongStream.of(timers.ids())
                 .filter(id -> mistake == Mistake.ALL_TIMERS_MOVE || (id >= first && mistake != Mistake.TIMERS_STAY))
-.skip(mistake == Mistake.TIMERS_DIFFER_BY_HOST ? instance % 2 : 0)
+                .skip(mistake == Mistake.TIMERS_DIFFER_BY_HOST ? instance % 2 : 0)
                 .toArray();
         if (mistake == Mistake.TIMERS_ARE_CANCELLED) {
             LongStream.of(moved).forEach(timers::cancel);
@@ -101,7 +102,9 @@ final class Shelves implements TypedStateMachine<String, String, String>, TimedS
         }
         // Only the correct service shows its timers, so that nothing but the check of timers finds their mistakes.
         return counts.getOrDefault(key, 0)
-                + (mistake == Mistake.NONE && expiryMs != Timers.NOT_SCHEDULED ? " for " + (expiryMs - timers.timeMs()) : "");
+                + (mistake == Mistake.NONE && expiryMs != Timers.NOT_SCHEDULED
+                        ? " for " + (expiryMs - timers.timeMs())
+                        : "");
     }
 
     @Override
@@ -112,7 +115,8 @@ final class Shelves implements TypedStateMachine<String, String, String>, TimedS
     @Override
     public byte[] save() {
         final ByteBuffer state = ByteBuffer.allocate(2 * Integer.BYTES * (1 + counts.size()));
-        state.putInt(mistake == Mistake.END_IS_NOT_SAVED ? ShelfKeys.COUNT : end).putInt(nextGroup);
+        state.putInt(mistake == Mistake.END_IS_NOT_SAVED ? ShelfKeys.COUNT : end)
+                .putInt(nextGroup);
         counts.forEach((key, count) -> state.putInt(key).putInt(count));
         return state.array();
     }

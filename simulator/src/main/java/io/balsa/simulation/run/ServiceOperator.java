@@ -35,6 +35,7 @@ final class ServiceOperator {
     private final Set<Replica> uncreated = new LinkedHashSet<>();
     /** By group, the highest index that a leader has applied. A deposed leader is behind it, and may know old members. */
     private final TreeMap<Integer, Long> knownIndexes = new TreeMap<>();
+
     private final Map<Integer, Move> moves = new TreeMap<>();
 
     ServiceOperator(final SimCluster cluster, final int[] firstGroups) {
@@ -76,7 +77,9 @@ final class ServiceOperator {
     }
 
     private int choose(final long choice) {
-        return knownIndexes.isEmpty() ? 0 : List.copyOf(knownIndexes.keySet()).get((int) (choice % knownIndexes.size()));
+        return knownIndexes.isEmpty()
+                ? 0
+                : List.copyOf(knownIndexes.keySet()).get((int) (choice % knownIndexes.size()));
     }
 
     /** Takes the next steps. */
