@@ -35,6 +35,7 @@ public final class HostCalls implements AutoCloseable {
     /** Without a configured id, the first host decides. Hosts of two clusters must never end up in one plan. */
     private volatile long clusterId;
 
+    /** Creates an instance without connections. */
     public HostCalls(final ClientConfig config) {
         this.config = config;
         clusterId = config.clusterId();
@@ -138,6 +139,7 @@ public final class HostCalls implements AutoCloseable {
         }
     }
 
+    /** Returns the client address of a host, or fails if the host has not answered. */
     public static String addressOf(final HostSurvey survey, final int hostId) {
         final HostStatus host = survey.hosts().get(hostId);
         if (host == null) {
@@ -168,6 +170,7 @@ public final class HostCalls implements AutoCloseable {
         return probe;
     }
 
+    /** Returns the request timeout. */
     public Duration timeout() {
         return timeout;
     }
@@ -176,6 +179,7 @@ public final class HostCalls implements AutoCloseable {
         pause(PAUSE_MS);
     }
 
+    /** Waits between two attempts. Fails if the thread is interrupted. */
     public static void pause(final long pauseMs) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
         checkInterrupt();
