@@ -29,6 +29,10 @@
       <artifactId>balsa-etcd</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-ranges</artifactId>
+    </dependency>
     <!-- The licence of JMH requires its source code beside it. The sources of jopt-simple contain its licence, which its jar lacks. -->
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

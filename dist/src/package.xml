@@ -20,6 +20,7 @@
         <include>lib.sh</include>
         <include>log</include>
         <include>node</include>
+        <include>ranges</include>
         <include>translate</include>
       </includes>
       <fileMode>0755</fileMode>
@@ -48,6 +49,15 @@
       <outputDirectory>lib</outputDirectory>
       <includes>
         <include>balsa.jar</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../ranges/target</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>ranges.jar</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

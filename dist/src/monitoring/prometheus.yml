@@ -6,6 +6,7 @@ global:
 
 rule_files:
   - alerts.yml
+  - ranges-alerts.yml
 
 scrape_configs:
   # Use one job for each cluster. The alerts and the dashboard expect a name that begins with balsa.

@@ -39,6 +39,7 @@ public class DetachedProcess {
      * This flag enlarges the cache.
      */
     private static final String CACHED_DESCRIPTORS = "-Djava.lang.Integer.IntegerCache.high=16384";
+
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     private static final String JAR = "balsa.jar";
     /**

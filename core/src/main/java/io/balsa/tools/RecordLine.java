@@ -20,7 +20,8 @@ public final class RecordLine {
      * @param start text before the key
      * @param value the value; null to print only the key
      */
-    public static void print(final PrintStream out, final String start, final byte[] key, final byte @Nullable [] value) {
+    public static void print(
+            final PrintStream out, final String start, final byte[] key, final byte @Nullable [] value) {
         out.print(start);
         write(out, key, "\n\r\t", "nrt");
         if (value != null) {

@@ -107,6 +107,7 @@ public final class ServerOptions {
 
     /** Returns the line that reports a successful check. */
     public static String validLine(final NodeConfig node) {
-        return "the settings are valid: node=" + node.self() + ", tls.mode=" + node.tls().mode();
+        return "the settings are valid: node=" + node.self() + ", tls.mode="
+                + node.tls().mode();
     }
 }

@@ -133,7 +133,8 @@ public final class RangeStore implements AutoCloseable {
      */
     public RangeBackup backup(final Path folder, final Consumer<String> progress) throws IOException {
         try (Snapshot moment = snapshot()) {
-            return BackupWriter.write(moment, ranges().stream().map(RangeStatus::from).toList(), folder, progress);
+            return BackupWriter.write(
+                    moment, ranges().stream().map(RangeStatus::from).toList(), folder, progress);
         }
     }
 

@@ -63,7 +63,8 @@ class BackupTest {
 
     private Path save(final String name, final String... cuts) throws IOException {
         final Path backup = folder.resolve(name);
-        BackupWriter.write(reader("never"), Arrays.stream(cuts).map(Texts::bytes).toList(), backup, QUIET);
+        BackupWriter.write(
+                reader("never"), Arrays.stream(cuts).map(Texts::bytes).toList(), backup, QUIET);
         return backup;
     }
 
@@ -74,7 +75,9 @@ class BackupTest {
     }
 
     private static void assertRefused(final Path backup, final String reason) {
-        assertThatIOException().isThrownBy(() -> RangeBackup.verify(backup, QUIET)).withMessageContaining(reason);
+        assertThatIOException()
+                .isThrownBy(() -> RangeBackup.verify(backup, QUIET))
+                .withMessageContaining(reason);
     }
 
     @Test
@@ -187,8 +190,8 @@ class BackupTest {
         final List<Path> backups = new ArrayList<>();
         final AtomicBoolean isStopped = new AtomicBoolean();
         final AtomicInteger transfers = new AtomicInteger();
-        try (LocalStore hosts =
-                        new LocalStore(folder.resolve("3"), 3, new RangeSettings(16 << 20, 8 << 10, 1_000_000, 60_000));
+        try (LocalStore hosts = new LocalStore(
+                        folder.resolve("3"), 3, new RangeSettings(16 << 20, 8 << 10, 1_000_000, 60_000));
                 RangeStore store = hosts.open()) {
             store.run(tx -> {
                 IntStream.range(0, accounts).forEach(i -> tx.put(bytes(i), bytes(100)));
@@ -221,8 +224,9 @@ class BackupTest {
                     RangeStore store = host.open()) {
                 store.restore(backup, QUIET);
 
-                final List<Long> balances =
-                        all(store).stream().map(entry -> number(entry.getValue())).toList();
+                final List<Long> balances = all(store).stream()
+                        .map(entry -> number(entry.getValue()))
+                        .toList();
                 assertThat(balances).hasSize(accounts).contains(99L);
                 assertThat(balances.stream().mapToLong(Long::longValue).sum()).isEqualTo(100L * accounts);
             }

@@ -15,10 +15,11 @@ import org.junit.jupiter.api.Test;
 /** The store is built as any user's service is: on the packages that Balsa exports to everyone. */
 class PublicApiTest {
     private static final Pattern EXPORT = Pattern.compile("exports (io\\.balsa[\\w.]*);");
-    private static final Pattern USE = Pattern.compile("\\b(io\\.balsa(?:\\.[a-z]\\w*)*|picocli|com\\.fasterxml)\\.\\w");
+    private static final Pattern USE =
+            Pattern.compile("(io\\.balsa(?:\\.[a-z]\\w*)*(?=\\.[A-Z])|picocli|com\\.fasterxml)\\.");
 
     private static List<String> found(final Pattern pattern, final Path file) throws IOException {
-        return pattern.matcher(Files.readString(file, StandardCharsets.UTF_8).replaceFirst("(?m)^package .*", ""))
+        return pattern.matcher(Files.readString(file, StandardCharsets.UTF_8))
                 .results()
                 .map(match -> match.group(1))
                 .toList();
@@ -33,7 +34,8 @@ class PublicApiTest {
         final List<String> ofCommands = List.of("io.balsa.tools", "picocli", "com.fasterxml", "io.balsa.ranges.tools");
         final List<Path> sources;
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            sources = files.filter(file -> file.toString().matches(".*[A-Z]\\w*\\.java")).toList();
+            sources = files.filter(file -> file.toString().matches(".*[A-Z]\\w*\\.java"))
+                    .toList();
         }
 
         assertThat(sources).isNotEmpty();

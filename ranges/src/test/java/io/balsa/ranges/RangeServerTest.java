@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
-
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.NoLeaderException;
@@ -199,14 +198,17 @@ class RangeServerTest {
             assertThatThrownBy(() -> SnapshotRequest.send(config)).hasMessageContaining("admin.users");
 
             until(() -> MetricsText.of(1, host.metrics()).contains("balsa_ranges_version{node_id=\"1\"} 1\n"));
-            try (InputStream page = URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+            try (InputStream page =
+                    URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
                 assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
                         .contains("balsa_ranges_led{node_id=\"1\"} 1\n", "balsa_ranges_register_up{node_id=\"1\"} 1\n");
             }
             final List<String> names = host.metrics().stream().map(Metric::name).toList();
             assertThat(names).containsAll(metricsIn("dist/src/monitoring/ranges-alerts.yml"));
             assertThat(metricsIn("docs/build/ranges.md"))
-                    .containsAll(names.stream().filter(name -> name.startsWith("balsa_ranges")).toList())
+                    .containsAll(names.stream()
+                            .filter(name -> name.startsWith("balsa_ranges"))
+                            .toList())
                     .isSubsetOf(names);
         }
     }

@@ -1,11 +1,11 @@
 package io.balsa.kv.tools;
 
-import io.balsa.tools.PropertyFiles;
 import io.balsa.client.FreePorts;
 import io.balsa.disk.OwnerOnly;
 import io.balsa.node.Member;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.ClusterTls;
+import io.balsa.tools.PropertyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -81,7 +81,8 @@ public final class NodeMetrics {
 
     /** Adds the metrics of a service to a list of this class. One bad line would make Prometheus reject the whole page. */
     public static synchronized void addTo(final List<Metric> metrics, final List<Metric> added) {
-        final Set<String> names = new HashSet<>(metrics.stream().map(Metric::name).toList());
+        final Set<String> names =
+                new HashSet<>(metrics.stream().map(Metric::name).toList());
         for (final Metric metric : added) {
             if (!metric.name().matches("[a-zA-Z_]\\w*")
                     || !metric.help().matches("[^\\\\\\n]*")

@@ -37,17 +37,19 @@ public final class BackupReader {
         client.run(tx -> begin(tx, mark));
         // The key of the mark is not reserved. If the backup has it, its value replaces the mark at the end.
         final AtomicReference<byte @Nullable []> displaced = new AtomicReference<>();
-        read("restoring", entries -> client.run(tx -> {
-            checkMark(tx, mark);
-            for (final Map.Entry<byte[], byte[]> entry : entries) {
-                if (Arrays.equals(entry.getKey(), RestoreMark.key())) {
-                    displaced.set(entry.getValue());
-                } else {
-                    tx.put(entry.getKey(), entry.getValue());
-                }
-            }
-            return true;
-        }));
+        read(
+                "restoring",
+                entries -> client.run(tx -> {
+                    checkMark(tx, mark);
+                    for (final Map.Entry<byte[], byte[]> entry : entries) {
+                        if (Arrays.equals(entry.getKey(), RestoreMark.key())) {
+                            displaced.set(entry.getValue());
+                        } else {
+                            tx.put(entry.getKey(), entry.getValue());
+                        }
+                    }
+                    return true;
+                }));
         return client.run(tx -> {
             checkMark(tx, mark);
             final byte[] value = displaced.get();

@@ -56,8 +56,8 @@ final class PartWork {
         do {
             try {
                 if (!ended.await(1, TimeUnit.SECONDS) && failure.get() == null) {
-                    progress.accept(name + ": parts=" + doneParts + " of " + partCount + ", keys=" + keys + ", bytes="
-                            + bytes);
+                    progress.accept(
+                            name + ": parts=" + doneParts + " of " + partCount + ", keys=" + keys + ", bytes=" + bytes);
                 }
             } catch (final InterruptedException e) {
                 isInterrupted = true;

@@ -48,7 +48,8 @@ public final class StoreMetrics {
 
     public void tick() {
         if (asking.isDone() && groups.nanoTime() - sample.timeNs >= ASKING_NS && host.leads(Route.REGISTER_GROUP)) {
-            asking = register.query(Out.of(RegisterOperation.WORK).number(sample.version)).thenAccept(this::onAnswer);
+            asking = register.query(Out.of(RegisterOperation.WORK).number(sample.version))
+                    .thenAccept(this::onAnswer);
         }
     }
 
@@ -89,17 +90,31 @@ public final class StoreMetrics {
     public List<Metric> all(final Keeper keeper, final long splitBytes) {
         return List.of(
                 sum("led", "Ranges that this host leads.", range -> 1),
-                sum("live_bytes", "Keys and current values in the led ranges.", range -> range.head().liveBytes()),
-                sum("old_bytes", "Old versions in the led ranges, not yet deleted.", range -> range.head().oldBytes()),
-                sum("locks", "Locks of transactions in the led ranges.", range -> range.locks().locks().size()),
-                gauge("largest_bytes", "Size of the largest led range.", () -> ofLed(range -> range.head().bytes())
-                        .max()
-                        .orElse(0)),
+                sum("live_bytes", "Keys and current values in the led ranges.", range -> range.head()
+                        .liveBytes()),
+                sum("old_bytes", "Old versions in the led ranges, not yet deleted.", range -> range.head()
+                        .oldBytes()),
+                sum("locks", "Locks of transactions in the led ranges.", range -> range.locks()
+                        .locks()
+                        .size()),
+                gauge(
+                        "largest_bytes",
+                        "Size of the largest led range.",
+                        () -> ofLed(range -> range.head().bytes()).max().orElse(0)),
                 gauge("split_bytes", "Size above which a range splits.", () -> splitBytes),
                 gauge("register_up", "1 if this host leads the register, and it answers.", ofRegister(any -> 1)),
-                gauge("version", "Committed transactions that wrote; only on the register's leader.", ofRegister(Sample::version)),
-                gauge("oldest_commit", "Version of the oldest commit whose locks are left after a second, or 0.", ofRegister(Sample::oldestCommit)),
-                gauge("oldest_change", "Id of the oldest running split or merge, or 0.", ofRegister(Sample::oldestChange)),
+                gauge(
+                        "version",
+                        "Committed transactions that wrote; only on the register's leader.",
+                        ofRegister(Sample::version)),
+                gauge(
+                        "oldest_commit",
+                        "Version of the oldest commit whose locks are left after a second, or 0.",
+                        ofRegister(Sample::oldestCommit)),
+                gauge(
+                        "oldest_change",
+                        "Id of the oldest running split or merge, or 0.",
+                        ofRegister(Sample::oldestChange)),
                 counter("splits", "Ranges that this host has split.", keeper, Chore.SPLIT),
                 counter("merges", "Ranges that this host has merged.", keeper, Chore.MERGE),
                 counter("sweeps", "Deletions of the old versions of a range.", keeper, Chore.SWEEP),

@@ -70,7 +70,11 @@ final class KeyCommands {
 
     @Command(name = "put", description = "Set the values of keys, in one transaction.")
     static final class Put extends OnKeys {
-        @Parameters(paramLabel = "KEY VALUE", arity = "2..*", hideParamSyntax = true, description = "One or more pairs.")
+        @Parameters(
+                paramLabel = "KEY VALUE",
+                arity = "2..*",
+                hideParamSyntax = true,
+                description = "One or more pairs.")
         private List<String> words;
 
         @Override

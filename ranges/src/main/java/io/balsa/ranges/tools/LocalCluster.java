@@ -66,7 +66,13 @@ final class LocalCluster {
     }
 
     private List<String> arguments(final int id, final String classPath) {
-        final List<String> arguments = new ArrayList<>(List.of("-XX:+UseSerialGC", "-Xmx1g", "-cp", classPath));
+        final List<String> arguments = new ArrayList<>(List.of(
+                "-XX:+UseSerialGC",
+                "-Xmx1g",
+                "-XX:MaxDirectMemorySize=4g",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                classPath));
         final Long parent = Long.getLong(ServerProcess.PARENT_PROPERTY);
         if (parent != null) {
             arguments.add("-D" + ServerProcess.PARENT_PROPERTY + "=" + parent);
@@ -96,7 +102,8 @@ final class LocalCluster {
     void stop(final List<Integer> ids, final Consumer<String> out) {
         ids.stream().map(this::process).toList().forEach(DetachedProcess::terminate);
         for (final int id : ids) {
-            final boolean isKilled = !process(id).awaitEnd(PATIENCE) && process(id).kill();
+            final boolean isKilled =
+                    !process(id).awaitEnd(PATIENCE) && process(id).kill();
             out.accept("host " + id + (isKilled ? " did not stop, and was killed" : " is stopped"));
         }
     }

@@ -90,7 +90,8 @@ record LocalSettings(Path folder) {
             final int id = added.get(i).nodeId();
             settings.setProperty("node.id", Integer.toString(id));
             settings.setProperty("data.dir", NodeConfig.settingOf(folderOf(id).resolve("data")));
-            settings.setProperty("monitoring.port", ports.get(PORTS_OF_HOST * i + 2).toString());
+            settings.setProperty(
+                    "monitoring.port", ports.get(PORTS_OF_HOST * i + 2).toString());
             if (oldSize > 0) {
                 settings.setProperty("advertise", added.get(i).address());
             }

@@ -29,7 +29,8 @@ import picocli.CommandLine.Spec;
             "In a checkout, scripts/ranges without a command gives a tour: hosts in a temporary folder split",
             "their ranges under load, a host joins, one is killed, and the history of all calls is checked.",
             "",
-            "Exit codes: 0 done, 1 failed or no such key, 2 wrong arguments, 3 done, but the output is lost."})
+            "Exit codes: 0 done, 1 failed or no such key, 2 wrong arguments, 3 done, but the output is lost."
+        })
 public final class RangesCommand {
     private static final String JSON = "Print the result as a JSON object.";
 

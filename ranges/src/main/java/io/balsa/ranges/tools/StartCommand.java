@@ -39,7 +39,10 @@ final class StartCommand implements Runnable {
     @Option(names = "--tls", description = "Encrypt all connections of a new cluster, with certificates for tests.")
     private boolean usesTls;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting for the hosts that start. They keep it.")
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "A setting for the hosts that start. They keep it.")
     private Map<String, String> changes = new LinkedHashMap<>();
 
     StartCommand(final PrintStream out) {

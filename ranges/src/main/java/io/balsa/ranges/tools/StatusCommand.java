@@ -107,11 +107,12 @@ final class StatusCommand implements Runnable {
 
     private List<String> tables(final HostSurvey survey, final List<RangeStatus> ranges) {
         final TextTable hosts = new TextTable(List.of("host", "address", "replicas", "leaders"), NUMBERS);
-        survey.hosts().forEach((id, host) -> hosts.add(cells(
-                id,
-                host.address(),
-                host.replicas().size(),
-                host.replicas().stream().filter(ReplicaReport::isLeader).count())));
+        survey.hosts()
+                .forEach((id, host) -> hosts.add(cells(
+                        id,
+                        host.address(),
+                        host.replicas().size(),
+                        host.replicas().stream().filter(ReplicaReport::isLeader).count())));
         final TextTable groups = new TextTable(
                 List.of("group", "from key", "bytes", "old bytes", "locks", "leader", "hosts", "problem"), NUMBERS);
         groups.add(row(survey, Route.REGISTER_GROUP, "", "(register)", "-", "-", "-"));

@@ -100,13 +100,18 @@ final class ModelRun {
 
     /** A keeper records a change for a range that has become busy meanwhile, and dies. */
     private void beginChange() {
-        final List<Map.Entry<Integer, Span>> ranges = List.copyOf(overseer.serving().entrySet());
+        final List<Map.Entry<Integer, Span>> ranges =
+                List.copyOf(overseer.serving().entrySet());
         if (!ranges.isEmpty()) {
             final Map.Entry<Integer, Span> range = ranges.get(random.below(ranges.size()));
             final Key start = range.getValue().from();
             final Out request = random.happens(0.6)
-                    ? Out.of(RegisterOperation.BEGIN_MERGE).number(range.getKey()).key(start)
-                    : Out.of(RegisterOperation.BEGIN_SPLIT).number(range.getKey()).key(callers[0].nextKey());
+                    ? Out.of(RegisterOperation.BEGIN_MERGE)
+                            .number(range.getKey())
+                            .key(start)
+                    : Out.of(RegisterOperation.BEGIN_SPLIT)
+                            .number(range.getKey())
+                            .key(callers[0].nextKey());
             Futures.ignore(programs[CALLERS].command(Route.REGISTER_GROUP, request.toBytes()));
         }
     }
@@ -319,4 +324,3 @@ final class ModelRun {
         }
     }
 }
-

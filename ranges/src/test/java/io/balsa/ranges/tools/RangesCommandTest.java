@@ -35,7 +35,8 @@ class RangesCommandTest {
         for (int i = 0; i < words.length; i++) {
             words[i] = words[i].replace("DIR", folder.toString());
         }
-        final int found = RangesCommand.commandLine(out).setOut(writer).setErr(writer).execute(words);
+        final int found =
+                RangesCommand.commandLine(out).setOut(writer).setErr(writer).execute(words);
         assertThat(found).as(line + ": " + bytes.toString(UTF_8)).isEqualTo(exitCode);
         return bytes.toString(UTF_8);
     }
@@ -58,13 +59,16 @@ class RangesCommandTest {
             assertThat(run(1, "get c" + at)).contains("no such key: \"c\"");
             assertThat(run(0, "get --hex ff00" + at)).isEqualTo("80\n");
             assertThat(run(0, "scan a/" + at)).isEqualTo("a/1\tone\na/2\ttwo\\nlines\n");
-            assertThat(run(0, "scan --start a/2 --end c --reverse --limit 1" + at)).isEqualTo("b\tZürich\n");
+            assertThat(run(0, "scan --start a/2 --end c --reverse --limit 1" + at))
+                    .isEqualTo("b\tZürich\n");
             assertThat(run(0, "scan a --start b0" + at)).isEmpty();
             assertThat(run(0, "scan --hex ff" + at)).isEqualTo("ff00\t80\n");
             assertThat(run(0, "scan --start b --json" + at).lines())
-                    .containsExactly("{\"key\":\"b\",\"value\":\"Zürich\"}", "{\"keyHex\":\"ff00\",\"valueHex\":\"80\"}");
+                    .containsExactly(
+                            "{\"key\":\"b\",\"value\":\"Zürich\"}", "{\"keyHex\":\"ff00\",\"valueHex\":\"80\"}");
             assertThat(run(0, "status" + at)).containsPattern("0  \\(register\\) .* 1 +1\n +1  \"\" +\\d+");
-            final JsonNode range = new ObjectMapper().readTree(run(0, "status --json" + at)).at("/ranges/0");
+            final JsonNode range =
+                    new ObjectMapper().readTree(run(0, "status --json" + at)).at("/ranges/0");
             assertThat(range.toString()).contains("\"from\":\"\"", "\"leaderId\":1", "\"hostIds\":[1]");
 
             assertThat(run(0, "backup DIR/saved --json" + at)).contains("\"keys\":4");

@@ -32,7 +32,9 @@ public final class Tour implements AutoCloseable {
     Tour(final Path folder) {
         this.folder = folder;
         cluster = new LocalCluster(folder);
-        System.setProperty(ServerProcess.PARENT_PROPERTY, Long.toString(ProcessHandle.current().pid()));
+        System.setProperty(
+                ServerProcess.PARENT_PROPERTY,
+                Long.toString(ProcessHandle.current().pid()));
     }
 
     public static void main(final String[] arguments) throws Exception {

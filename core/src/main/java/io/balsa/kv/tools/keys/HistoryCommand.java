@@ -1,12 +1,12 @@
 package io.balsa.kv.tools.keys;
 
-import io.balsa.tools.RecordLine;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRead;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.CommandLines;
+import io.balsa.tools.RecordLine;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;

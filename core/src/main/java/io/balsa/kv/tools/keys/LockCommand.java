@@ -2,11 +2,11 @@ package io.balsa.kv.tools.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.tools.RecordLine;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvLock;
 import io.balsa.kv.KvRecord;
 import io.balsa.tools.ClusterException;
+import io.balsa.tools.RecordLine;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

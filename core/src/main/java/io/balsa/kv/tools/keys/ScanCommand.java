@@ -1,11 +1,11 @@
 package io.balsa.kv.tools.keys;
 
-import io.balsa.tools.RecordLine;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvSort;
+import io.balsa.tools.RecordLine;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

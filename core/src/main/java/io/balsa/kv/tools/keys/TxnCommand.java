@@ -1,6 +1,5 @@
 package io.balsa.kv.tools.keys;
 
-import io.balsa.tools.RecordLine;
 import io.balsa.client.ClientException;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvException;
@@ -9,6 +8,7 @@ import io.balsa.kv.KvResult;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
 import io.balsa.tools.CommandLines;
+import io.balsa.tools.RecordLine;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.Callable;

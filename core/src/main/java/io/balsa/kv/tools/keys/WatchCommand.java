@@ -1,6 +1,5 @@
 package io.balsa.kv.tools.keys;
 
-import io.balsa.tools.RecordLine;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRange;
@@ -10,6 +9,7 @@ import io.balsa.kv.KvWatch;
 import io.balsa.kv.KvWatcher;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.CommandLines;
+import io.balsa.tools.RecordLine;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.Callable;

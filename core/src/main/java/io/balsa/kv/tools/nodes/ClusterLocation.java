@@ -1,8 +1,8 @@
 package io.balsa.kv.tools.nodes;
 
-import io.balsa.tools.ClusterLock;
 import io.balsa.disk.OwnerOnly;
 import io.balsa.tools.ClusterException;
+import io.balsa.tools.ClusterLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -38,6 +38,7 @@ public final class NodeProcess extends DetachedProcess {
         # When the whole cluster starts, all nodes get the settings of the first node, except 'zone' and 'witness'.
         # To keep comments, write the settings into profiles/NAME, and use: cluster start --profile NAME
         """;
+
     private final Member member;
     private final int monitoringPort;
     private final Path folder;
