@@ -11,16 +11,19 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the tests of the alerts with a tool of Prometheus. Skipped without it. */
 class AlertsTest {
 
-    @Test
-    void shouldEachFireInATest() throws IOException {
-        final String tests = Files.readString(Path.of("../dist/src/monitoring/alerts-test.yml"));
+    @ParameterizedTest
+    @ValueSource(strings = {"alerts", "ranges-alerts"})
+    void shouldEachFireInATest(final String rules) throws IOException {
+        final String tests = Files.readString(Path.of("../dist/src/monitoring/" + rules + "-test.yml"));
 
         assertThat(Pattern.compile("- alert: (\\w+)")
-                        .matcher(Files.readString(Path.of("../dist/src/monitoring/alerts.yml")))
+                        .matcher(Files.readString(Path.of("../dist/src/monitoring/" + rules + ".yml")))
                         .results())
                 .isNotEmpty()
                 .allSatisfy(
@@ -34,7 +37,7 @@ class AlertsTest {
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
                 "promtool is not installed");
 
-        final Process process = new ProcessBuilder("promtool", "test", "rules", "alerts-test.yml")
+        final Process process = new ProcessBuilder("promtool", "test", "rules", "alerts-test.yml", "ranges-alerts-test.yml")
                 .directory(new File("../dist/src/monitoring"))
                 .redirectErrorStream(true)
                 .start();

@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
@@ -188,6 +189,22 @@ class NodeMonitoringTest {
                         .isEqualTo(metric instanceof Metric.Counter);
                 assertThat(metric.help()).as(metric.name()).endsWith(".").doesNotContain("\n", "\\");
             }
+        }
+    }
+
+    @Test
+    void shouldAddOnlyValidMetricsOfAService() {
+        try (LocalCluster cluster = new LocalCluster(directory, 1, ThreadingMode.INVOKER)) {
+            final RaftNode node = cluster.node(1);
+            final Metric orders = new Metric.Gauge("orders", "Open orders.", () -> 3);
+
+            node.addMetrics(List.of(orders));
+
+            for (final Metric bad : List.of(
+                    orders, new Metric.Gauge("a b", "Help.", () -> 0), new Metric.Gauge("a", "Two\nlines.", () -> 0))) {
+                assertThatIllegalArgumentException().isThrownBy(() -> node.addMetrics(List.of(bad)));
+            }
+            assertThat(node.metrics()).endsWith(orders);
         }
     }
 
