@@ -7,7 +7,11 @@ import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
+import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.RangeOperation;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -31,10 +35,16 @@ final class Call<T extends @Nullable Object> {
 
     private final StoreClient client;
     private final Function<Transaction, CompletableFuture<T>> function;
+
+    /** The last attempt that has left a claim in each group. */
+    private final Map<Integer, Id> claims = new TreeMap<>();
+
     private @Nullable Id name;
     private @Nullable T result;
     private Runnable leaveQueue = () -> {};
     private long startNs;
+    private long progressNs;
+    private int claimsAhead = -1;
     private int attempts;
     private int conflicts;
 
@@ -48,8 +58,14 @@ final class Call<T extends @Nullable Object> {
             final StoreClient client, final Function<Transaction, CompletableFuture<T>> function) {
         final Call<T> call = new Call<>(client, function);
         return Futures.repeat(call::attempt)
-                .whenComplete((none, error) -> call.leaveQueue.run())
+                .whenComplete((none, error) -> call.end())
                 .thenApply(none -> call.result);
+    }
+
+    private void end() {
+        claims.forEach((groupId, attempt) -> client.inBackground(client.groups.command(
+                groupId, Out.of(RangeOperation.DROP_CLAIM).id(Objects.requireNonNull(name)).id(attempt).toBytes())));
+        leaveQueue.run();
     }
 
     /** Returns whether another attempt follows. */
@@ -86,7 +102,15 @@ final class Call<T extends @Nullable Object> {
                 ? 0
                 : LEAST_CLAIM_MS
                         + Math.min(RangeStore.MAX_TRANSACTION_MS, 2 * TimeUnit.NANOSECONDS.toMillis(attempt.ageNs()));
-        return Committer.commit(client, new Lock(attempt.id(), name, (int) claimMs, footprint));
+        final Lock lock = new Lock(attempt.id(), name, (int) claimMs, footprint);
+        if (claimMs == 0) {
+            return Committer.commit(client, lock, groupId -> {});
+        }
+        return Committer.commit(client, lock, groupId -> claims.put(groupId, lock.id())).thenApply(setback -> {
+            // The finish of a commit removes the claims beside its locks.
+            claims.values().removeIf(id -> setback == null && id.equals(lock.id()));
+            return setback;
+        });
     }
 
     private CompletableFuture<Boolean> retry(final Attempt attempt, final Committer.Setback setback) {
@@ -105,9 +129,13 @@ final class Call<T extends @Nullable Object> {
                 return true;
             });
         }
-        // Each claim ahead needs about as long as this attempt took.
+        if (setback.claimsAhead() != claimsAhead) {
+            claimsAhead = setback.claimsAhead();
+            progressNs = client.groups.nanoTime();
+        }
+        // Each claim ahead needs about as long as this attempt took. While nothing changes, the pauses grow.
         final long unitNs = Math.min(attempt.ageNs(), LONGEST_PAUSE_NS / 8) + 1;
-        final long spreadNs = key == null ? unitNs + elapsedNs / 4 : unitNs;
+        final long spreadNs = unitNs + (client.groups.nanoTime() - progressNs) / 2;
         return client.groups
                 .pause(Math.min(LONGEST_PAUSE_NS, unitNs * setback.claimsAhead() + client.groups.random() % spreadNs))
                 .thenApply(none -> true);

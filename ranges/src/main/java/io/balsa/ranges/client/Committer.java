@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Commits one attempt: prepares it in its ranges, lets the register decide, and finishes the locks. */
@@ -51,17 +52,22 @@ final class Committer {
         nextKey = lock.footprint().firstFrom(Key.FIRST);
     }
 
-    /** Returns null if the attempt is committed. Only an {@link IndeterminateOutcomeException} leaves the outcome open. */
-    static CompletableFuture<@Nullable Setback> commit(final StoreClient client, final Lock lock) {
+    /**
+     * Returns null if the attempt is committed. Only an {@link IndeterminateOutcomeException} leaves the outcome open.
+     *
+     * @param onPrepare gets the id of each group that is sent a part
+     */
+    static CompletableFuture<@Nullable Setback> commit(final StoreClient client, final Lock lock, final IntConsumer onPrepare) {
         final Committer committer = new Committer(client, lock);
-        return Futures.then(Futures.repeat(committer::prepareNext), none -> committer.awaitPrepares(), committer::fail);
+        return Futures.then(Futures.repeat(() -> committer.prepareNext(onPrepare)), none -> committer.awaitPrepares(), committer::fail);
     }
 
-    private CompletableFuture<Boolean> prepareNext() {
+    private CompletableFuture<Boolean> prepareNext(final IntConsumer onPrepare) {
         return client.router.find(nextKey, false).thenApply(route -> {
             final Footprint part =
                     lock.footprint().within(new Span(nextKey, route.span().until()));
             final Out request = lock.with(part).writeTo(Out.of(RangeOperation.PREPARE));
+            onPrepare.accept(route.groupId());
             parts.add(new Part(part.hull(), client.router.command(route, request)));
             nextKey = lock.footprint().firstFrom(route.span().until());
             return !nextKey.isEnd();

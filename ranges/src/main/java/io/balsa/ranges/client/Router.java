@@ -59,6 +59,11 @@ public final class Router {
         if (cached != null && has(cached.getValue(), key, isBefore)) {
             return CompletableFuture.completedFuture(cached.getValue());
         }
+        return findAfresh(key, isBefore);
+    }
+
+    /** Like {@link #find}, but does not trust the cache. */
+    public CompletableFuture<Route> findAfresh(final Key key, final boolean isBefore) {
         return lookUp(key).thenApply(found -> found.stream()
                 .filter(route -> has(route, key, isBefore))
                 .findFirst()
@@ -86,7 +91,7 @@ public final class Router {
         });
     }
 
-    CompletableFuture<Reply> query(final Route route, final Out request) {
+    public CompletableFuture<Reply> query(final Route route, final Out request) {
         return replyOf(route, groups.query(route.groupId(), request.toBytes()));
     }
 

@@ -51,8 +51,13 @@ final class Chores {
         return begin(Out.of(RegisterOperation.BEGIN_SPLIT).number(groupId).key(key));
     }
 
-    CompletableFuture<Void> merge(final int groupId, final Key start) {
-        return begin(Out.of(RegisterOperation.BEGIN_MERGE).number(groupId).key(start));
+    /** Merges a range unless its left neighbour has more than {@code maxLeftBytes}. */
+    CompletableFuture<Void> merge(final int groupId, final Key start, final long maxLeftBytes) {
+        return router.findAfresh(start, true)
+                .thenCompose(left -> router.query(left, Out.of(RangeOperation.SIZE)))
+                .thenCompose(size -> size.status() == Status.OK && size.body().number() + size.body().number() <= maxLeftBytes
+                        ? begin(Out.of(RegisterOperation.BEGIN_MERGE).number(groupId).key(start))
+                        : Futures.done());
     }
 
     private CompletableFuture<Void> begin(final Out request) {

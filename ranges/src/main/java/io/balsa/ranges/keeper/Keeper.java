@@ -37,6 +37,7 @@ public final class Keeper {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long REMOVAL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long OFFSET_STRIDE = 1_000_003;
     private static final int MAX_ASKED_GROUPS = 50_000;
 
     /** Splits, merges and sweeps read whole ranges, so only a few run at a time. */
@@ -149,7 +150,9 @@ public final class Keeper {
             commits.endRound();
             changes.endRound();
         }
-        registerWork = chores.register().query(Out.of(RegisterOperation.WORK).number(lastVersion));
+        // The same part of a long list must be seen for long enough to become overdue.
+        final int offset = Long.hashCode(nowNs / (3 * PATIENCE_NS) * OFFSET_STRIDE) & Integer.MAX_VALUE;
+        registerWork = chores.register().query(Out.of(RegisterOperation.WORK).number(lastVersion).integer(offset));
     }
 
     /** Each host removes its own replicas of merged ranges, so this needs no rights on other hosts, and covers a host that was down. */

@@ -29,6 +29,7 @@ final class RangeWatch {
     private static final int OLD_SHARE = 4;
 
     private static final int SWEEPS_PER_REPEAT = 10;
+    private static final int QUICK_MERGE_TRIES = 10;
     private static final int QUIET_RATE_SHARE = 20;
 
     private final int groupId;
@@ -42,6 +43,7 @@ final class RangeWatch {
     private long sweptNs;
     private volatile long sweptHorizon;
     private int sweeps;
+    private int mergeTries;
     private long countedNs;
     private long countedRequests;
     private long busySinceNs;
@@ -110,7 +112,11 @@ final class RangeWatch {
         } else if (head.bytes() <= rules.mergeBytes()
                 && countedNs - quietSinceNs >= rules.quietNs()
                 && groupId != Route.FIRST_GROUP) {
-            work = chores.merge(groupId, head.span().from());
+            // If the merged range split again, this would never end. A range that keeps failing to merge asks less often.
+            work = chores.merge(groupId, head.span().from(), head.bytes() == 0 ? Long.MAX_VALUE : rules.splitBytes() - head.bytes());
+            if (++mergeTries > QUICK_MERGE_TRIES) {
+                quietSinceNs = countedNs;
+            }
         } else {
             return null;
         }

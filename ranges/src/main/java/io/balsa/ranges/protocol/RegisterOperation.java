@@ -11,7 +11,7 @@ public enum RegisterOperation {
     /** Query: key, or null for the end &rarr; the {@link Route}s around it, in order. */
     ROUTES,
 
-    /** Query: version &rarr; the current version, some unfinished {@link Commit}s at or below the given one, and some open {@link Change}s. */
+    /** Query: version, offset &rarr; the current version, some unfinished {@link Commit}s at or below the given one, and some open {@link Change}s. */
     WORK,
 
     /** Query: group ids &rarr; those of ranges that were merged away. */

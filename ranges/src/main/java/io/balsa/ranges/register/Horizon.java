@@ -17,6 +17,9 @@ final class Horizon {
     /** A pin ends unless it is renewed within this time. */
     static final long PIN_MS = 60_000;
 
+    /** The register's time advances by at most this much with one command. So no jump of a clock, and no outage, ends a pin. */
+    static final long LONGEST_STEP_MS = 4_000;
+
     static final int MAX_PINS = 1024;
 
     /** The last version that was committed at each recent time. */
@@ -24,16 +27,22 @@ final class Horizon {
 
     private final NavigableMap<Id, Long> pinExpiryMs = new TreeMap<>();
     private long oldestAttempt;
+    private long clusterTimeMs;
     private long nowMs;
 
     void advance(final long timeMs) {
-        if (timeMs != nowMs) {
-            nowMs = timeMs;
-            while (!versionAt.isEmpty() && versionAt.firstKey() <= timeMs - ATTEMPT_MS) {
+        if (timeMs > clusterTimeMs) {
+            nowMs += Math.min(timeMs - clusterTimeMs, LONGEST_STEP_MS);
+            clusterTimeMs = timeMs;
+            while (!versionAt.isEmpty() && versionAt.firstKey() <= nowMs - ATTEMPT_MS) {
                 oldestAttempt = versionAt.pollFirstEntry().getValue();
             }
-            pinExpiryMs.values().removeIf(expiryMs -> expiryMs <= timeMs);
+            pinExpiryMs.values().removeIf(expiryMs -> expiryMs <= nowMs);
         }
+    }
+
+    long nowMs() {
+        return nowMs;
     }
 
     void onCommit(final long version) {
@@ -67,6 +76,7 @@ final class Horizon {
 
     void writeTo(final Out out) {
         out.number(oldestAttempt)
+                .number(clusterTimeMs)
                 .number(nowMs)
                 .list(versionAt.entrySet(), (to, mark) -> to.number(mark.getKey())
                         .number(mark.getValue()))
@@ -76,6 +86,7 @@ final class Horizon {
     static Horizon read(final In in) {
         final Horizon horizon = new Horizon();
         horizon.oldestAttempt = in.number();
+        horizon.clusterTimeMs = in.number();
         horizon.nowMs = in.number();
         for (int left = in.integer(); left > 0; left--) {
             horizon.versionAt.put(in.number(), in.number());

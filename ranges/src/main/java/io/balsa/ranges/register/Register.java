@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -42,7 +43,7 @@ public final class Register implements TimedStateMachine {
             case COMMIT -> out.number(commit(in.id(), in.list(In::span), in.list(In::id), command.timeMs()));
             case RELEASE -> in.list(In::id).forEach(outcomes::release);
             case SETTLE -> out.number(outcomes.settle(in.id()));
-            case FINISHED -> outcomes.onFinished(in.id(), command.timeMs());
+            case FINISHED -> outcomes.onFinished(in.id(), horizon.nowMs());
             case PIN -> pin(in.number(), in.flag() ? in.number() : outcomes.version(), command.timeMs(), out);
             case UNPIN -> horizon.unpin(in.id());
             case HORIZON -> out.number(advance(command.timeMs()).version());
@@ -57,7 +58,7 @@ public final class Register implements TimedStateMachine {
 
     private Horizon advance(final long timeMs) {
         horizon.advance(timeMs);
-        outcomes.expire(timeMs, horizon.oldestAttempt());
+        outcomes.expire(horizon.nowMs(), horizon.oldestAttempt());
         return horizon;
     }
 
@@ -87,7 +88,7 @@ public final class Register implements TimedStateMachine {
                 final byte[] key = in.bytesOrNull();
                 out.list(directory.routesAround(key == null ? Key.END : Key.of(key)), (to, route) -> route.writeTo(to));
             }
-            case WORK -> listWork(in.number(), out);
+            case WORK -> listWork(in.number(), in.integer(), out);
             case ENDED ->
                 out.list(
                         in.list(In::integer).stream()
@@ -105,18 +106,19 @@ public final class Register implements TimedStateMachine {
                 .toList();
     }
 
-    private void listWork(final long lastVersion, final Out out) {
-        final List<Commit> commits = new ArrayList<>();
-        final Out measured = new Out();
-        for (final Commit commit : outcomes.unfinished()) {
-            if (commit.version() > lastVersion || measured.length() > MAX_LISTED_BYTES) {
-                break;
-            }
-            commit.writeTo(measured);
-            commits.add(commit);
+    /** Each list begins at a place that the keeper varies. So work that waits for a failed range hides no other work. */
+    private void listWork(final long lastVersion, final int offset, final Out out) {
+        final List<Commit> commits = new ArrayList<>(outcomes.unfinished());
+        commits.removeIf(commit -> commit.version() > lastVersion);
+        Collections.rotate(commits, offset);
+        int count = 0;
+        for (final Out measured = new Out(); count < commits.size() && measured.length() < MAX_LISTED_BYTES; count++) {
+            commits.get(count).writeTo(measured);
         }
-        out.number(outcomes.version()).list(commits, (to, commit) -> commit.writeTo(to));
-        write(directory.changes().stream().limit(MAX_LISTED_CHANGES).toList(), out);
+        final List<Change> changes = new ArrayList<>(directory.changes());
+        Collections.rotate(changes, offset);
+        out.number(outcomes.version()).list(commits.subList(0, count), (to, commit) -> commit.writeTo(to));
+        write(changes.subList(0, Math.min(changes.size(), MAX_LISTED_CHANGES)), out);
     }
 
     private byte[] encode() {

@@ -6,6 +6,7 @@ import io.balsa.ranges.protocol.Commit;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Span;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The limits of the register, which a simulation seldom reaches. */
@@ -54,7 +55,9 @@ class OutcomesTest {
 
         assertThat(horizon.tryPin(new Id(0, -1))).isFalse();
         assertThat(horizon.tryPin(new Id(0, 0))).as("a renewal").isTrue();
-        horizon.advance(Horizon.PIN_MS);
+        horizon.advance(100 * Horizon.PIN_MS);
+        assertThat(horizon.tryPin(new Id(0, -1))).as("after a jump of the clock").isFalse();
+        LongStream.range(0, Horizon.PIN_MS / 1_000).forEach(second -> horizon.advance(100 * Horizon.PIN_MS + 1_000 * second));
         assertThat(horizon.tryPin(new Id(0, -1))).isTrue();
     }
 }

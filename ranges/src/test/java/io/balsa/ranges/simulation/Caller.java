@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 /** Makes random transactions, plain gets and long reads of a snapshot with the real client. */
 final class Caller {
     private static final long MILLI_NS = 1_000_000;
+    private static final long REST_NS = 8_000 * MILLI_NS;
     private static final long BUSY_PERIOD_NS = 3_000 * MILLI_NS;
 
     /** All keys of up to three of these bytes. So keys are prefixes of each other, and contain the bytes that rows escape. */
@@ -206,6 +207,15 @@ final class Caller {
         });
     }
 
+    void put(final Key key, final int length) {
+        final SerialStore.Run run = store.beginRun();
+        Futures.ignore(track(client.runAsync(tx -> {
+            store.beginAttempt(run, Attempts.idOf(tx)).writes.put(key, new byte[length]);
+            tx.put(key.bytes(), new byte[length]);
+            return Futures.done();
+        })));
+    }
+
     /** Reads and writes one key in a function that takes a while. */
     CompletableFuture<?> update(final long pauseNs) {
         final Key key = Key.FIRST;
@@ -234,6 +244,13 @@ final class Caller {
         final CompletableFuture<?> checked = readSnapshot(0).thenCompose(none -> update(0));
         judge.await(30, () -> checked.isDone() ? null : "the last reads are running");
         judge.require(!checked.isCompletedExceptionally(), Invariant.CALM, () -> "the last reads fail: " + checked);
+        judge.await(120, this::unrest);
         judge.await(60, groupsLeft);
+    }
+
+    /** Without requests, the ranges must stop splitting and merging. */
+    private String unrest() {
+        final long nowNs = overseer.judge.scheduler().nowNs();
+        return nowNs - overseer.reshapedNs() > REST_NS ? null : "ranges still change: " + overseer.serving();
     }
 }

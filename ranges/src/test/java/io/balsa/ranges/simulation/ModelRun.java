@@ -49,6 +49,7 @@ final class ModelRun {
     private final Program[] programs = new Program[CALLERS + KEEPERS];
     private final Caller[] callers = new Caller[CALLERS];
     private final int valueBytes;
+    private final long splitBytes;
     private double faultShare;
     private long index;
     private long clockOffsetMs;
@@ -60,6 +61,8 @@ final class ModelRun {
         overseer = new Overseer(scheduler);
         // With long values, pages end early, and ranges refuse to freeze.
         valueBytes = seed % 8 == 0 ? 40_000 : 60;
+        // In some runs, a single key can exceed the size of a range.
+        splitBytes = seed % 16 == 8 ? valueBytes / 2 : 100L * valueBytes;
         machines.put(Route.REGISTER_GROUP, new WatchedRegister(overseer));
         machines.put(Route.FIRST_GROUP, new WatchedRange(Route.FIRST_GROUP, overseer));
         IntStream.range(0, programs.length).forEach(this::start);
@@ -143,7 +146,7 @@ final class ModelRun {
             // A keeper sends few commands, and each late one is of interest.
             program.faultFactor = 10;
             final Keeper keeper =
-                    new Keeper(program, new Host(number), new KeeperRules(100L * valueBytes, 150, 1_000 * MILLI_NS));
+                    new Keeper(program, new Host(number), new KeeperRules(splitBytes, 150, 1_000 * MILLI_NS));
             Futures.ignore(Futures.repeat(
                     () -> program.pause(Keeper.TICK_NS).thenRun(keeper::tick).handle((none, error) -> {
                         overseer.judge.require(error == null, Invariant.SOUND, () -> "a keeper throws " + error);

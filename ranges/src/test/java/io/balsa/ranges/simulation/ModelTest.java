@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.ranges.LimitExceededException;
 import io.balsa.ranges.client.Futures;
+import io.balsa.ranges.protocol.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,17 @@ class ModelTest {
 
         assertThat(slow).isCompleted();
         assertThat(run.overseer.counts().get("commits")).isGreaterThan(100);
+    }
+
+    @Test
+    void shouldNotMergeWhatWouldSplitAgain() {
+        final ModelRun run = new ModelRun(8);
+        run.caller(0).put(Key.FIRST, 30_000);
+        run.caller(0).put(Key.FIRST.next(), 4);
+
+        run.scheduler().runUntil(60 * SECOND_NS);
+
+        assertThat(run.overseer.serving().keySet()).containsExactly(1, 2);
     }
 
     @Test

@@ -24,6 +24,9 @@ final class Overseer {
     /** A little less than the register keeps a pin. */
     private static final long PIN_MS = 59_000;
 
+    /** A jump of the clock counts no more than this against a pin. */
+    private static final long LONGEST_STEP_MS = 4_000;
+
     private record Applied(int groupId, long index) {}
 
     private record State(Head head, Set<Id> locks, int claims) {}
@@ -37,7 +40,10 @@ final class Overseer {
     private final Set<Id> records = new HashSet<>();
     private final Set<Long> changes = new HashSet<>();
     private final Map<String, Integer> counts = new TreeMap<>();
+    private long reshapedNs;
     private long horizon;
+    private long lastCommandTimeMs;
+    private long timeMs;
 
     Overseer(final SimScheduler scheduler) {
         judge = new Judge(scheduler);
@@ -80,6 +86,7 @@ final class Overseer {
                                 .collect(Collectors.toSet()),
                         range.locks().claims().size()));
         if (before == null || !before.head.span().equals(head.span()) || before.head.isFrozen() != head.isFrozen()) {
+            reshapedNs = judge.scheduler().nowNs();
             count(before == null ? "splits" : head.isFrozen() ? "merges" : "new bounds");
             serving()
                     .forEach((otherId, span) -> judge.require(
@@ -92,6 +99,11 @@ final class Overseer {
         }
     }
 
+    /** Returns the time of the last split or merge. */
+    long reshapedNs() {
+        return reshapedNs;
+    }
+
     Map<Integer, Span> serving() {
         final Map<Integer, Span> spans = new TreeMap<>();
         ranges.forEach((groupId, state) ->
@@ -99,7 +111,9 @@ final class Overseer {
         return spans;
     }
 
-    void onRegister(final In request, final In response, final long timeMs) {
+    void onRegister(final In request, final In response, final long commandTimeMs) {
+        timeMs += Math.min(commandTimeMs - lastCommandTimeMs, LONGEST_STEP_MS);
+        lastCommandTimeMs = commandTimeMs;
         switch (RegisterOperation.read(request)) {
             case COMMIT -> {
                 final Id id = request.id();
@@ -119,11 +133,11 @@ final class Overseer {
             }
             case PIN -> {
                 if (response.flag()) {
-                    onPinned(new Id(response.number(), request.number()), timeMs);
+                    onPinned(new Id(response.number(), request.number()));
                 }
             }
             case UNPIN -> pinnedAtMs.remove(request.id());
-            case HORIZON -> onHorizon(response.number(), timeMs);
+            case HORIZON -> onHorizon(response.number());
             case BEGIN_SPLIT, BEGIN_MERGE -> response.list(Change::read).forEach(change -> changes.add(change.id()));
             case END_CHANGE -> changes.remove(request.number());
             default -> count("settled");
@@ -136,12 +150,12 @@ final class Overseer {
                 !state.locks.contains(id), Invariant.RECORD, () -> "group=" + groupId + " has a lock of id=" + id));
     }
 
-    private void onPinned(final Id pin, final long timeMs) {
+    private void onPinned(final Id pin) {
         pinnedAtMs.put(pin, timeMs);
-        onHorizon(horizon, timeMs);
+        onHorizon(horizon);
     }
 
-    private void onHorizon(final long version, final long timeMs) {
+    private void onHorizon(final long version) {
         horizon = Math.max(horizon, version);
         pinnedAtMs.forEach((pin, sinceMs) -> judge.require(
                 horizon <= pin.version() || timeMs - sinceMs > PIN_MS,
