@@ -25,7 +25,7 @@ final class FaultRun implements AutoCloseable {
     private final List<ClientMachine> clients;
     private final FaultSchedule faults;
     private final RangeStore store = RangeStore.open(HostMachine.ADDRESSES);
-    private final Reshaper reshaper = new Reshaper(store);
+    private final Reshaper reshaper = new Reshaper(store, journal);
 
     FaultRun(final long seed, final Path folder) {
         this.seed = seed;

@@ -76,6 +76,10 @@ final class HostMachine implements AutoCloseable {
                 "--members", MEMBERS.stream().map(Member::toString).collect(Collectors.joining(","))));
         for (final String setting : List.of(
                 "admin.users=*",
+                "network.trusted=1",
+                "placement=1",
+                // The longer faults make placement replace a host.
+                "placement.replace.ms=6000",
                 "segment.bytes=4m",
                 "snapshot.entries=" + (200 << random.below(5)),
                 "log.tail.entries=" + (20 << random.below(5)),

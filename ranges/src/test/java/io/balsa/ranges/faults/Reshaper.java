@@ -38,9 +38,11 @@ final class Reshaper {
 
     private static final int FILLERS = 3;
     private static final long FILL_PAUSE_MS = 1_000;
-    private static final long MOVE_PAUSE_MS = 3_000;
+    private static final long MOVE_PAUSE_MS = 5_000;
+    private static final long MS_PER_CALL = 50;
 
     private final RangeStore store;
+    private final Journal journal;
     private final HostAdmin admin = HostAdmin.of(ClientConfig.of(HostMachine.ADDRESSES));
     private final Deque<byte[]> fillers = new ArrayDeque<>();
     private final Set<Integer> seenRanges = new HashSet<>();
@@ -49,8 +51,10 @@ final class Reshaper {
     private volatile boolean isStopped;
     private int ranges;
     private int moves;
+    private int drainedId;
 
-    Reshaper(final RangeStore store) {
+    Reshaper(final RangeStore store, final Journal journal) {
+        this.journal = journal;
         this.store = store;
     }
 
@@ -60,7 +64,7 @@ final class Reshaper {
         repeat(FILL_PAUSE_MS, () -> fill(places.happens(0.5)
                 ? BankWork.keyOf(places.below(BankWork.ACCOUNTS))
                 : ListWork.keyOf(ListWork.firstActive(originNs) + places.below(2 * ListWork.ACTIVE_LISTS))));
-        repeat(MOVE_PAUSE_MS, () -> admin.balance(line -> {}, 1 + hosts.below(HostMachine.COUNT)));
+        repeat(MOVE_PAUSE_MS, () -> drain(1 + hosts.below(HostMachine.COUNT)));
     }
 
     private void repeat(final long pauseMs, final Runnable step) {
@@ -71,9 +75,25 @@ final class Reshaper {
                 } catch (final ClientException expectedDuringFaults) {
                     // The run fails if too few steps succeed.
                 }
+                // On a slow machine, the steps must leave processor time for the clients.
+                final long enoughCalls = journal.succeeded() + pauseMs / MS_PER_CALL;
                 Shell.letPass(pauseMs);
+                while (!isStopped && journal.succeeded() < enoughCalls) {
+                    Shell.letPass(MS_PER_CALL);
+                }
             }
         }));
+    }
+
+    /** Empties a host, or ends the drain before. Placement then gives that host its share again. */
+    private void drain(final int hostId) {
+        if (drainedId == 0) {
+            drainedId = hostId;
+            admin.drain(hostId, line -> {});
+        } else {
+            admin.readmit(drainedId);
+            drainedId = 0;
+        }
     }
 
     private void fill(final String neighbour) {
