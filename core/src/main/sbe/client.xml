@@ -57,7 +57,8 @@
     discard the messages of a channel that has ended. Ping always belongs to the connection. For each group, only one channel
     of a connection may send commands.
   * Whereabouts. A ClientRefused for UNKNOWN_GROUP may have a body after its text: "+" and the hosts that have the group, or else
-    "-" and hosts that lack it, both as id=host:port,id=host:port. The news may be a few ticks old. Older releases ignore it.
+    "?" and the hosts that may have it, both as id=host:port,id=host:port. After "?", the other hosts in the connection's list of
+    members lack the group. The news may be a few ticks old. Older releases ignore the body.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.balsa.codec.sbe.client" id="1002" version="0" semanticVersion="1.0"

@@ -5,6 +5,7 @@ import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.link.MemberAddress;
 import io.balsa.link.SendBuffer;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -180,6 +181,11 @@ final class ClientChannel implements NodeLine {
     @Override
     public List<MemberAddress> otherHosts() {
         return hosts.known();
+    }
+
+    @Override
+    public Collection<MemberAddress> hostsOfNode(final List<MemberAddress> toThisLine) {
+        return host == null ? List.of() : host.otherHosts();
     }
 
     @Override

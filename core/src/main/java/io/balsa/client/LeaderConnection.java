@@ -4,7 +4,9 @@ import io.balsa.client.connection.Welcome;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.link.MemberAddress;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,8 @@ final class LeaderConnection extends MemberConnection {
 
     private final Listener listener;
     private boolean isSearching;
+    /** The last list of hosts. A host sends its own before it first denies a group. */
+    private List<MemberAddress> listed = List.of();
 
     LeaderConnection(final ClientConfig config, final ClientWiring wiring, final Listener listener, final long nowNs) {
         super(config, config.members(), wiring, nowNs);
@@ -88,6 +92,7 @@ final class LeaderConnection extends MemberConnection {
     @Override
     void onMembersChanged(final List<MemberAddress> otherMembers) {
         if (config.groupId() >= 0) {
+            listed = otherMembers;
             search.onHosts(otherMembers);
         } else {
             search.onMembers(node(), otherMembers);
@@ -111,8 +116,10 @@ final class LeaderConnection extends MemberConnection {
         final List<MemberAddress> hosts = membersOf(text.substring(1));
         if (text.startsWith(ClientFrame.PRESENT_ON) && !hosts.isEmpty()) {
             search.onGroupPresent(hosts);
-        } else if (text.startsWith(ClientFrame.ABSENT_ON)) {
-            search.onGroupAbsent(node(), hosts);
+        } else if (text.startsWith(ClientFrame.POSSIBLY_ON)) {
+            final Set<MemberAddress> absent = new HashSet<>(line.hostsOfNode(listed));
+            hosts.forEach(absent::remove);
+            search.onGroupAbsent(node(), absent);
         }
     }
 

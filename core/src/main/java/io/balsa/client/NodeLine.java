@@ -7,6 +7,7 @@ import io.balsa.link.FrameSink;
 import io.balsa.link.MemberAddress;
 import io.balsa.link.SendBuffer;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,11 @@ interface NodeLine extends FrameSink {
     /** Returns the hosts that the client has heard of on other lines. */
     default List<MemberAddress> otherHosts() {
         return List.of();
+    }
+
+    /** Returns the hosts that the current node has listed: to the connection that this line shares, or else to this line. */
+    default Collection<MemberAddress> hostsOfNode(final List<MemberAddress> toThisLine) {
+        return toThisLine;
     }
 
     /** Returns whether other lines have found that a host cannot be reached. */

@@ -38,8 +38,8 @@ public final class ClientFrame {
     /** After the refusal of a group, this begins a list of hosts that have the group. */
     public static final String PRESENT_ON = "+";
 
-    /** After the refusal of a group, this begins a list of hosts that lack the group. */
-    public static final String ABSENT_ON = "-";
+    /** After the refusal of a group, this begins a list of hosts that may have the group. The other members of the sender lack it. */
+    public static final String POSSIBLY_ON = "?";
 
     private ClientFrame() {}
 

@@ -53,16 +53,16 @@ final class HostRequests {
         return desk != null;
     }
 
-    /** Returns the other hosts that have a group, or else those that lack it. The text follows a refusal; see {@code client.xml}. */
+    /** Returns the other hosts that have a group, or else those that may. The text follows a refusal; see {@code client.xml}. */
     String whereabouts(final int groupId) {
         final HostDesk known = desk;
-        if (known == null || groupId < 0) {
+        if (known == null || groupId < 0 || addresses.otherMembers().isEmpty()) {
             return "";
         }
         final String holders = addresses.otherMembers(id -> known.presence(id, groupId) == HostDesk.Presence.PRESENT);
         return holders.isEmpty()
-                ? ClientFrame.ABSENT_ON
-                        + addresses.otherMembers(id -> known.presence(id, groupId) == HostDesk.Presence.ABSENT)
+                ? ClientFrame.POSSIBLY_ON
+                        + addresses.otherMembers(id -> known.presence(id, groupId) != HostDesk.Presence.ABSENT)
                 : ClientFrame.PRESENT_ON + holders;
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,27 @@ class GroupsTest {
                 .check(seed);
 
         assertThat(startedGroups).contains(10, 11, 12).doesNotContain(0);
+    }
+
+    @UnderFaults(runs = 3)
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldPassAServiceThatSplitsDuringItsOwnCommands(final long seed) {
+        inMemory(Mistake.NONE, new ShelfKeys() {
+                    @Override
+                    public String command(final Integer key, final Random random) {
+                        return random.nextInt(60) == 0
+                                ? super.split(key, 1 + random.nextInt(1 << 30))
+                                : super.command(key, random);
+                    }
+
+                    @Override
+                    public String split(final Integer key, final int childId) {
+                        return null;
+                    }
+                })
+                .check(seed);
+
+        assertThat(Set.copyOf(startedGroups)).hasSizeGreaterThan(1);
     }
 
     @ParameterizedTest

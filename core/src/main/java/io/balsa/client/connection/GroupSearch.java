@@ -1,9 +1,7 @@
 package io.balsa.client.connection;
 
 import io.balsa.link.MemberAddress;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a {@link LeaderSearch} that looks for any replica of a group, and decides that there is none. A host without a replica names
- * the hosts that have one, or else those that lack one. Such a report gives <em>leads</em>: the hosts that are worth asking.
+ * the hosts that have one, or else those that may. Such a report gives <em>leads</em>: the hosts that are worth asking.
  *
  * <p>Threading: one owner.
  */
@@ -48,14 +46,13 @@ final class GroupSearch {
     }
 
     /** Returns whether the report begins a round. */
-    boolean onAbsent(
-            final MemberAddress reporter, final Collection<MemberAddress> hosts, final List<MemberAddress> all) {
+    boolean onAbsent(final MemberAddress reporter, final Set<MemberAddress> hosts, final List<MemberAddress> all) {
         if (hosts.size() < MANY_HOSTS || reason == Reason.HAS_GROUP) {
             return false;
         }
         final boolean beginsRound = reason == Reason.IN_TURN;
         reason = Reason.NOT_RULED_OUT;
-        ruledOut = new HashSet<>(hosts);
+        ruledOut = hosts;
         leads = (beginsRound ? all : leads)
                 .stream()
                         .filter(host -> !host.equals(reporter) && !ruledOut.contains(host))

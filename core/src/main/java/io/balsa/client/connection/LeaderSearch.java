@@ -88,7 +88,7 @@ public final class LeaderSearch {
     }
 
     /** Records the hosts that lack the group, according to a host that denies it. The next round asks the same host for news. */
-    public void onGroupAbsent(final MemberAddress reporter, final List<MemberAddress> hosts) {
+    public void onGroupAbsent(final MemberAddress reporter, final Set<MemberAddress> hosts) {
         if (group.onAbsent(reporter, hosts, members)) {
             nextMember = Math.max(0, members.indexOf(reporter));
         }
