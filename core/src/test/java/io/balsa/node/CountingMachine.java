@@ -22,7 +22,21 @@ final class CountingMachine implements TimedStateMachine, SessionStateMachine {
     volatile long count;
     volatile boolean isClosed;
     volatile Runnable beforeApply = () -> {};
+    private final int commandVersion;
     private Timers timers;
+
+    CountingMachine() {
+        this(0);
+    }
+
+    CountingMachine(final int commandVersion) {
+        this.commandVersion = commandVersion;
+    }
+
+    @Override
+    public int commandVersion() {
+        return commandVersion;
+    }
 
     static long countOf(final CompletableFuture<byte[]> response) {
         return new UnsafeBuffer(TestHosts.await(response)).getLong(0);

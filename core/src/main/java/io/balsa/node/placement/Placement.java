@@ -170,7 +170,7 @@ public final class Placement {
     }
 
     public PlacementReport report() {
-        if (!watch.hasMajority()) {
+        if (!watch.hasMajority() && !watch.silent().isEmpty()) {
             return new PlacementReport(
                     0,
                     "moves nothing, because half of the hosts are silent: "

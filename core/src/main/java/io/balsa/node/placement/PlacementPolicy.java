@@ -7,6 +7,7 @@ import io.balsa.client.hosts.BalanceStep;
 import io.balsa.client.hosts.GroupWeights;
 import io.balsa.client.hosts.PlacementMarks;
 import io.balsa.client.hosts.Tolerance;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -70,9 +71,8 @@ final class PlacementPolicy {
         if (!repairs.isEmpty()) {
             return decision(survey, repairs, true, "empties " + describe(leaving, marks), repair);
         }
-        final String emptied = leaving.stream().allMatch(id -> marks.isSet(id) && silentMs.containsKey(id))
-                ? ""
-                : "; leaves out " + describe(leaving, marks);
+        final List<Integer> remembered = leaving.stream().filter(id -> !marks.isSet(id) || !silentMs.containsKey(id)).toList();
+        final String emptied = remembered.isEmpty() ? "" : "; leaves out " + describe(remembered, marks);
         if (wait != null) {
             return decision(survey, List.of(), false, wait + emptied, repair);
         }
@@ -114,7 +114,7 @@ final class PlacementPolicy {
                 .orElse(null);
     }
 
-    private static String describe(final Set<Integer> leaving, final PlacementMarks marks) {
+    private static String describe(final Collection<Integer> leaving, final PlacementMarks marks) {
         return leaving.stream()
                 .map(id ->
                         "host " + id + (marks.isSet(id) ? " (drained)" : " (silent; drain it if it is gone for good)"))

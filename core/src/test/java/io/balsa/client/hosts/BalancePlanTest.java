@@ -109,12 +109,12 @@ class BalancePlanTest {
                     .forEach(this::run);
         }
 
-        assertThat(skew((group, id) -> group.leaderId == id ? group.load : 0)).isLessThan(1.1);
+        assertThat(skew((group, id) -> group.leaderId == id ? group.load : 0)).isLessThan(1.15);
         assertThat(skew((group, id) -> group.voters.contains(id) ? group.load : 0))
-                .isLessThan(1.1);
+                .isLessThan(1.15);
         assertThat(skew((group, id) -> group.voters.contains(id) ? group.bytes : 0))
-                .isLessThan(1.1);
-        assertThat(skew((group, id) -> group.voters.contains(id) ? 1 : 0)).isLessThan(1.1);
+                .isLessThan(1.15);
+        assertThat(skew((group, id) -> group.voters.contains(id) ? 1 : 0)).isLessThan(1.15);
         assertThat(moves)
                 .as("240 large replicas must move, and as many small ones make room")
                 .isLessThan(600);

@@ -49,6 +49,7 @@ final class SimReplica {
     private boolean mayHaveLostEntries;
     private boolean wasEverRemoved;
     private boolean wasEverDestroyed;
+    private boolean wasEverDiscarded;
     private boolean isDissolved;
 
     // What the disk has, as last seen.
@@ -76,6 +77,7 @@ final class SimReplica {
         if (hasPlacement && view != null && watchedHost == host && host.replica(groupId) == null && !isDissolved) {
             // Placement may discard a replica at any time. The other checks find it if the group has needed that one.
             mayHaveLostEntries = true;
+            wasEverDiscarded = true;
             cancelPromise();
         }
         require(
@@ -242,7 +244,7 @@ final class SimReplica {
     }
 
     boolean wasEverDropped() {
-        return wasEverRemoved || wasEverDestroyed;
+        return wasEverRemoved || wasEverDestroyed || wasEverDiscarded;
     }
 
     /** Returns whether the host runs and has the group. */

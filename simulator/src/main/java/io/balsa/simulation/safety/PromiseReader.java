@@ -1,6 +1,7 @@
 package io.balsa.simulation.safety;
 
 import io.balsa.codec.sbe.peer.AppendReplyDecoder;
+import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.network.MessageList;
@@ -51,7 +52,10 @@ public final class PromiseReader implements MessageWatch {
     public void onSend(final SimMessage message) {
         final int templateId = PeerMessage.templateId(message.buffer(), 0);
         final Checkers checkers = checkersOf.apply(PeerMessage.groupId(message.buffer(), 0, message.length()));
-        checkers.onMessage(scheduler.nowNs());
+        // The group id of such a call only names the loop that gets it.
+        if (templateId != PlacementCallDecoder.TEMPLATE_ID) {
+            checkers.onMessage(scheduler.nowNs());
+        }
         if (templateId == VoteReplyDecoder.TEMPLATE_ID) {
             onVoteReply(message, checkers);
         } else if (templateId == AppendReplyDecoder.TEMPLATE_ID) {

@@ -104,8 +104,8 @@ public final class FleetRun {
                 cluster.nowNs(),
                 cluster.sentInAll(),
                 0,
-                0,
-                0,
+                (int) sumOfGroups(ReplicaReport::term),
+                sumOfGroups(ReplicaReport::commitIndex),
                 new Effects());
     }
 
@@ -243,6 +243,10 @@ public final class FleetRun {
                         id,
                         before.get(id),
                         voters));
+    }
+
+    private long sumOfGroups(final Function<ReplicaReport, Long> figure) {
+        return ofGroups(figure).values().stream().mapToLong(value -> value).sum();
     }
 
     private <T> Map<Integer, T> ofGroups(final Function<ReplicaReport, T> figure) {
