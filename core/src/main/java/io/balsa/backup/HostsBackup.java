@@ -1,0 +1,224 @@
+package io.balsa.backup;
+
+import io.balsa.client.ClientException;
+import io.balsa.client.HostSurvey;
+import io.balsa.client.ReplicaReport;
+import io.balsa.client.RequestRejectedException;
+import io.balsa.disk.Disk;
+import io.balsa.disk.Folders;
+import io.balsa.disk.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Writes a {@link GroupSet} from running hosts.
+ *
+ * <p>Groups may split meanwhile. The file of a parent either still contains the part, or lists the child. So the backup takes the groups that
+ * existed at its start, and then exactly the children that its files list.
+ *
+ * <p>Threading: one caller, and the threads of {@link GroupSteps}. An instance makes one backup.
+ */
+final class HostsBackup {
+    private static final int ATTEMPTS = 3;
+    private static final int MOST_ROUNDS = 1_000;
+
+    private final Disk disk;
+    private final Supplier<HostSurvey> hosts;
+    private final Copy copy;
+    private final Consumer<String> notes;
+
+    /** Why each group that is not saved has failed. */
+    private final SortedMap<Integer, String> missing = new ConcurrentSkipListMap<>();
+
+    /** The silent hosts, if they are enough to have a whole group. */
+    private List<String> silentHosts = List.of();
+
+    /** @param hosts asks all hosts for their groups */
+    HostsBackup(final Disk disk, final Supplier<HostSurvey> hosts, final Copy copy, final Consumer<String> notes) {
+        this.disk = disk;
+        this.hosts = hosts;
+        this.copy = copy;
+        this.notes = notes;
+    }
+
+    /** Writes the backup of one group, from one of the replicas at these addresses. Returns the children that it lists. */
+    @FunctionalInterface
+    interface Copy {
+        List<Integer> write(int groupId, String addresses, Path file);
+    }
+
+    /** @throws PartialBackupException after it has written a backup that lacks groups */
+    void create(final Path to) {
+        Folders.createWhole(disk, to, folder -> {
+            final Set<Integer> groupIds = copyAll(folder);
+            if (missing.size() == groupIds.size() && isPartial()) {
+                throw new ClientException("no group could be saved, so no backup was written: " + problems());
+            }
+            GroupSet.writeManifest(disk, folder, groupIds, missing.keySet(), !silentHosts.isEmpty(), notes);
+        });
+        if (isPartial()) {
+            throw new PartialBackupException("the backup is partial: folder=" + to + "; " + problems(), missing);
+        }
+    }
+
+    private boolean isPartial() {
+        return !missing.isEmpty() || !silentHosts.isEmpty();
+    }
+
+    /** Names the groups with the same problem together. */
+    private String problems() {
+        final Map<String, List<Integer>> groups = new LinkedHashMap<>();
+        missing.forEach((id, reason) ->
+                groups.computeIfAbsent(reason, any -> new ArrayList<>()).add(id));
+        final List<String> problems = new ArrayList<>();
+        groups.forEach((reason, ids) -> problems.add("not saved: groups " + ids + ": " + reason));
+        if (!silentHosts.isEmpty()) {
+            problems.add("whole groups may be on hosts that do not answer: " + String.join("; ", silentHosts)
+                    + "; start these hosts, or name drained ones with --without");
+        }
+        return String.join("; ", problems);
+    }
+
+    private Set<Integer> copyAll(final Path folder) throws IOException {
+        final SortedSet<Integer> saved = new TreeSet<>();
+        // One survey can miss a group that moves while the hosts are asked.
+        Set<Integer> wanted = new TreeSet<>(survey().groups().keySet());
+        HostSurvey before = survey();
+        wanted.addAll(before.groups().keySet());
+        before.silentHosts()
+                .forEach(host -> notes.accept("warning: a group that is only on this host is left out: " + host));
+        for (int round = 1; !wanted.isEmpty(); round++) {
+            if (round > MOST_ROUNDS) {
+                throw new ClientException(
+                        "new groups split faster than they can be copied, so no backup was written: rounds="
+                                + MOST_ROUNDS + "; pause splits, and try again");
+            }
+            final Map<Integer, List<Integer>> children = copyGroups(wanted, before, folder);
+            saved.addAll(wanted);
+            final HostSurvey after = survey();
+            wanted = stillWanted(children, saved, before, after);
+            if (wanted.isEmpty() && !children.containsKey(saved.first()) && !missing.containsKey(saved.first())) {
+                // This group may count the ids. An older copy would hand out those of the saved children again.
+                wanted.add(saved.first());
+            }
+            before = after;
+        }
+        return saved;
+    }
+
+    /** A child that no host has was deleted, unless a host has just gone. Then another replica of the parent must confirm the split. */
+    private static Set<Integer> stillWanted(
+            final Map<Integer, List<Integer>> children,
+            final Set<Integer> saved,
+            final HostSurvey before,
+            final HostSurvey after) {
+        final boolean hasLostHost =
+                !after.hosts().keySet().containsAll(before.hosts().keySet());
+        final Set<Integer> wanted = new TreeSet<>();
+        children.forEach((parentId, ids) -> ids.stream()
+                .filter(id -> !saved.contains(id))
+                .forEach(id -> {
+                    if (after.groups().containsKey(id) || before.groups().containsKey(id)) {
+                        wanted.add(id);
+                    } else if (hasLostHost) {
+                        wanted.add(parentId);
+                    }
+                }));
+        return wanted;
+    }
+
+    /** Writes or replaces the files of groups, and returns the children of each. */
+    private Map<Integer, List<Integer>> copyGroups(
+            final Set<Integer> groupIds, final HostSurvey survey, final Path folder) throws IOException {
+        deleteFiles(groupIds, folder);
+        final Map<Integer, List<Integer>> children = new ConcurrentHashMap<>();
+        GroupSteps.run(groupIds, "group", notes, id -> {
+            try {
+                children.put(id, copyGroup(id, survey, GroupSet.fileOf(folder, id)));
+            } catch (final ClientException | StorageException e) {
+                if (e instanceof StorageException local && !local.isDamage()) {
+                    // The disk of the backup has failed, not the group.
+                    throw e;
+                }
+                missing.put(id, String.valueOf(e.getMessage()));
+            }
+        });
+        deleteFiles(missing.keySet(), folder);
+        return children;
+    }
+
+    private void deleteFiles(final Set<Integer> groupIds, final Path folder) throws IOException {
+        for (final int id : groupIds) {
+            Folders.delete(disk, GroupSet.fileOf(folder, id));
+        }
+    }
+
+    /** Repeats a failed copy at the group's current hosts. Among thousands of groups, one is likely to move or to time out. */
+    private List<Integer> copyGroup(final int groupId, final HostSurvey first, final Path file) {
+        HostSurvey survey = first;
+        for (int attempt = 1; ; attempt++) {
+            final String addresses = addressesOf(survey, groupId);
+            try {
+                return copy.write(groupId, addresses, file);
+            } catch (final ClientException e) {
+                if (attempt == ATTEMPTS || e instanceof RequestRejectedException || disk.exists(file)) {
+                    throw e;
+                }
+                notes.accept("trying group " + groupId + " again: " + e.getMessage());
+                final HostSurvey now = hosts.get();
+                survey = now.groups().containsKey(groupId) ? now : survey;
+            }
+        }
+    }
+
+    private HostSurvey survey() {
+        final HostSurvey survey = hosts.get();
+        final int fewestVoters = survey.groups().values().stream()
+                .mapToInt(replicas -> replicas.get(0).voters().size())
+                .min()
+                .orElse(0);
+        if (survey.silentHosts().size() >= Math.max(1, fewestVoters)) {
+            silentHosts = survey.silentHosts();
+        }
+        return survey;
+    }
+
+    private static String addressesOf(final HostSurvey survey, final int groupId) {
+        final List<ReplicaReport> replicas = survey.groups().get(groupId);
+        if (replicas == null) {
+            throw new ClientException("no host has the group any more; run the backup again");
+        }
+        final List<Integer> voters = replicas.get(0).voters();
+        final long lostCount = voters.stream()
+                .filter(id -> !survey.hosts().containsKey(id)
+                        || replicas.stream()
+                                .anyMatch(each ->
+                                        each.hostId() == id && !each.problem().isEmpty()))
+                .count();
+        if (!replicas.get(0).isLeader() && 2 * lostCount >= voters.size()) {
+            // Each attempt would wait for a leader.
+            throw new ClientException(
+                    survey.problemOf(groupId) + "; start a majority of the replicas, or use recover-group");
+        }
+        return replicas.stream()
+                .filter(replica ->
+                        !replicas.get(0).isLeader() || replicas.get(0).voters().contains(replica.hostId()))
+                .map(replica -> Objects.requireNonNull(survey.hosts().get(replica.hostId()))
+                        .address())
+                .collect(Collectors.joining(","));
+    }
+}
