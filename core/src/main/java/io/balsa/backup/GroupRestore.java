@@ -138,6 +138,10 @@ final class GroupRestore {
                     "the group needs hosts: groupId=" + hosts.groupId + "; name its voters, as in --on 1,2,3");
         }
         final List<Integer> memberIds = named.isEmpty() ? current.get(0).voters() : named;
+        if (named.isEmpty() && !memberIds.stream().allMatch(hosts::answers)) {
+            throw new IllegalArgumentException("not all old voters answer: groupId=" + hosts.groupId + ", voters="
+                    + memberIds + "; start them, or name other voters with --on");
+        }
         final long highestIndex = hosts.marks().stream()
                 .mapToLong(RestoreMark::lastIndex)
                 .reduce(backup.head().index(), Math::max);

@@ -82,6 +82,10 @@ final class RestoreCalls implements AutoCloseable {
         return Objects.requireNonNull(marks.get(hostId));
     }
 
+    boolean answers(final int hostId) {
+        return claimedIds.contains(hostId);
+    }
+
     Collection<RestoreMark> marks() {
         return marks.values();
     }

@@ -100,6 +100,7 @@ class GroupRestoreTest extends SplittingHosts {
         assertThat(hosts.host(1).group(0).failure()).isNull();
         backups().recover(0, directory.resolve("first"), notes::addAll);
         backups().recover(0, file, lines -> true);
+        assertThatThrownBy(() -> backups().replace(file, 0)).hasMessageContaining("name other voters");
         backups().replace(file, 0, 1, 4, 5);
 
         assertThat(notes).anyMatch(line -> line.contains("MAY BE LOST") && line.contains("[2, 3]"));
