@@ -1,5 +1,6 @@
 package io.balsa.ranges;
 
+import static io.balsa.ranges.Patience.until;
 import static io.balsa.ranges.Texts.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,10 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -29,13 +27,6 @@ class GrowthTest {
 
     @TempDir
     Path folder;
-
-    private static void until(final BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            assertThat(Thread.interrupted()).as("interrupted by the timeout").isFalse();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
-        }
-    }
 
     private static void writeEach(
             final RangeStore store, final IntPredicate keys, final BiConsumer<Transaction, byte[]> write) {

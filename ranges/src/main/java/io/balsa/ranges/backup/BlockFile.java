@@ -98,8 +98,13 @@ record BlockFile(Path path, long backupId, int part) {
             }
             final int checksum = checksum(blockCount++, content);
             bytes.putInt(content.remaining()).put(content).putInt(checksum).flip();
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
+            try {
+                while (bytes.hasRemaining()) {
+                    channel.write(bytes);
+                }
+            } catch (final IOException e) {
+                throw new IOException(
+                        "the backup cannot be written: file=" + path + ", cause=" + e + "; check its disk", e);
             }
         }
 

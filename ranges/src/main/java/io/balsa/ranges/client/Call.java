@@ -64,7 +64,11 @@ final class Call<T extends @Nullable Object> {
 
     private void end() {
         claims.forEach((groupId, attempt) -> client.inBackground(client.groups.command(
-                groupId, Out.of(RangeOperation.DROP_CLAIM).id(Objects.requireNonNull(name)).id(attempt).toBytes())));
+                groupId,
+                Out.of(RangeOperation.DROP_CLAIM)
+                        .id(Objects.requireNonNull(name))
+                        .id(attempt)
+                        .toBytes())));
         leaveQueue.run();
     }
 
@@ -106,11 +110,12 @@ final class Call<T extends @Nullable Object> {
         if (claimMs == 0) {
             return Committer.commit(client, lock, groupId -> {});
         }
-        return Committer.commit(client, lock, groupId -> claims.put(groupId, lock.id())).thenApply(setback -> {
-            // The finish of a commit removes the claims beside its locks.
-            claims.values().removeIf(id -> setback == null && id.equals(lock.id()));
-            return setback;
-        });
+        return Committer.commit(client, lock, groupId -> claims.put(groupId, lock.id()))
+                .thenApply(setback -> {
+                    // The finish of a commit removes the claims beside its locks.
+                    claims.values().removeIf(id -> setback == null && id.equals(lock.id()));
+                    return setback;
+                });
     }
 
     private CompletableFuture<Boolean> retry(final Attempt attempt, final Committer.Setback setback) {

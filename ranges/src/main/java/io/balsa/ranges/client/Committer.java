@@ -57,9 +57,13 @@ final class Committer {
      *
      * @param onPrepare gets the id of each group that is sent a part
      */
-    static CompletableFuture<@Nullable Setback> commit(final StoreClient client, final Lock lock, final IntConsumer onPrepare) {
+    static CompletableFuture<@Nullable Setback> commit(
+            final StoreClient client, final Lock lock, final IntConsumer onPrepare) {
         final Committer committer = new Committer(client, lock);
-        return Futures.then(Futures.repeat(() -> committer.prepareNext(onPrepare)), none -> committer.awaitPrepares(), committer::fail);
+        return Futures.then(
+                Futures.repeat(() -> committer.prepareNext(onPrepare)),
+                none -> committer.awaitPrepares(),
+                committer::fail);
     }
 
     private CompletableFuture<Boolean> prepareNext(final IntConsumer onPrepare) {

@@ -55,8 +55,11 @@ final class Chores {
     CompletableFuture<Void> merge(final int groupId, final Key start, final long maxLeftBytes) {
         return router.findAfresh(start, true)
                 .thenCompose(left -> router.query(left, Out.of(RangeOperation.SIZE)))
-                .thenCompose(size -> size.status() == Status.OK && size.body().number() + size.body().number() <= maxLeftBytes
-                        ? begin(Out.of(RegisterOperation.BEGIN_MERGE).number(groupId).key(start))
+                .thenCompose(size -> size.status() == Status.OK
+                                && size.body().number() + size.body().number() <= maxLeftBytes
+                        ? begin(Out.of(RegisterOperation.BEGIN_MERGE)
+                                .number(groupId)
+                                .key(start))
                         : Futures.done());
     }
 

@@ -152,7 +152,8 @@ public final class Keeper {
         }
         // The same part of a long list must be seen for long enough to become overdue.
         final int offset = Long.hashCode(nowNs / (3 * PATIENCE_NS) * OFFSET_STRIDE) & Integer.MAX_VALUE;
-        registerWork = chores.register().query(Out.of(RegisterOperation.WORK).number(lastVersion).integer(offset));
+        registerWork = chores.register()
+                .query(Out.of(RegisterOperation.WORK).number(lastVersion).integer(offset));
     }
 
     /** Each host removes its own replicas of merged ranges, so this needs no rights on other hosts, and covers a host that was down. */

@@ -112,8 +112,12 @@ final class RangeWatch {
         } else if (head.bytes() <= rules.mergeBytes()
                 && countedNs - quietSinceNs >= rules.quietNs()
                 && groupId != Route.FIRST_GROUP) {
-            // If the merged range split again, this would never end. A range that keeps failing to merge asks less often.
-            work = chores.merge(groupId, head.span().from(), head.bytes() == 0 ? Long.MAX_VALUE : rules.splitBytes() - head.bytes());
+            // If the merged range split again, this would never end. A range that keeps failing to merge asks less
+            // often.
+            work = chores.merge(
+                    groupId,
+                    head.span().from(),
+                    head.bytes() == 0 ? Long.MAX_VALUE : rules.splitBytes() - head.bytes());
             if (++mergeTries > QUICK_MERGE_TRIES) {
                 quietSinceNs = countedNs;
             }

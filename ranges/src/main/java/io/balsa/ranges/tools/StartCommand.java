@@ -33,8 +33,8 @@ final class StartCommand implements Runnable {
     @Option(names = "--dir", paramLabel = "DIR", description = LocalCluster.FOLDER_HELP)
     private @Nullable Path folder;
 
-    @Option(names = "--base-port", paramLabel = "PORT", description = "Lowest port for new hosts; default: 7500.")
-    private int basePort = 7500;
+    @Option(names = "--base-port", paramLabel = "PORT", description = "Lowest port for new hosts; default: 7600.")
+    private int basePort = 7600;
 
     @Option(names = "--tls", description = "Encrypt all connections of a new cluster, with certificates for tests.")
     private boolean usesTls;

@@ -38,7 +38,8 @@ final class BankWork {
     }
 
     static void open(final Transaction tx) {
-        IntStream.range(0, ACCOUNTS).forEach(account -> set(tx, account, TOTAL / ACCOUNTS + (account == 0 ? TOTAL % ACCOUNTS : 0)));
+        IntStream.range(0, ACCOUNTS)
+                .forEach(account -> set(tx, account, TOTAL / ACCOUNTS + (account == 0 ? TOTAL % ACCOUNTS : 0)));
     }
 
     void callOnce() {
@@ -80,14 +81,20 @@ final class BankWork {
     /** Returns no steps, because it reads no list. */
     List<ListStep> audit(final KeyReader reader, final boolean isBackward) {
         final Map<String, String> found = caller.scan(reader, keyOf(0), keyOf(ACCOUNTS), isBackward, Integer.MAX_VALUE);
-        checkSum(reader, IntStream.range(0, ACCOUNTS).mapToObj(account -> Long.valueOf(found.getOrDefault(keyOf(account), "0"))).toList());
+        checkSum(
+                reader,
+                IntStream.range(0, ACCOUNTS)
+                        .mapToObj(account -> Long.valueOf(found.getOrDefault(keyOf(account), "0")))
+                        .toList());
         return List.of();
     }
 
     private void checkSum(final KeyReader reader, final List<Long> balances) {
         final long sum = balances.stream().mapToLong(Long::longValue).sum();
-        caller.require(sum == TOTAL, () -> "the sum of the accounts is wrong: expected=" + TOTAL + ", found=" + sum
-                + ", version=" + reader.version() + ", balances=" + balances);
+        caller.require(
+                sum == TOTAL,
+                () -> "the sum of the accounts is wrong: expected=" + TOTAL + ", found=" + sum + ", version="
+                        + reader.version() + ", balances=" + balances);
     }
 
     private static long get(final KeyReader reader, final int account) {

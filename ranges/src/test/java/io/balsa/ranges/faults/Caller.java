@@ -53,14 +53,16 @@ final class Caller {
     /** Runs a function that writes. Some of these calls throw an exception at their end. */
     void write(final List<ListStep> appends, final Function<Transaction, List<ListStep>> function) {
         final boolean aborts = random.happens(ABORTED_SHARE);
-        call(appends, () -> store.run(tx -> {
-            final List<ListStep> steps = function.apply(tx);
-            if (aborts) {
-                throw new CancellationException("aborted on purpose");
-            }
-            report(COMMITTING, "");
-            return steps;
-        }));
+        call(
+                appends,
+                () -> store.run(tx -> {
+                    final List<ListStep> steps = function.apply(tx);
+                    if (aborts) {
+                        throw new CancellationException("aborted on purpose");
+                    }
+                    report(COMMITTING, "");
+                    return steps;
+                }));
     }
 
     /** Reports a call with the steps that it returns, and returns whether it has succeeded. */
@@ -89,16 +91,20 @@ final class Caller {
     }
 
     /** Scans, and checks the bounds, the order and the limit of the result. Returns the entries as text, in that order. */
-    Map<String, String> scan(final KeyReader reader, final String from, final String until, final boolean isBackward, final int limit) {
+    Map<String, String> scan(
+            final KeyReader reader, final String from, final String until, final boolean isBackward, final int limit) {
         final List<Map.Entry<byte[], byte[]>> entries = isBackward
                 ? reader.scanBackward(bytes(from), bytes(until), limit)
                 : reader.scan(bytes(from), bytes(until), limit);
         final Map<String, String> found = new LinkedHashMap<>();
         entries.forEach(entry -> found.put(text(entry.getKey()), text(entry.getValue())));
         final NavigableSet<String> inside = new TreeSet<>(found.keySet()).subSet(from, true, until, false);
-        final List<String> keys = entries.stream().map(entry -> text(entry.getKey())).toList();
-        require(keys.equals(List.copyOf(isBackward ? inside.descendingSet() : inside)) && keys.size() <= limit,
-                () -> "wrong keys in a scan: from=" + from + ", until=" + until + ", backward=" + isBackward + ", limit=" + limit + ", keys=" + keys);
+        final List<String> keys =
+                entries.stream().map(entry -> text(entry.getKey())).toList();
+        require(
+                keys.equals(List.copyOf(isBackward ? inside.descendingSet() : inside)) && keys.size() <= limit,
+                () -> "wrong keys in a scan: from=" + from + ", until=" + until + ", backward=" + isBackward
+                        + ", limit=" + limit + ", keys=" + keys);
         return found;
     }
 

@@ -27,7 +27,13 @@ final class ClientMachine implements AutoCloseable {
     private volatile CompletableFuture<Void> nextCommit = new CompletableFuture<>();
 
     /** @param index from 0 to {@link #COUNT}, exclusive */
-    ClientMachine(final int index, final RoutedNetwork network, final Journal journal, final long seed, final Path folder, final long originNs) {
+    ClientMachine(
+            final int index,
+            final RoutedNetwork network,
+            final Journal journal,
+            final long seed,
+            final Path folder,
+            final long originNs) {
         machine = HostMachine.COUNT + 1 + index;
         firstCaller = 1 + index * ClientProgram.CALLERS;
         log = folder.resolve("client-" + (index + 1) + ".txt");
@@ -46,18 +52,25 @@ final class ClientMachine implements AutoCloseable {
     }
 
     void start() throws IOException {
-        process = new JavaProcess(network.on(machine), ClientProgram.class, List.of(HostMachine.ADDRESSES, seed, firstCaller, originNs), log, line -> {
-            journal.accept(line);
-            if (line.startsWith(Caller.COMMITTING)) {
-                nextCommit.complete(null);
-            }
-        });
+        process = new JavaProcess(
+                network.on(machine),
+                ClientProgram.class,
+                List.of(HostMachine.ADDRESSES, seed, firstCaller, originNs),
+                log,
+                line -> {
+                    journal.accept(line);
+                    if (line.startsWith(Caller.COMMITTING)) {
+                        nextCommit.complete(null);
+                    }
+                });
     }
 
     /** Returns a moment after a caller has begun to commit. */
     void awaitCommit(final SimRandom random) {
         nextCommit = new CompletableFuture<>();
-        nextCommit.completeOnTimeout(null, Shell.PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        nextCommit
+                .completeOnTimeout(null, Shell.PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
         LockSupport.parkNanos(random.between(0, LONGEST_KILL_DELAY_NS));
     }
 

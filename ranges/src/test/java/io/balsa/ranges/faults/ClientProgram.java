@@ -19,13 +19,15 @@ public final class ClientProgram {
         final List<CompletableFuture<Void>> threads = new ArrayList<>();
         try (RangeStore store = RangeStore.open(arguments[0])) {
             for (int i = 0; i < CALLERS; i++) {
-                final Caller caller = new Caller(store, Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]) + i, System.out::println);
+                final Caller caller = new Caller(
+                        store, Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]) + i, System.out::println);
                 final BankWork bank = new BankWork(caller);
-                final Runnable work = switch (i) {
-                    case 0 -> () -> bank.auditSlowly(end);
-                    case 1, 2 -> bank::callOnce;
-                    default -> new ListWork(caller, Long.parseLong(arguments[3]))::callOnce;
-                };
+                final Runnable work =
+                        switch (i) {
+                            case 0 -> () -> bank.auditSlowly(end);
+                            case 1, 2 -> bank::callOnce;
+                            default -> new ListWork(caller, Long.parseLong(arguments[3]))::callOnce;
+                        };
                 threads.add(Background.run(() -> {
                     while (!end.isDone()) {
                         work.run();

@@ -26,7 +26,9 @@ final class ElleHistory {
         try (Writer out = Files.newBufferedWriter(file)) {
             for (int index = 0; index < events.size(); index++) {
                 final Event event = events.get(index);
-                final String type = event.isInvocation ? "invoke" : event.call.ending().name().toLowerCase(Locale.ROOT);
+                final String type = event.isInvocation
+                        ? "invoke"
+                        : event.call.ending().name().toLowerCase(Locale.ROOT);
                 out.write("{:index " + index + ", :time " + (event.timeNs - events.get(0).timeNs) + ", :type :" + type
                         + ", :process " + event.call.process() + ", :f :txn, :value "
                         + vector(event.call.steps().stream().map(step -> edn(step, event.isInvocation))) + "}\n");
@@ -38,7 +40,8 @@ final class ElleHistory {
         if (step.isAppend()) {
             return "[:append " + step.key() + " " + step.element() + "]";
         }
-        return "[:r " + step.key() + " " + (isInvocation || step.elements().isEmpty() ? "nil" : vector(step.elements().stream())) + "]";
+        return "[:r " + step.key() + " "
+                + (isInvocation || step.elements().isEmpty() ? "nil" : vector(step.elements().stream())) + "]";
     }
 
     private static String vector(final Stream<?> items) {

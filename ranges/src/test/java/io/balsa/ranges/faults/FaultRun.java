@@ -30,8 +30,12 @@ final class FaultRun implements AutoCloseable {
     FaultRun(final long seed, final Path folder) {
         this.seed = seed;
         network = new RoutedNetwork(folder);
-        hosts = IntStream.rangeClosed(1, HostMachine.COUNT).mapToObj(id -> new HostMachine(id, network, seed, folder)).toList();
-        clients = IntStream.range(0, ClientMachine.COUNT).mapToObj(index -> new ClientMachine(index, network, journal, seed, folder, originNs)).toList();
+        hosts = IntStream.rangeClosed(1, HostMachine.COUNT)
+                .mapToObj(id -> new HostMachine(id, network, seed, folder))
+                .toList();
+        clients = IntStream.range(0, ClientMachine.COUNT)
+                .mapToObj(index -> new ClientMachine(index, network, journal, seed, folder, originNs))
+                .toList();
         faults = new FaultSchedule(seed, network, hosts, clients, journal);
     }
 
@@ -49,14 +53,17 @@ final class FaultRun implements AutoCloseable {
         } finally {
             clients.forEach(ClientMachine::close);
             ElleHistory.write(history, journal.listCalls());
-            System.out.println("\n" + journal.summary() + "\nfaults            " + faults.counts() + "\nranges, at least  " + reshaper.counts());
+            System.out.println("\n" + journal.summary() + "\nfaults            " + faults.counts()
+                    + "\nranges, at least  " + reshaper.counts());
         }
         journal.requireNoProblem();
         final List<ListCall> calls = journal.listCalls();
         final long committed = ListChecker.check(calls);
-        System.out.println("calls on lists    " + calls.size() + ", strictly serializable; " + committed + " without an outcome had committed");
+        System.out.println("calls on lists    " + calls.size() + ", strictly serializable; " + committed
+                + " without an outcome had committed");
         for (final Map<String, Integer> counts : List.of(faults.counts(), reshaper.counts())) {
-            SimViolation.require(!counts.containsValue(0), "coverage", "something has never happened: %s; run for longer", counts);
+            SimViolation.require(
+                    !counts.containsValue(0), "coverage", "something has never happened: %s; run for longer", counts);
         }
     }
 
@@ -68,10 +75,12 @@ final class FaultRun implements AutoCloseable {
             host.start();
         }
         hosts.forEach(HostMachine::awaitStart);
-        Shell.await("the store opens", () -> store.run(tx -> {
-            BankWork.open(tx);
-            return "";
-        }));
+        Shell.await(
+                "the store opens",
+                () -> store.run(tx -> {
+                    BankWork.open(tx);
+                    return "";
+                }));
         for (final ClientMachine client : clients) {
             client.start();
         }
@@ -108,19 +117,31 @@ final class FaultRun implements AutoCloseable {
         Shell.await("all ranges are healthy, and have no lock", reshaper::problem);
         show("one transaction reads and locks all ranges");
         final Caller caller = new Caller(store, seed, 0, journal::accept);
-        Shell.await("all keys are served", () -> caller.call(List.of(), () -> store.run(tx -> {
-            tx.scan(new byte[0], null, Integer.MAX_VALUE);
-            tx.put(bytes("end"), bytes(seed));
-            new BankWork(caller).audit(tx, false);
-            return new ListWork(caller, originNs).readAll(tx);
-        })) ? "" : journal.summary());
+        Shell.await(
+                "all keys are served",
+                () -> caller.call(
+                                List.of(),
+                                () -> store.run(tx -> {
+                                    tx.scan(new byte[0], null, Integer.MAX_VALUE);
+                                    tx.put(bytes("end"), bytes(seed));
+                                    new BankWork(caller).audit(tx, false);
+                                    return new ListWork(caller, originNs).readAll(tx);
+                                }))
+                        ? ""
+                        : journal.summary());
         Shell.await("its locks are gone", reshaper::problem);
     }
 
     private void show(final String step) {
         final Map<String, Integer> counts = reshaper.counts();
-        System.out.printf("%4d s %7d calls %4d splits %4d merges %4d moves   %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - originNs),
-                journal.succeeded(), counts.get("splits"), counts.get("merges"), counts.get("moves"), step);
+        System.out.printf(
+                "%4d s %7d calls %4d splits %4d merges %4d moves   %s%n",
+                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - originNs),
+                journal.succeeded(),
+                counts.get("splits"),
+                counts.get("merges"),
+                counts.get("moves"),
+                step);
     }
 
     @Override

@@ -43,7 +43,12 @@ final class FaultSchedule {
     private final Map<String, Integer> counts = new TreeMap<>();
     private int struck;
 
-    FaultSchedule(final long seed, final RoutedNetwork network, final List<HostMachine> hosts, final List<ClientMachine> clients, final Journal journal) {
+    FaultSchedule(
+            final long seed,
+            final RoutedNetwork network,
+            final List<HostMachine> hosts,
+            final List<ClientMachine> clients,
+            final Journal journal) {
         random = SimRandom.of(seed, "faults", 0);
         this.network = network;
         this.hosts = hosts;
@@ -82,29 +87,32 @@ final class FaultSchedule {
         final ClientMachine client = clients.get(clientIndex);
         // Some faults outlast a transaction.
         final long ms = random.happens(0.2) ? random.between(5_000, 8_000) : random.between(200, 3_000);
-        progress.accept(nameOf(strike) + switch (strike) {
-            case HALVES, BLACKOUT -> "";
-            case CLIENT_KILL, CLIENT_PAUSE, CLIENT_PARTITION -> ", client " + (clientIndex + 1);
-            default -> ", host " + hostId;
-        } + ", " + ms + " ms");
-        final boolean hasHappened = switch (strike) {
-            case KILL -> restart(List.of(host), false, ms);
-            case PAUSE -> pause(host.process(), ms);
-            case PARTITION -> isolate(hostId, ms);
-            case HALVES -> outage(() -> halve(hostId, ms));
-            case POWER_CUT -> restart(List.of(host), true, ms);
-            case BLACKOUT -> outage(() -> restart(hosts, true, ms));
-            case CLOCK_JUMP -> jump(host, ms);
-            case CLIENT_KILL -> killInCommit(client, ms);
-            case CLIENT_PAUSE -> {
-                client.awaitCommit(random);
-                yield pause(client.process(), ms);
-            }
-            case CLIENT_PARTITION -> {
-                client.awaitCommit(random);
-                yield isolate(client.machine(), ms);
-            }
-        };
+        progress.accept(nameOf(strike)
+                + switch (strike) {
+                    case HALVES, BLACKOUT -> "";
+                    case CLIENT_KILL, CLIENT_PAUSE, CLIENT_PARTITION -> ", client " + (clientIndex + 1);
+                    default -> ", host " + hostId;
+                }
+                + ", " + ms + " ms");
+        final boolean hasHappened =
+                switch (strike) {
+                    case KILL -> restart(List.of(host), false, ms);
+                    case PAUSE -> pause(host.process(), ms);
+                    case PARTITION -> isolate(hostId, ms);
+                    case HALVES -> outage(() -> halve(hostId, ms));
+                    case POWER_CUT -> restart(List.of(host), true, ms);
+                    case BLACKOUT -> outage(() -> restart(hosts, true, ms));
+                    case CLOCK_JUMP -> jump(host, ms);
+                    case CLIENT_KILL -> killInCommit(client, ms);
+                    case CLIENT_PAUSE -> {
+                        client.awaitCommit(random);
+                        yield pause(client.process(), ms);
+                    }
+                    case CLIENT_PARTITION -> {
+                        client.awaitCommit(random);
+                        yield isolate(client.machine(), ms);
+                    }
+                };
         counts.merge(nameOf(strike), hasHappened ? 1 : 0, Integer::sum);
         struck++;
         Shell.letPass(random.below(2_000));
@@ -122,7 +130,8 @@ final class FaultSchedule {
         return hasHappened;
     }
 
-    private static boolean restart(final List<HostMachine> victims, final boolean losesPower, final long ms) throws IOException {
+    private static boolean restart(final List<HostMachine> victims, final boolean losesPower, final long ms)
+            throws IOException {
         victims.forEach(host -> host.process().requireRunning());
         victims.forEach(host -> host.process().beginKill());
         for (final HostMachine host : victims) {
@@ -156,8 +165,12 @@ final class FaultSchedule {
         return separate(List.of(hostId, 1 + (hostId + random.below(hosts.size() - 1)) % hosts.size()), true, true, ms);
     }
 
-    private boolean separate(final List<Integer> some, final boolean isMute, final boolean isDeaf, final long ms) throws IOException {
-        final List<Integer> others = IntStream.rangeClosed(1, hosts.size()).filter(id -> !some.contains(id)).boxed().toList();
+    private boolean separate(final List<Integer> some, final boolean isMute, final boolean isDeaf, final long ms)
+            throws IOException {
+        final List<Integer> others = IntStream.rangeClosed(1, hosts.size())
+                .filter(id -> !some.contains(id))
+                .boxed()
+                .toList();
         network.cut(some, isMute ? others : List.of());
         network.cut(others, isDeaf ? some : List.of());
         final boolean isSilent = network.isSilent(some.get(0), others.get(0), HostMachine.PEER_PORT);

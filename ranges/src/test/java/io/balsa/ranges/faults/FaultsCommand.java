@@ -32,7 +32,8 @@ public final class FaultsCommand {
     public static void main(final String[] arguments) throws Exception {
         ScriptProgram.run(NAME, arguments, () -> {
             try {
-                return CommandLine.populateCommand(new FaultsCommand(), arguments).run();
+                return CommandLine.populateCommand(new FaultsCommand(), arguments)
+                        .run();
             } catch (final CommandLine.ParameterException | IOException | UncheckedIOException e) {
                 return refuse(e instanceof FileSystemException ? e.toString() : e.getMessage());
             }

@@ -28,7 +28,8 @@ final class HostMachine implements AutoCloseable {
     static final String ADDRESSES = MEMBERS.stream().map(Member::clientAddress).collect(Collectors.joining(","));
 
     /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: the file system stops, and writes neither its data nor its journal. */
-    private static final String SHUT_DOWN = "open(my $disk, '<', $ARGV[0]) or die $!; ioctl($disk, 0x8004587D, my $how = pack('L', 2)) or die $!";
+    private static final String SHUT_DOWN =
+            "open(my $disk, '<', $ARGV[0]) or die $!; ioctl($disk, 0x8004587D, my $how = pack('L', 2)) or die $!";
 
     private final int id;
     private final RoutedNetwork network;
@@ -70,10 +71,25 @@ final class HostMachine implements AutoCloseable {
     /** Starts the process with new settings, and does not wait for it. */
     void start() throws IOException {
         final List<String> prefix = new ArrayList<>(network.on(id));
-        Collections.addAll(prefix, "env", "LD_PRELOAD=" + System.getProperty("balsa.faketime"), "FAKETIME_TIMESTAMP_FILE=" + clock,
-                "FAKETIME_CACHE_DURATION=1", "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0", "NO_FAKE_STAT=1");
-        final List<Object> arguments = new ArrayList<>(List.of("serve", "--cluster-id", 1, "--node-id", id, "--data-dir", disk.resolve("data"),
-                "--members", MEMBERS.stream().map(Member::toString).collect(Collectors.joining(","))));
+        Collections.addAll(
+                prefix,
+                "env",
+                "LD_PRELOAD=" + System.getProperty("balsa.faketime"),
+                "FAKETIME_TIMESTAMP_FILE=" + clock,
+                "FAKETIME_CACHE_DURATION=1",
+                "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                "FAKETIME_FORCE_MONOTONIC_FIX=0",
+                "NO_FAKE_STAT=1");
+        final List<Object> arguments = new ArrayList<>(List.of(
+                "serve",
+                "--cluster-id",
+                1,
+                "--node-id",
+                id,
+                "--data-dir",
+                disk.resolve("data"),
+                "--members",
+                MEMBERS.stream().map(Member::toString).collect(Collectors.joining(","))));
         for (final String setting : List.of(
                 "admin.users=*",
                 "network.trusted=1",
@@ -103,7 +119,8 @@ final class HostMachine implements AutoCloseable {
         for (String line = output.poll(); ; line = output.poll()) {
             if (line == null) {
                 process.requireRunning();
-                SimViolation.require(System.nanoTime() - endNs < 0, "liveness", "host %d does not print: %s", id, start);
+                SimViolation.require(
+                        System.nanoTime() - endNs < 0, "liveness", "host %d does not print: %s", id, start);
                 Shell.letPass(10);
             } else if (line.startsWith(start)) {
                 return line.substring(start.length());
@@ -138,7 +155,9 @@ final class HostMachine implements AutoCloseable {
             final long beforeMs = System.currentTimeMillis();
             process.sendByte();
             final long trueMs = Long.parseLong(awaitLine(HostProgram.CLOCK)) - TimeUnit.SECONDS.toMillis(seconds);
-            return beforeMs <= trueMs && trueMs <= System.currentTimeMillis() ? "" : "it is off by " + (trueMs - beforeMs) + " ms";
+            return beforeMs <= trueMs && trueMs <= System.currentTimeMillis()
+                    ? ""
+                    : "it is off by " + (trueMs - beforeMs) + " ms";
         });
     }
 

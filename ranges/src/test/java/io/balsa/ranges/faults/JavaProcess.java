@@ -25,18 +25,36 @@ final class JavaProcess {
      * @param log receives the errors
      * @param output receives each line that the process has completed
      */
-    JavaProcess(final List<String> prefix, final Class<?> main, final List<?> arguments, final Path log, final Consumer<String> output)
+    JavaProcess(
+            final List<String> prefix,
+            final Class<?> main,
+            final List<?> arguments,
+            final Path log,
+            final Consumer<String> output)
             throws IOException {
         this.log = log;
         final List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL"));
         command.addAll(prefix);
-        Collections.addAll(command, Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-Xlog:disable", "-ea", "-Dbalsa.checks=true",
+        Collections.addAll(
+                command,
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx256m",
+                "-Xlog:disable",
+                "-ea",
+                "-Dbalsa.checks=true",
                 // A killed host leaves its copy of the library of RocksDB there.
                 "-Djava.io.tmpdir=" + log.getParent(),
-                "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"), main.getName());
+                "--add-opens",
+                "java.base/jdk.internal.misc=ALL-UNNAMED",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName());
         arguments.forEach(argument -> command.add(argument.toString()));
-        process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+        process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
         reading = Background.run(() -> read(output));
     }
 
@@ -58,7 +76,8 @@ final class JavaProcess {
 
     void requireRunning() {
         if (!process.isAlive()) {
-            throw new SimViolation("crash", "a process has ended by itself: exit=" + process.exitValue() + ", log=" + log);
+            throw new SimViolation(
+                    "crash", "a process has ended by itself: exit=" + process.exitValue() + ", log=" + log);
         }
     }
 

@@ -36,7 +36,8 @@ final class Journal {
         final long timeNs = Long.parseLong(fields[2]);
         switch (fields[0]) {
             case Caller.BEGIN -> open.put(caller, new OpenCall(timeNs, ListStep.parse(fields[3]), false));
-            case Caller.COMMITTING -> open.compute(caller, (same, call) -> new OpenCall(call.beginNs, call.appends, true));
+            case Caller.COMMITTING ->
+                open.compute(caller, (same, call) -> new OpenCall(call.beginNs, call.appends, true));
             case Caller.WRONG -> problems.add("caller " + caller + ": " + fields[3]);
             default -> onEnd(caller, ListCall.Ending.valueOf(fields[0]), timeNs, fields[3]);
         }
@@ -63,7 +64,12 @@ final class Journal {
         }
     }
 
-    private void record(final int caller, final OpenCall call, final ListCall.Ending ending, final long endNs, final List<ListStep> steps) {
+    private void record(
+            final int caller,
+            final OpenCall call,
+            final ListCall.Ending ending,
+            final long endNs,
+            final List<ListStep> steps) {
         final int process = processes.computeIfAbsent(caller, any -> lastProcess++);
         if (!steps.isEmpty()) {
             listCalls.add(new ListCall(process, ending, call.beginNs, endNs, steps));
@@ -95,7 +101,11 @@ final class Journal {
     }
 
     synchronized void requireNoProblem() {
-        SimViolation.require(problems.isEmpty(), "wrong answer", "%s", problems.stream().limit(10).collect(Collectors.joining("\n")));
+        SimViolation.require(
+                problems.isEmpty(),
+                "wrong answer",
+                "%s",
+                problems.stream().limit(10).collect(Collectors.joining("\n")));
     }
 
     synchronized List<ListCall> listCalls() {
@@ -111,12 +121,20 @@ final class Journal {
     }
 
     synchronized String summary() {
-        return String.format(Locale.ROOT, """
+        return String.format(
+                Locale.ROOT,
+                """
                 succeeded calls   %d; the longest that wrote took %.1f s
                 failed calls      %s
                 unknown outcomes  %d in clients that lived
                 killed calls      %d, of which %d had begun to commit
                 longest stall     %.1f s without a commit, through a single fault""",
-                succeeded, longestCommitCallNs / 1e9, failures, unknown, killed, killedInCommit, longestGapNs / 1e9);
+                succeeded,
+                longestCommitCallNs / 1e9,
+                failures,
+                unknown,
+                killed,
+                killedInCommit,
+                longestGapNs / 1e9);
     }
 }

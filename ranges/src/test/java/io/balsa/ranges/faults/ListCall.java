@@ -20,6 +20,7 @@ record ListCall(int process, Ending ending, long beginNs, long endNs, List<ListS
 
     @Override
     public String toString() {
-        return "process " + process + ", " + ending + ", ns " + beginNs + " to " + endNs + ": " + ListStep.textOf(steps);
+        return "process " + process + ", " + ending + ", ns " + beginNs + " to " + endNs + ": "
+                + ListStep.textOf(steps);
     }
 }

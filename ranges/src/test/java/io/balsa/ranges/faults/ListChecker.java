@@ -49,7 +49,9 @@ final class ListChecker {
         calls.forEach(ListChecker::checkOwnSteps);
         final String cycle = checker.graph().cycle();
         SimViolation.require(cycle.isEmpty(), "cycle", "no serial order exists:%s", cycle);
-        return checker.seenWriters.stream().filter(writer -> calls.get(writer).ending() == ListCall.Ending.INFO).count();
+        return checker.seenWriters.stream()
+                .filter(writer -> calls.get(writer).ending() == ListCall.Ending.INFO)
+                .count();
     }
 
     private void collect(final int position) {
@@ -66,8 +68,12 @@ final class ListChecker {
 
     private static List<Long> longer(final List<Long> known, final List<Long> read, final ListCall reader) {
         final int shared = Math.min(known.size(), read.size());
-        SimViolation.require(known.subList(0, shared).equals(read.subList(0, shared)),
-                "diverging reads", "another call has read %s; %s", known, reader);
+        SimViolation.require(
+                known.subList(0, shared).equals(read.subList(0, shared)),
+                "diverging reads",
+                "another call has read %s; %s",
+                known,
+                reader);
         return read.size() > shared ? read : known;
     }
 
@@ -76,15 +82,22 @@ final class ListChecker {
         for (final long element : elements) {
             final ListStep append = ListStep.append(key, element);
             final Integer writer = writers.get(append);
-            SimViolation.require(writer != null, "garbage read", "no call has made the append %s: %s", append, elements);
+            SimViolation.require(
+                    writer != null, "garbage read", "no call has made the append %s: %s", append, elements);
             final ListCall call = calls.get(writer);
-            SimViolation.require(call.ending() != ListCall.Ending.FAIL, "aborted read", "%s was read; %s", append, call);
+            SimViolation.require(
+                    call.ending() != ListCall.Ending.FAIL, "aborted read", "%s was read; %s", append, call);
             SimViolation.require(seen.add(append), "duplicate", "%s was applied twice: %s; %s", append, elements, call);
             final int step = call.steps().indexOf(append);
             final int from = lastSteps.getOrDefault(writer, -1) + 1;
-            SimViolation.require(from <= step && call.steps().subList(from, step).stream()
-                            .noneMatch(skipped -> skipped.isAppend() && skipped.key() == key),
-                    "torn appends", "the list is %s; %s", elements, call);
+            SimViolation.require(
+                    from <= step
+                            && call.steps().subList(from, step).stream()
+                                    .noneMatch(skipped -> skipped.isAppend() && skipped.key() == key),
+                    "torn appends",
+                    "the list is %s; %s",
+                    elements,
+                    call);
             lastSteps.put(writer, step);
             seenWriters.set(writer);
         }
@@ -95,9 +108,16 @@ final class ListChecker {
         final boolean isAcknowledged = call.ending() == ListCall.Ending.OK;
         if (!seen.contains(append) && (isAcknowledged || seenWriters.get(writer))) {
             final ListCall reader = lastReaders.get(append.key());
-            SimViolation.require(!isAcknowledged || reader == null || reader.beginNs() <= call.endNs(),
-                    "lost append", "%s of %s\n  is missing in %s", append, call, reader);
-            unseenWriters.computeIfAbsent(append.key(), key -> new ArrayList<>()).add(writer);
+            SimViolation.require(
+                    !isAcknowledged || reader == null || reader.beginNs() <= call.endNs(),
+                    "lost append",
+                    "%s of %s\n  is missing in %s",
+                    append,
+                    call,
+                    reader);
+            unseenWriters
+                    .computeIfAbsent(append.key(), key -> new ArrayList<>())
+                    .add(writer);
         }
     }
 
@@ -107,9 +127,15 @@ final class ListChecker {
         for (int i = 0; i < steps.size(); i++) {
             for (int j = 0; steps.get(i).isAppend() && j < steps.size(); j++) {
                 final ListStep read = steps.get(j);
-                SimViolation.require(read.isAppend() || read.key() != steps.get(i).key()
+                SimViolation.require(
+                        read.isAppend()
+                                || read.key() != steps.get(i).key()
                                 || read.elements().contains(steps.get(i).element()) == (i < j),
-                        "own appends", "the read %s does not fit the append %s; %s", read, steps.get(i), call);
+                        "own appends",
+                        "the read %s does not fit the append %s; %s",
+                        read,
+                        steps.get(i),
+                        call);
             }
         }
     }
@@ -136,9 +162,11 @@ final class ListChecker {
     }
 
     /** Orders a call before the append that follows a length of a list. All appends that no read shows follow the longest read. */
-    private void addToNextWriters(final OrderGraph graph, final int from, final int key, final int length, final String kind) {
+    private void addToNextWriters(
+            final OrderGraph graph, final int from, final int key, final int length, final String kind) {
         final List<Integer> next = length < longest.get(key).size()
-                ? List.of(writerAt(key, length)) : unseenWriters.getOrDefault(key, List.of());
+                ? List.of(writerAt(key, length))
+                : unseenWriters.getOrDefault(key, List.of());
         next.forEach(writer -> graph.add(from, writer, kind + " on list " + key));
     }
 

@@ -16,7 +16,11 @@ class ListCheckerTest {
         final List<ListCall> calls = new ArrayList<>();
         for (final String call : text.split(";")) {
             final String[] words = call.strip().split(" ", 4);
-            calls.add(new ListCall(calls.size(), ListCall.Ending.valueOf(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]),
+            calls.add(new ListCall(
+                    calls.size(),
+                    ListCall.Ending.valueOf(words[0]),
+                    Long.parseLong(words[1]),
+                    Long.parseLong(words[2]),
                     ListStep.parse(words[3])));
         }
         return calls;
@@ -84,7 +88,10 @@ class ListCheckerTest {
         final SimViolation found = anomalyOf(history(text));
 
         assertThat(found.property()).as(name).isEqualTo("cycle");
-        assertThat(Pattern.compile("next by (\\S+)").matcher(found.text()).results().map(edge -> edge.group(1)))
+        assertThat(Pattern.compile("next by (\\S+)")
+                        .matcher(found.text())
+                        .results()
+                        .map(edge -> edge.group(1)))
                 .containsExactlyInAnyOrder(edges.split(" "));
     }
 
@@ -92,7 +99,8 @@ class ListCheckerTest {
     void shouldFindOneStaleReadInLongHistory() {
         final List<ListCall> calls = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
-            calls.add(new ListCall(i % 8, ListCall.Ending.OK, i, i + 7, ListStep.parse(i + "=" + i + " " + (i + 1) + "+" + (i + 1))));
+            calls.add(new ListCall(
+                    i % 8, ListCall.Ending.OK, i, i + 7, ListStep.parse(i + "=" + i + " " + (i + 1) + "+" + (i + 1))));
         }
         calls.addAll(history("OK 0 0 0+0"));
         assertThat(ListChecker.check(calls)).isZero();

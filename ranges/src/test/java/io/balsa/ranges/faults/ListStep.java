@@ -16,17 +16,24 @@ record ListStep(int key, boolean isAppend, List<Long> elements) {
 
     /** @param stored the elements, separated by commas; null if the list does not exist */
     static ListStep read(final int key, final String stored) {
-        return new ListStep(key, false, stored == null || stored.isEmpty()
-                ? List.of() : Arrays.stream(stored.split(",")).map(Long::valueOf).toList());
+        return new ListStep(
+                key,
+                false,
+                stored == null || stored.isEmpty()
+                        ? List.of()
+                        : Arrays.stream(stored.split(",")).map(Long::valueOf).toList());
     }
 
     /** Parses steps that are separated by spaces. */
     static List<ListStep> parse(final String text) {
-        return Arrays.stream(text.split(" ")).filter(word -> !word.isEmpty()).map(word -> {
-            final String[] parts = word.split("[+=]", 2);
-            final int key = Integer.parseInt(parts[0]);
-            return word.contains("+") ? append(key, Long.parseLong(parts[1])) : read(key, parts[1]);
-        }).toList();
+        return Arrays.stream(text.split(" "))
+                .filter(word -> !word.isEmpty())
+                .map(word -> {
+                    final String[] parts = word.split("[+=]", 2);
+                    final int key = Integer.parseInt(parts[0]);
+                    return word.contains("+") ? append(key, Long.parseLong(parts[1])) : read(key, parts[1]);
+                })
+                .toList();
     }
 
     static String textOf(final List<ListStep> steps) {
@@ -39,6 +46,8 @@ record ListStep(int key, boolean isAppend, List<Long> elements) {
 
     @Override
     public String toString() {
-        return key + (isAppend ? "+" : "=") + elements.stream().map(String::valueOf).collect(Collectors.joining(","));
+        return key
+                + (isAppend ? "+" : "=")
+                + elements.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

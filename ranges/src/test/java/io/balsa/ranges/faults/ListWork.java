@@ -87,11 +87,16 @@ final class ListWork {
     }
 
     /** A scan reads each list that it passes, also those that do not exist. So a phantom is an anomaly like any other. */
-    private List<ListStep> scan(final KeyReader reader, final int from, final int until, final boolean isBackward, final int limit) {
+    private List<ListStep> scan(
+            final KeyReader reader, final int from, final int until, final boolean isBackward, final int limit) {
         final Map<String, String> found = caller.scan(reader, keyOf(from), keyOf(until), isBackward, limit);
-        final String last = found.size() < limit ? null : List.copyOf(found.keySet()).get(limit - 1);
+        final String last =
+                found.size() < limit ? null : List.copyOf(found.keySet()).get(limit - 1);
         return IntStream.range(from, until)
-                .filter(list -> last == null || (isBackward ? keyOf(list).compareTo(last) >= 0 : keyOf(list).compareTo(last) <= 0))
+                .filter(list -> last == null
+                        || (isBackward
+                                ? keyOf(list).compareTo(last) >= 0
+                                : keyOf(list).compareTo(last) <= 0))
                 .mapToObj(list -> ListStep.read(list, found.get(keyOf(list))))
                 .toList();
     }

@@ -36,7 +36,8 @@ final class OrderGraph {
             if (calls.get(i).ending() == ListCall.Ending.OK) {
                 add(i, moments.get(calls.get(i).endNs()), REAL_TIME);
             }
-            final Map.Entry<Long, Integer> before = moments.lowerEntry(calls.get(i).beginNs());
+            final Map.Entry<Long, Integer> before =
+                    moments.lowerEntry(calls.get(i).beginNs());
             if (before != null) {
                 add(before.getValue(), i, REAL_TIME);
             }

@@ -61,9 +61,13 @@ final class Reshaper {
     void start(final long seed, final long originNs) {
         final SimRandom places = SimRandom.of(seed, "fillers", 0);
         final SimRandom hosts = SimRandom.of(seed, "moves", 0);
-        repeat(FILL_PAUSE_MS, () -> fill(places.happens(0.5)
-                ? BankWork.keyOf(places.below(BankWork.ACCOUNTS))
-                : ListWork.keyOf(ListWork.firstActive(originNs) + places.below(2 * ListWork.ACTIVE_LISTS))));
+        repeat(
+                FILL_PAUSE_MS,
+                () -> fill(
+                        places.happens(0.5)
+                                ? BankWork.keyOf(places.below(BankWork.ACCOUNTS))
+                                : ListWork.keyOf(
+                                        ListWork.firstActive(originNs) + places.below(2 * ListWork.ACTIVE_LISTS))));
         repeat(MOVE_PAUSE_MS, () -> drain(1 + hosts.below(HostMachine.COUNT)));
     }
 
@@ -135,7 +139,8 @@ final class Reshaper {
             }
             final ReplicaReport leader = replicas.get(0);
             if (leader.isLeader() && !leader.isJoint()) {
-                final List<Integer> before = Objects.requireNonNullElse(voters.put(groupId, leader.voters()), leader.firstMembers());
+                final List<Integer> before =
+                        Objects.requireNonNullElse(voters.put(groupId, leader.voters()), leader.firstMembers());
                 moves += before.containsAll(leader.voters()) ? 0 : 1;
             }
         });
@@ -153,7 +158,8 @@ final class Reshaper {
         }
         final HostSurvey survey = survey();
         if (!survey.silentHosts().isEmpty() || !survey.groups().keySet().equals(groupIds)) {
-            return "silent=" + survey.silentHosts() + ", groups of the hosts=" + survey.groups().keySet() + ", of the directory=" + groupIds;
+            return "silent=" + survey.silentHosts() + ", groups of the hosts="
+                    + survey.groups().keySet() + ", of the directory=" + groupIds;
         }
         return groupIds.stream()
                 .filter(groupId -> !survey.problemOf(groupId).isEmpty())
@@ -163,6 +169,7 @@ final class Reshaper {
 
     /** Returns lower bounds, because a range can come and go between two looks. */
     synchronized Map<String, Integer> counts() {
-        return new TreeMap<>(Map.of("splits", Math.max(0, seenRanges.size() - 1), "merges", seenRanges.size() - ranges, "moves", moves));
+        return new TreeMap<>(Map.of(
+                "splits", Math.max(0, seenRanges.size() - 1), "merges", seenRanges.size() - ranges, "moves", moves));
     }
 }

@@ -36,10 +36,19 @@ final class RoutedNetwork implements AutoCloseable {
             Shell.run("unshare", "--net=" + namespace, "true");
             namespaces.add(namespace);
             final String router = "10.0." + machine + ".1";
-            Shell.run("ip", "link", "add", "port" + machine, "type", "veth", "peer", "name", "wire", "netns", namespace);
+            Shell.run(
+                    "ip", "link", "add", "port" + machine, "type", "veth", "peer", "name", "wire", "netns", namespace);
             configure(List.of("address add " + router + "/24 dev port" + machine, "link set port" + machine + " up"));
-            Shell.run("nsenter", "--net=" + namespace, "ip", "-batch", script(List.of("link set lo up",
-                    "address add " + addressOf(machine) + "/24 dev wire", "link set wire up", "route add default via " + router)));
+            Shell.run(
+                    "nsenter",
+                    "--net=" + namespace,
+                    "ip",
+                    "-batch",
+                    script(List.of(
+                            "link set lo up",
+                            "address add " + addressOf(machine) + "/24 dev wire",
+                            "link set wire up",
+                            "route add default via " + router)));
         }
     }
 
@@ -51,7 +60,8 @@ final class RoutedNetwork implements AutoCloseable {
     /** Drops the packets from some machines to others. */
     void cut(final List<Integer> senders, final List<Integer> receivers) throws IOException {
         final List<String> added = senders.stream()
-                .flatMap(from -> receivers.stream().map(to -> "from " + addressOf(from) + " to " + addressOf(to) + " blackhole"))
+                .flatMap(from ->
+                        receivers.stream().map(to -> "from " + addressOf(from) + " to " + addressOf(to) + " blackhole"))
                 .toList();
         configure(added.stream().map(rule -> "rule add " + rule).toList());
         rules.addAll(added);

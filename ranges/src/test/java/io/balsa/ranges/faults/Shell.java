@@ -25,10 +25,12 @@ final class Shell {
     static void run(final Object... words) {
         final List<String> command = Arrays.stream(words).map(String::valueOf).toList();
         try {
-            final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            final Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
             final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
             if (process.onExit().join().exitValue() != 0) {
-                throw new IOException("a tool has failed: command=" + String.join(" ", command) + ", output=" + output.strip());
+                throw new IOException(
+                        "a tool has failed: command=" + String.join(" ", command) + ", output=" + output.strip());
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
@@ -39,7 +41,13 @@ final class Shell {
     static void await(final String what, final Supplier<String> check) {
         final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         for (String problem = attempt(check); !problem.isEmpty(); problem = attempt(check)) {
-            SimViolation.require(System.nanoTime() - endNs < 0, "liveness", "not within %d s: %s; %s", PATIENCE_SECONDS, what, problem);
+            SimViolation.require(
+                    System.nanoTime() - endNs < 0,
+                    "liveness",
+                    "not within %d s: %s; %s",
+                    PATIENCE_SECONDS,
+                    what,
+                    problem);
             letPass(POLL_MS);
         }
     }
@@ -53,6 +61,8 @@ final class Shell {
     }
 
     static void letPass(final long ms) {
-        new CompletableFuture<Void>().completeOnTimeout(null, ms, TimeUnit.MILLISECONDS).join();
+        new CompletableFuture<Void>()
+                .completeOnTimeout(null, ms, TimeUnit.MILLISECONDS)
+                .join();
     }
 }

@@ -56,8 +56,11 @@ class OutcomesTest {
         assertThat(horizon.tryPin(new Id(0, -1))).isFalse();
         assertThat(horizon.tryPin(new Id(0, 0))).as("a renewal").isTrue();
         horizon.advance(100 * Horizon.PIN_MS);
-        assertThat(horizon.tryPin(new Id(0, -1))).as("after a jump of the clock").isFalse();
-        LongStream.range(0, Horizon.PIN_MS / 1_000).forEach(second -> horizon.advance(100 * Horizon.PIN_MS + 1_000 * second));
+        assertThat(horizon.tryPin(new Id(0, -1)))
+                .as("after a jump of the clock")
+                .isFalse();
+        LongStream.range(0, Horizon.PIN_MS / 1_000)
+                .forEach(second -> horizon.advance(100 * Horizon.PIN_MS + 1_000 * second));
         assertThat(horizon.tryPin(new Id(0, -1))).isTrue();
     }
 }
