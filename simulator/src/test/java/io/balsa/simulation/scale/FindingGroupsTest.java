@@ -96,7 +96,7 @@ class FindingGroupsTest {
     }
 
     private void start(final int hosts) {
-        cluster = new ScaleCluster(1, hosts);
+        cluster = new ScaleCluster(1, hosts, (id, settings) -> settings);
         cluster.create(hosts - 2, hosts - 1, hosts);
         cluster.awaitCalls();
         cluster.awaitLeaders();

@@ -21,7 +21,7 @@ class ScaleTest {
     @Test
     void shouldServeAndGrowWithMoreHostsThanAGroupCanHaveMembers() {
         final int hosts = 66;
-        final ScaleCluster cluster = new ScaleCluster(1, hosts);
+        final ScaleCluster cluster = new ScaleCluster(1, hosts, (id, settings) -> settings);
         // Hosts 2 and 66 would have the same bit in a mask of ids.
         cluster.create(2, 65, 66);
         cluster.awaitCalls();
@@ -41,7 +41,7 @@ class ScaleTest {
 
     @Test
     void shouldCreateAGroupOnHostsThatAreNotConnected() {
-        final ScaleCluster cluster = new ScaleCluster(1, 1);
+        final ScaleCluster cluster = new ScaleCluster(1, 1, (id, settings) -> settings);
         cluster.start(2);
         cluster.start(3);
         cluster.awaitConnections();
