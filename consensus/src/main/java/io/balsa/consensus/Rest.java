@@ -217,6 +217,10 @@ public final class Rest {
      * followers may lag. Then one message covers several commands, and the messages of many groups can travel together.
      */
     public void announceCommit(final Output output) {
+        // An entry was added since the drain. The followers would take its index as proof that they have lost it.
+        if (state.lastIndex() > state.commitIndex()) {
+            return;
+        }
         for (Partner partner = first; partner != null && isResting; partner = partner.next) {
             if (lacksCommit(partner) && output.sendRest(partner.id, term, state.lastIndex())) {
                 partner.toldIndex = state.lastIndex();

@@ -13,6 +13,9 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.client.StatusSource;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.consensus.Role;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk;
 import io.balsa.monitoring.Metric;
 import io.balsa.network.FrameHandler;
@@ -304,6 +307,28 @@ class RestingGroupsTest {
             assertThat(sentMessages() - before)
                     .as("then the commit index per follower, and one report and the beats per link")
                     .isEqualTo(4 + 2 + 6 * (1 + 20));
+        }
+    }
+
+    /** A move appends its entry between two turns. The commit index of the command is announced before the next turn. */
+    @Test
+    void shouldNotAnnounceTheEntryOfAMoveAsCommitted() {
+        create(1, 1, 2, 3);
+        assertRest();
+        try (Client client = new Client()) {
+            assertRest();
+            final int leaderId = leaderId(0);
+            client.send(Kind.ADD, 1);
+            settle();
+
+            final CompletableFuture<Membership> changed = hosts.get(leaderId)
+                    .group(0)
+                    .replica()
+                    .adminRequests()
+                    .tryChange(new int[] {1, 2, 3}, MembershipChange.of(Operation.REMOVE, leaderId % 3 + 1));
+            ticksUntil(changed::isDone);
+
+            assertThat(changed).isCompleted();
         }
     }
 
