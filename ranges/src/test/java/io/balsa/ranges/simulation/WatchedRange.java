@@ -6,6 +6,7 @@ import io.balsa.ranges.protocol.Read;
 import io.balsa.ranges.protocol.Status;
 import io.balsa.ranges.range.MemoryRows;
 import io.balsa.ranges.range.Range;
+import io.balsa.simulation.SimViolation;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
@@ -48,7 +49,7 @@ final class WatchedRange implements StateMachine {
             return Answer.of(call);
         } catch (final RuntimeException e) {
             overseer.judge.require(false, Invariant.SOUND, () -> "group=" + groupId + " throws " + e);
-            throw e;
+            throw new SimViolation(Invariant.SOUND.text, "group=" + groupId + " throws " + e, e);
         }
     }
 
