@@ -61,6 +61,9 @@ final class FaultRun implements AutoCloseable {
         final long committed = ListChecker.check(calls);
         System.out.println("calls on lists    " + calls.size() + ", strictly serializable; " + committed
                 + " without an outcome had committed");
+        for (final HostMachine host : hosts) {
+            host.requireNoLostEntries();
+        }
         for (final Map<String, Integer> counts : List.of(faults.counts(), reshaper.counts())) {
             SimViolation.require(
                     !counts.containsValue(0), "coverage", "something has never happened: %s; run for longer", counts);

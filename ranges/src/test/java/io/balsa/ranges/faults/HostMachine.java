@@ -5,6 +5,7 @@ import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
 import io.balsa.tools.ServerProcess;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -38,6 +39,7 @@ final class HostMachine implements AutoCloseable {
     private final Path image;
     private final Path disk;
     private final Path clock;
+    private final Path log;
     private final Path unsynced;
     private final BlockingQueue<String> output = new LinkedBlockingQueue<>();
     private JavaProcess process;
@@ -51,6 +53,7 @@ final class HostMachine implements AutoCloseable {
         image = folder.resolve("disk.img");
         disk = folder.resolve("disk");
         clock = folder.resolve("clock");
+        log = folder.resolve("log.txt");
         unsynced = disk.resolve("unsynced");
     }
 
@@ -93,7 +96,6 @@ final class HostMachine implements AutoCloseable {
         for (final String setting : List.of(
                 "admin.users=*",
                 "network.trusted=1",
-                "placement=1",
                 // The longer faults make placement replace a host.
                 "placement.replace.ms=6000",
                 "segment.bytes=4m",
@@ -107,7 +109,7 @@ final class HostMachine implements AutoCloseable {
             Collections.addAll(arguments, "--set", setting);
         }
         output.clear();
-        process = new JavaProcess(prefix, HostProgram.class, arguments, folder.resolve("log.txt"), output::add);
+        process = new JavaProcess(prefix, HostProgram.class, arguments, log, output::add);
     }
 
     void awaitStart() {
@@ -130,6 +132,13 @@ final class HostMachine implements AutoCloseable {
 
     JavaProcess process() {
         return process;
+    }
+
+    /** The other replicas repair such a loss, so the clients would not notice that one host has failed to sync. */
+    void requireNoLostEntries() throws IOException {
+        for (final String line : Files.readAllLines(log, StandardCharsets.ISO_8859_1)) {
+            SimViolation.require(!line.contains("lacks entries that it once acknowledged"), "durability", "%s", line);
+        }
     }
 
     /** Loses all that the host has not synced. Its process must be dead. */

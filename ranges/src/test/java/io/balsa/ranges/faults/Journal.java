@@ -18,7 +18,7 @@ final class Journal {
     private final List<ListCall> listCalls = new ArrayList<>();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final List<String> problems = new ArrayList<>();
-    private int lastProcess;
+    private int processCount;
     private int succeeded;
     private int unknown;
     private int killed;
@@ -46,12 +46,15 @@ final class Journal {
     private void onEnd(final int caller, final ListCall.Ending ending, final long timeNs, final String text) {
         final OpenCall call = open.remove(caller);
         record(caller, call, ending, timeNs, ending == ListCall.Ending.OK ? ListStep.parse(text) : call.appends);
+        final boolean hasMetOutage = isOutage || call.beginNs <= outageEndNs;
         switch (ending) {
             case OK -> succeeded++;
-            case FAIL -> failures.merge(text.split("[:;]", 2)[0], 1, Integer::sum);
+            case FAIL ->
+                failures.merge(
+                        text.split("[:;]", 2)[0] + (hasMetOutage ? " (several hosts out)" : ""), 1, Integer::sum);
             case INFO -> unknown++;
         }
-        if (ending == ListCall.Ending.INFO && !isOutage && call.beginNs > outageEndNs) {
+        if (ending == ListCall.Ending.INFO && !hasMetOutage) {
             problems.add("caller " + caller + " has an unknown outcome after a single fault: " + text);
         }
         if (ending == ListCall.Ending.OK && call.isCommitting) {
@@ -70,7 +73,7 @@ final class Journal {
             final ListCall.Ending ending,
             final long endNs,
             final List<ListStep> steps) {
-        final int process = processes.computeIfAbsent(caller, any -> lastProcess++);
+        final int process = processes.computeIfAbsent(caller, any -> processCount++);
         if (!steps.isEmpty()) {
             listCalls.add(new ListCall(process, ending, call.beginNs, endNs, steps));
         }
