@@ -33,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -47,7 +48,7 @@ import picocli.CommandLine.Spec;
                     + " including those where Balsa is slower.",
             "The first run builds the adapters and downloads the systems. Install etcd yourself: apt-get install"
                     + " etcd-server.",
-            "Exit codes: 0 measured; 3 fewer than two systems could be measured; 64 usage error."
+            "Exit codes: 0 measured; 3 fewer than two systems could be measured, or a load of --ranges failed; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -232,8 +233,11 @@ final class PeersCommand implements Callable<Integer> {
                     + " --bytes (1000).")
     private @Nullable Integer ycsbRecords;
 
+    @Mixin
+    private RangeOptions ranges;
+
     @Option(
-            names = "--groups",
+ names = "--groups",
             paramLabel = "N",
             split = ",",
             description = "Compare hosts that have these numbers of Raft groups with a single node: under load, idle,"
@@ -286,7 +290,7 @@ final class PeersCommand implements Callable<Integer> {
                 delayed(loads()),
                 seconds,
                 starts(systems.size()),
-                warmupLimit);
+                warmupLimit, ranges.memoryMegabytes());
         final Path runs = output == null ? home.resolve("results").resolve("peers") : output;
         Files.createDirectories(runs);
         final Path data = dataDirectory != null ? dataDirectory : plan.durable() ? runs : MEMORY;
@@ -300,7 +304,7 @@ final class PeersCommand implements Callable<Integer> {
         final PeersDirectory directory = PeersDirectory.create(
                 runs,
                 startedAt,
-                (etcdApi ? "etcd-api" : ycsbRecords != null ? "ycsb" : groups.isEmpty() ? mode : "groups") + "-"
+                topic() + "-"
                         + environment.commit7());
         directory.write(environment);
         System.out.printf(
@@ -310,6 +314,13 @@ final class PeersCommand implements Callable<Integer> {
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plan.plannedSeconds());
         new PeersRun(plan, modules, directory, progress, startedAt).execute(data);
         return tell(directory);
+    }
+
+    private String topic() {
+        if (ranges.isChosen()) {
+            return "ranges";
+        }
+        return etcdApi ? "etcd-api" : ycsbRecords != null ? "ycsb" : groups.isEmpty() ? mode.name() : "groups";
     }
 
     /** Prints the results of a run, writes its report, and returns the exit code. */
@@ -324,15 +335,20 @@ final class PeersCommand implements Callable<Integer> {
         run.unreachedLoads().forEach(System.out::println);
         run.withoutFigures()
                 .forEach(system -> System.out.println("not measured: " + system.system() + ": " + system.reason()));
+        final List<String> failures = run.plan().hasRanges() ? run.failures() : List.of();
+        failures.forEach(System.out::println);
         final Path page = PeersPage.write(directory);
         System.out.println("for a README: " + directory.table().toAbsolutePath().normalize());
         System.out.println("report: " + page.toAbsolutePath().normalize());
         final boolean isComparison = run.plan().systems().size() > 1;
         final int measured = run.plan().systems().size() - run.withoutFigures().size();
-        return measured >= (isComparison ? 2 : 1) ? 0 : Main.EXIT_INVALID;
+        return failures.isEmpty() && measured >= (isComparison ? 2 : 1) ? 0 : Main.EXIT_INVALID;
     }
 
     private List<String> systems(final PeerModules modules) throws IOException {
+        if (ranges.isChosen()) {
+            return ranges.systems(with == null ? List.of() : with);
+        }
         if (!groups.isEmpty()) {
             return contenders();
         }
@@ -367,6 +383,10 @@ final class PeersCommand implements Callable<Integer> {
         check(recovery >= 0 && recovery <= MOST_MEGABYTES, "--recovery: expected=0 to " + MOST_MEGABYTES);
         check(!failover || recovery == 0, "--failover, --recovery: give only one of them");
         check(etcdApi || !kubernetes, "--kubernetes: also give --etcd-api");
+        if (ranges.isChosen()) {
+            return rangeLoads();
+        }
+        Stream.of("--records", "--hot", "--memory").forEach(option -> check(!isGiven(option), option + ": also give --ranges"));
         if (!groups.isEmpty()) {
             return groupLoads();
         }
@@ -421,8 +441,8 @@ final class PeersCommand implements Callable<Integer> {
                     "--starts: with --failover or --recovery, each round needs its own start");
             return givenStarts;
         }
-        if (!groups.isEmpty()) {
-            return 1;
+        if (!groups.isEmpty() || ranges.isChosen()) {
+ return 1;
         }
         // Resting clusters keep their heaps of 1 GiB a process. Some systems also never shorten their logs.
         final long memoryGib =
@@ -494,6 +514,16 @@ final class PeersCommand implements Callable<Integer> {
                 "--outstanding: with --ycsb, give only one number, at least 1");
         return PeerLoad.onStore(
                 new StoreLoad(StoreLoad.Kind.YCSB_A, records, 0),
+                outstanding.get(0),
+                isGiven("--bytes") ? bytes.get(0) : YCSB_VALUE_BYTES);
+    }
+
+    private List<PeerLoad> rangeLoads() {
+        Stream.of("--mode", "--rates", "--failover", "--recovery", "--etcd-api", "--ycsb", "--groups", "--cases", "--base", "--clients", "--delay")
+                .forEach(option -> check(!isGiven(option), "--ranges, " + option + ": give only one of them"));
+        check(bytes.size() == 1 && bytes.get(0) <= MOST_VALUE_BYTES, "--bytes: with --ranges, give only one size, at most " + MOST_VALUE_BYTES);
+        return ranges.loads(
+                isGiven("--outstanding") ? outstanding : List.of(),
                 outstanding.get(0),
                 isGiven("--bytes") ? bytes.get(0) : YCSB_VALUE_BYTES);
     }

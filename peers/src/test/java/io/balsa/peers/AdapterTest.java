@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
+import io.balsa.bench.peers.PeerModules;
 import io.balsa.bench.peers.PeerRounds;
 import io.balsa.bench.peers.PeersDirectory;
 import io.balsa.bench.peers.PeersPlan;
@@ -38,6 +39,7 @@ final class AdapterTest {
     @Test
     void shouldMeasureTheSystemAndStopAllNodes() throws Exception {
         final PeerSystem system = systems().get(0);
+        assumeThat(system.name()).isNotIn(PeerModules.ONLY_STORES);
         assumeThatCode(system::title).doesNotThrowAnyException();
 
         final PeerTrial trial = measure(system, List.of(CLOSED, OPEN));
@@ -77,7 +79,7 @@ final class AdapterTest {
     }
 
     private PeerTrial measure(final PeerSystem system, final List<PeerLoad> loads) throws Exception {
-        final PeersPlan plan = new PeersPlan(List.of(system.name()), true, 3, 2, 1, loads, 1, 1, 1);
+        final PeersPlan plan = new PeersPlan(List.of(system.name()), true, 3, 2, 1, loads, 1, 1, 1, 0);
         final PeersDirectory directory = PeersDirectory.create(folder, Instant.now(), system.name());
         final Progress progress = new Progress(System.out, false, System::nanoTime, 0).silent();
         final PeerTrial trial;

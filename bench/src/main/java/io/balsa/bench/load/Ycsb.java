@@ -1,5 +1,6 @@
 package io.balsa.bench.load;
 
+import io.balsa.bench.load.YcsbMix.Action;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.workload.Operation;
 import io.balsa.bench.workload.Workload;
@@ -25,32 +26,14 @@ public final class Ycsb implements Workload {
     private static final int KEY_OFFSET = KvRequestLayout.HEADER_LENGTH;
     private static final int VALUE_OFFSET = KEY_OFFSET + KEY_LENGTH;
     private static final int SCAN_AFTER_OFFSET = KEY_OFFSET + PREFIX.length();
-    private static final int LONGEST_SCAN = 100;
-    /** YCSB draws from this many ranks and hashes them to records. So the hottest record gets 3.8%, however many there are. */
-    private static final long RANKS = 10_000_000_000L;
     /** The note of an operation that has sent its write. */
     private static final long WRITTEN = -1;
 
-    private enum Action {
-        READ,
-        UPDATE,
-        INSERT,
-        SCAN,
-        READ_MODIFY_WRITE
-    }
-
     private final List<Action> actions;
-    private final int firstPercent;
-    private final boolean readsLatest;
+    private final YcsbMix mix;
     private final int initialRecords;
     private final int[] valueBytes;
     private final UnsafeBuffer request;
-    /** Ring of the records whose inserts were answered. Answers to different clients arrive in any order. */
-    private final long[] inserted = new long[SendTimes.CAPACITY];
-
-    private long nextRecord;
-    /** All records below this number exist. */
-    private long records;
 
     Ycsb(final char letter, final int records, final List<Integer> valueBytes) {
         if (valueBytes.isEmpty()
@@ -58,22 +41,9 @@ public final class Ycsb implements Workload {
             throw new IllegalArgumentException("bad value: key=" + BenchSetting.WORKLOAD_VALUE_BYTES.key() + ", found="
                     + valueBytes + ", expected=sizes from " + Long.BYTES + " to " + KvRequestLayout.MAX_VALUE_LENGTH);
         }
-        actions = switch (letter) {
-            case 'a', 'b' -> List.of(Action.READ, Action.UPDATE);
-            case 'c' -> List.of(Action.READ);
-            case 'd' -> List.of(Action.READ, Action.INSERT);
-            case 'e' -> List.of(Action.SCAN, Action.INSERT);
-            default -> List.of(Action.READ, Action.READ_MODIFY_WRITE);
-        };
-        firstPercent = switch (letter) {
-            case 'a', 'f' -> 50;
-            case 'c' -> 100;
-            default -> 95;
-        };
-        readsLatest = letter == 'd';
+        mix = new YcsbMix(letter, records);
+        actions = mix.actions();
         initialRecords = records;
-        nextRecord = records;
-        this.records = records;
         this.valueBytes = valueBytes.stream().mapToInt(Integer::intValue).toArray();
         final byte[] bytes =
                 new byte[VALUE_OFFSET + Arrays.stream(this.valueBytes).max().orElseThrow()];
@@ -107,11 +77,8 @@ public final class Ycsb implements Workload {
 
     @Override
     public int next(final Operation operation) {
-        final int kind = operation.random().nextInt(100) < firstPercent ? 0 : 1;
-        final Action action = actions.get(kind);
-        final long record = action == Action.INSERT
-                ? nextRecord++
-                : choose(operation.random().nextDouble());
+        final Action action = mix.action(operation.random());
+        final long record = mix.record(action, operation.random());
         operation.note(action == Action.UPDATE ? WRITTEN : record);
         switch (action) {
             case UPDATE, INSERT -> put(operation, record);
@@ -123,10 +90,10 @@ public final class Ycsb implements Workload {
             case SCAN -> {
                 // A scan starts after a key. Without its last digit, the key sorts just before the record.
                 putKey(SCAN_AFTER_OFFSET, record);
-                scan(operation, KEY_LENGTH - 1, 1L + operation.random().nextInt(LONGEST_SCAN));
+                scan(operation, KEY_LENGTH - 1, YcsbMix.scanLength(operation.random()));
             }
         }
-        return kind;
+        return actions.indexOf(action);
     }
 
     @Override
@@ -140,10 +107,7 @@ public final class Ycsb implements Workload {
         if (action == Action.SCAN) {
             onScanned(operation, buffer, offset);
         } else if (action == Action.INSERT) {
-            inserted[(int) (record % inserted.length)] = record;
-            while (inserted[(int) (records % inserted.length)] == records) {
-                records++;
-            }
+            mix.onInserted(record);
         } else if (buffer.getLong(offset + KvResponseLayout.HEADER_LENGTH) != record) {
             throw new IllegalStateException("a read returned the value of another key: record=" + record);
         } else if (action == Action.READ_MODIFY_WRITE) {
@@ -172,15 +136,6 @@ public final class Ycsb implements Workload {
         }
     }
 
-    private long choose(final double uniform) {
-        return readsLatest ? records - 1 - Zipfian.rank(records, uniform) : popularRecord(initialRecords, uniform);
-    }
-
-    /** Chooses one of the records with YCSB's skew, given a uniform number from 0 to 1. */
-    public static long popularRecord(final int records, final double uniform) {
-        return Math.floorMod(hash(Zipfian.rank(RANKS, uniform)), records);
-    }
-
     private void scan(final Operation operation, final int afterLength, final long count) {
         KvRequestLayout.putHeader(request, 0, KvRequestLayout.SCAN, PREFIX.length(), afterLength, count);
         operation.note(count);
@@ -197,18 +152,9 @@ public final class Ycsb implements Workload {
 
     private void putKey(final int offset, final long record) {
         request.putStringWithoutLengthAscii(offset, PREFIX);
-        final long hash = hash(record);
+        final long hash = YcsbMix.hash(record);
         for (int i = 0; i < HASH_DIGITS; i++) {
             request.putByte(offset + KEY_LENGTH - 1 - i, (byte) Character.forDigit((int) (hash >>> (4 * i)) & 0xF, 16));
         }
-    }
-
-    /** Returns the 64-bit FNV-1a hash of a number. */
-    public static long hash(final long number) {
-        long hash = 0xCBF29CE484222325L;
-        for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
-            hash = (hash ^ ((number >>> shift) & 0xFF)) * 0x100000001B3L;
-        }
-        return hash;
     }
 }

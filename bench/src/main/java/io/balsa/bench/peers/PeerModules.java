@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.peers.balsa.BalsaSystem;
+import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.compare.platform.ForeignText;
 import java.io.File;
 import java.io.IOException;
@@ -30,13 +31,22 @@ public final class PeerModules {
     /** Names of Balsa and SOFAJRaft with their state in RocksDB. Both adapters are in the module of SOFAJRaft. */
     public static final List<String> ON_ROCKSDB = List.of("balsa-rocksdb", "jraft-rocksdb");
 
+    /** Name of Balsa's transactional store. */
+    public static final String RANGES = "ranges";
+
+    /** Name of Apache Ignite. It listens on all interfaces, so it runs in a {@link NetworkNamespace}. */
+    public static final String IGNITE = "ignite";
+
+    /** The systems that take only the loads of a store, and no plain commands. */
+    public static final List<String> ONLY_STORES = List.of(RANGES, IGNITE);
+
     private static final String FOLDER = "peers";
 
     /** The file with a module's class path. The build of the module writes this file after it has compiled the classes. */
     private static final String CLASS_PATH = "target/classpath.txt";
 
     /** Modules that are built together with an adapter. */
-    private static final List<String> NEEDED = List.of("consensus", "core", "etcd", "rocksdb", "compare", "bench");
+    private static final List<String> NEEDED = List.of("consensus", "core", "etcd", "rocksdb", "ranges", "compare", "bench");
 
     private static final String ERROR = "[ERROR]";
     private static final int TOLD_LINES = 3;
@@ -57,7 +67,7 @@ public final class PeerModules {
         this.progress = progress;
     }
 
-    /** Returns the names of all systems, Balsa first. */
+    /** Returns the names of all systems that take plain commands, Balsa first. */
     public List<String> systems() throws IOException {
         final List<String> names = new ArrayList<>(List.of(BalsaSystem.NAME));
         final Path folder = home.resolve(FOLDER);
@@ -65,7 +75,7 @@ public final class PeerModules {
             try (Stream<Path> entries = Files.list(folder)) {
                 entries.filter(entry -> Files.isRegularFile(entry.resolve("pom.xml")))
                         .map(entry -> entry.getFileName().toString())
-                        .sorted()
+                        .filter(name -> !ONLY_STORES.contains(name)).sorted()
                         .forEach(names::add);
             }
         }
@@ -77,6 +87,7 @@ public final class PeerModules {
      * the build.
      *
      * @throws IOException if the module cannot be built; the message contains Maven's error
+     * @throws IllegalStateException if the system cannot run on this machine
      */
     String classPath(final String system) throws IOException, InterruptedException {
         if (system.equals(BalsaSystem.NAME)) {
@@ -90,6 +101,9 @@ public final class PeerModules {
         }
         if (ON_ROCKSDB.contains(system)) {
             return classPath("jraft");
+        }
+        if (system.equals(IGNITE)) {
+            NetworkNamespace.checkAvailable();
         }
         final Path built = home.resolve(FOLDER).resolve(system).resolve(CLASS_PATH);
         if (isStale(system, built)) {
@@ -110,7 +124,7 @@ public final class PeerModules {
                 new ArrayList<>(List.of("pom.xml", FOLDER + "/pom.xml", module + "/pom.xml", module + "/src/main"));
         NEEDED.forEach(needed -> sources.addAll(List.of(needed + "/pom.xml", needed + "/src/main")));
         for (final String source : sources) {
-            if (isNewer(home.resolve(source), builtAt)) {
+            if (Files.exists(home.resolve(source)) && isNewer(home.resolve(source), builtAt)) {
                 return true;
             }
         }

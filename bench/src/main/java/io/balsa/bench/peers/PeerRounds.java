@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures all rounds of a plan. The clusters of a start warm up once, and then take turns under each load. If a start has only one round,
- * or clusters with many groups, its systems run one after another, and never rest. A system that fails takes part again in the next start.
+ * or clusters that cannot rest, its systems run one after another. A system that fails takes part again in the next start.
  *
  * <p>Threading: one thread. Ctrl-C kills all nodes and deletes their data.
  */
@@ -106,7 +106,7 @@ public final class PeerRounds implements AutoCloseable {
         for (int start = 0; start < plan.starts(); start++) {
             final List<Integer> rounds = plan.roundsOf(start);
             final List<String> all = order.next(List.copyOf(classPaths.keySet()));
-            final int together = rounds.size() == 1 || plan.hasRaftGroups() ? 1 : all.size();
+            final int together = rounds.size() == 1 || !plan.takesTurns() ? 1 : all.size();
             for (int from = 0; from < all.size(); from += together) {
                 final String first = all.get(from);
                 turns.start(
@@ -148,7 +148,7 @@ public final class PeerRounds implements AutoCloseable {
                 round,
                 plan.nodes(),
                 plan.clients(),
-                plan.durable(),
+                plan.durable(), plan.memoryMegabytes(),
                 plan.loads(),
                 plan.leadSeconds(),
                 plan.seconds(),

@@ -2,6 +2,7 @@ package io.balsa.bench.peers;
 
 import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.Contender;
+import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.GroupCase;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.probe.ProcessUse;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
  * @param seconds measured duration of each load
  * @param starts how often each system is started; the rounds are divided among the starts
  * @param warmupLimitSeconds longest time of the first warm-up of a start; later warm-ups get half of it
+ * @param memoryMegabytes memory of a node, with its share of the page cache; 0 for no limit
  */
 public record PeersPlan(
         List<String> systems,
@@ -31,7 +33,7 @@ public record PeersPlan(
         List<PeerLoad> loads,
         double seconds,
         int starts,
-        double warmupLimitSeconds) {
+        double warmupLimitSeconds, int memoryMegabytes) {
     /** Shortest length of the warm-up before the first measurement. On two cores, three JVMs need about three times as long. */
     private static final double FIRST_WARMUP_SECONDS = 20;
 
@@ -60,6 +62,16 @@ public record PeersPlan(
     /** Returns whether the run compares numbers of Raft groups. */
     public boolean hasRaftGroups() {
         return systems.stream().anyMatch(system -> Contender.of(system).groups() > 0);
+    }
+
+    /** Returns whether the run measures the transactional store. */
+    public boolean hasRanges() {
+        return balsa().equals(PeerModules.RANGES);
+    }
+
+    /** Returns whether clusters may rest while others have their turn. Ignite's leases last two minutes at most, so it would lose them. */
+    boolean takesTurns() {
+        return !hasRaftGroups() && !systems.contains(PeerModules.IGNITE);
     }
 
     /**
@@ -130,7 +142,8 @@ public record PeersPlan(
         if (load.groupCase() != null && !load.hasRate()) {
             return GROUP_CASE_SECONDS;
         }
-        final int keys = load.store() != null && load.kills() ? load.store().keys() : 0;
+        final StoreLoad store = load.store();
+        final int keys = store != null && store.kind() == StoreLoad.Kind.RECOVERY ? store.keys() : 0;
         return load.logMegabytes() / MEGABYTES_PER_SECOND + keys / KEYS_PER_SECOND + leadSeconds() + seconds;
     }
 

@@ -45,6 +45,7 @@ public record PeersRecord(
                     fields.putNull("stalls");
                 }
                 if (fields.at("/plan") instanceof ObjectNode older) {
+                    older.putIfAbsent("memoryMegabytes", older.numberNode(0));
                     older.putIfAbsent("starts", older.get("rounds"));
                     older.putIfAbsent("warmupLimitSeconds", older.numberNode(0));
                 }
@@ -124,6 +125,17 @@ public record PeersRecord(
         reached.forEach((load, count) ->
                 lines.add("%s: the clients kept only %,.0f outstanding; raise --clients".formatted(load, count)));
         return lines;
+    }
+
+    /** Returns one line for each failure of a system or a load. */
+    public List<String> failures() {
+        return trials.stream()
+                .flatMap(trial -> Stream.concat(
+                                Stream.ofNullable(trial.failure()),
+                                trial.loads().stream().filter(load -> load.failure() != null).map(LoadFigures::words))
+                        .map(failure -> "failed: " + trial.system() + ": " + failure))
+                .distinct()
+                .toList();
     }
 
     /** A system without results, and the reason. */

@@ -80,7 +80,7 @@ public final class PeersRun {
         for (final String system : plan.systems()) {
             try {
                 classPaths.put(system, modules.classPath(Contender.of(system).system()));
-            } catch (final IOException e) {
+            } catch (final IOException | IllegalStateException e) {
                 missing.add(new Missing(system, String.valueOf(e.getMessage())));
                 progress.result(system + " is left out: " + e.getMessage());
             }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.bench.machine.ProcessPause;
 import io.balsa.bench.peers.system.JvmCommand;
+import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.OwnedCommand;
 import io.balsa.bench.peers.trial.PeerLoad;
@@ -49,8 +50,8 @@ final class TrialProcess implements TurnEngine.Participant {
         final Path planFile = Path.of(plan.output(), "trials", plan.key() + "-plan.json");
         log = planFile.resolveSibling(plan.key() + ".log");
         Json.write(planFile, plan);
-        process = new ProcessBuilder(
-                        OwnedCommand.of(JvmCommand.of(classPath, Trial.class, List.of(planFile.toString()))))
+        final List<String> command = OwnedCommand.of(JvmCommand.of(classPath, Trial.class, List.of(planFile.toString())));
+        process = new ProcessBuilder(plan.system().equals(PeerModules.IGNITE) ? NetworkNamespace.of(command) : command)
                 .redirectError(log.toFile())
                 .start();
     }

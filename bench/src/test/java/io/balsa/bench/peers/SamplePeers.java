@@ -68,8 +68,7 @@ public final class SamplePeers {
                         ROUNDS,
                         List.of(MANY, ONE, RATE),
                         5,
-                        ROUNDS,
-                        100),
+                        ROUNDS, 100, 0),
                 List.of(new Missing("absent", "it is not installed")),
                 List.of(),
                 new StallProbe.Stalls(0.12, 25_000_000, true),
@@ -88,7 +87,7 @@ public final class SamplePeers {
                         Stream.of(GroupCase.values())
                                 .map(special -> (special == GroupCase.COLLECTION ? MANY : RATE).in(special)))
                 .toList();
-        final PeersPlan plan = new PeersPlan(systems, true, 3, 1, 1, loads, 5, 1, 100);
+        final PeersPlan plan = new PeersPlan(systems, true, 3, 1, 1, loads, 5, 1, 100, 0);
         final List<PeerTrial> trials = new ArrayList<>();
         for (final String name : systems) {
             final List<LoadFigures> results = new ArrayList<>();

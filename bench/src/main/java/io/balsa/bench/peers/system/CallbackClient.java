@@ -1,5 +1,6 @@
 package io.balsa.bench.peers.system;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,11 @@ public abstract class CallbackClient implements PeerClient {
      */
     protected final void onAnswer(final long tag, final @Nullable String failure) {
         answers.add(new Answer(tag, failure));
+    }
+
+    /** Adds an answer when a future completes. The command has failed if the future has. */
+    protected final void answerAfter(final long tag, final CompletableFuture<?> outcome) {
+        final var unused = outcome.whenComplete((result, error) -> onAnswer(tag, error == null ? null : error.toString()));
     }
 
     @Override

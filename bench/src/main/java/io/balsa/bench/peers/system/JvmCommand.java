@@ -23,9 +23,15 @@ public final class JvmCommand {
 
     /** Returns the command that runs a main class. */
     public static List<String> of(final String classPath, final Class<?> main, final List<String> arguments) {
+        return of(classPath, List.of(), main, arguments);
+    }
+
+    /** Returns the command with further flags, which override the common ones. */
+    static List<String> of(final String classPath, final List<String> flags, final Class<?> main, final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);
+        command.addAll(flags);
         command.addAll(List.of("-cp", classPath, main.getName()));
         command.addAll(arguments);
         return command;

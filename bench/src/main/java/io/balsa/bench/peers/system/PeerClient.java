@@ -7,6 +7,13 @@ public interface PeerClient extends CommandPort, AutoCloseable {
     /** Returns the current leader as a node number; numbers start at 0. This method may send a request to find the leader. */
     int leader();
 
+    /**
+     * Checks the system's data against the answers so far. It is called after each measured load.
+     *
+     * @throws IllegalStateException if the data is wrong
+     */
+    default void check() {}
+
     @Override
     void close();
 }

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
  * @param firstPort first port in a block of free ports, with {@value #PORTS_PER_NODE} for each node and as many for its relays
  * @param groups see {@link Contender}; a client sends its commands to the groups in turn
  * @param machines see {@link Contender}; a client sends its commands to the state machines in turn
+ * @param memoryMegabytes memory of a node, with its share of the page cache; 0 for no limit
  */
 public record PeerSetup(
         int nodes,
@@ -35,7 +36,7 @@ public record PeerSetup(
         Path buffers,
         int firstPort,
         int groups,
-        int machines) {
+        int machines, int memoryMegabytes) {
     /** The address of all nodes and clients. */
     public static final String HOST = "127.0.0.1";
 
@@ -65,7 +66,7 @@ public record PeerSetup(
             final boolean killsNodes,
             final boolean hasRelays,
             final Path folder,
-            final Path buffers) {
+            final Path buffers, final int memoryMegabytes) {
         final int count = (hasRelays ? 2 : 1) * nodes * PORTS_PER_NODE;
         // Each process starts its search at a different block of ports. Otherwise, runs that start at the same moment
         // would choose the same ports.
@@ -75,7 +76,7 @@ public record PeerSetup(
             final boolean isBlock = ports.get(count - 1) - ports.get(0) == count - 1;
             if (isBlock && ports.stream().allMatch(PeerSetup::isFreeForDatagrams)) {
                 return new PeerSetup(
-                        nodes, clients, durable, killsNodes, hasRelays, folder, buffers, ports.get(0), 0, 0);
+                        nodes, clients, durable, killsNodes, hasRelays, folder, buffers, ports.get(0), 0, 0, memoryMegabytes);
             }
             first = ports.get(count - 1);
         }
@@ -130,8 +131,7 @@ public record PeerSetup(
                 folder.resolve(name),
                 buffers,
                 firstPort,
-                groups,
-                machines);
+                groups, machines, memoryMegabytes);
     }
 
     /** Returns this setup with the groups and state machines of a contender. */
@@ -146,7 +146,7 @@ public record PeerSetup(
                 buffers,
                 firstPort,
                 contender.groups(),
-                contender.machines());
+                contender.machines(), memoryMegabytes);
     }
 
     /** Returns the number of groups that get commands, at least 1. */
@@ -163,10 +163,11 @@ public record PeerSetup(
      * Returns the command that runs a class in a new JVM with the same class path. The class reads this setup with {@link #parse}.
      *
      * @param main class with a main method
+     * @param flags further flags of the JVM
      */
-    public List<String> java(final Class<?> main, final int node) {
+    public List<String> java(final Class<?> main, final int node, final String... flags) {
         return JvmCommand.of(
-                System.getProperty("java.class.path"),
+                System.getProperty("java.class.path"), List.of(flags),
                 main,
                 List.of(
                         Integer.toString(node),
@@ -179,7 +180,7 @@ public record PeerSetup(
                         buffers.toString(),
                         Integer.toString(firstPort),
                         Integer.toString(groups),
-                        Integer.toString(machines)));
+                        Integer.toString(machines), Integer.toString(memoryMegabytes)));
     }
 
     /**
@@ -196,6 +197,6 @@ public record PeerSetup(
                 Path.of(arguments[7]),
                 Integer.parseInt(arguments[8]),
                 Integer.parseInt(arguments[9]),
-                Integer.parseInt(arguments[10]));
+                Integer.parseInt(arguments[10]), Integer.parseInt(arguments[11]));
     }
 }

@@ -6,11 +6,11 @@ public interface StoreSystem extends PeerSystem {
     boolean supports(StoreLoad.Kind kind);
 
     /**
-     * Writes the given number of keys, starting at key 0, and waits until they are stored.
+     * Writes the keys of a load, starting at key 0, and waits until they are stored.
      *
      * @throws IllegalStateException if the store does not accept them
      */
-    void fill(PeerSetup setup, int keys, int valueBytes);
+    void fill(PeerSetup setup, StoreLoad load, int valueBytes);
 
     /**
      * Opens {@link PeerSetup#clients} connections to the leader. With etcd's API, each connection has at most one outstanding request.

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of one load on one system in one round. If the load killed nodes, the latency is the time until a new command was answered.
  * This time starts when the leader is killed, or when all nodes are restarted. For such a load, the rate, the processor times and the
- * shares are 0. An idle cluster has other meanings, see {@link #ofIdle}.
+ * shares are 0. A kill in a store has the figures of an open loop. An idle cluster has other meanings,
+ * see {@link #ofIdle}.
  *
  * @param failure why the results are not reliable, such as a missed rate; null if there was no problem
  * @param commandsPerSecond commands answered per second in the measured part
@@ -104,6 +105,9 @@ public record LoadFigures(
         }
         if (load.groupCase() != null && load.kills() && latency != null) {
             return "%s: every group has answered after %,.0f ms".formatted(load.words(), latency.maxNs() / 1e6);
+        }
+        if (load.killsLeader() && load.store() != null && latency != null) {
+            return "node killed, longest latency %,.0f ms%s".formatted(latency.maxNs() / 1e6, failure == null ? "" : "; " + failure);
         }
         if (load.kills()) {
             return latency == null

@@ -38,11 +38,13 @@ final class LoadMeter {
 
     private final NodeProcesses nodes;
     private final TrialPlan plan;
+    private final List<PeerClient> clients;
     private final List<ReusedPort> ports;
 
     LoadMeter(final NodeProcesses nodes, final TrialPlan plan, final List<PeerClient> clients) {
         this.nodes = nodes;
         this.plan = plan;
+        this.clients = clients;
         ports = ports(clients);
     }
 
@@ -76,6 +78,11 @@ final class LoadMeter {
     }
 
     LoadFigures measure(final PeerLoad load, final int round) throws IOException, InterruptedException {
+        return measure(load, round, () -> {});
+    }
+
+    /** @param fault runs when the measured part begins */
+    LoadFigures measure(final PeerLoad load, final int round, final Runnable fault) throws IOException, InterruptedException {
         final LoadWindow window = window(plan.warmupSeconds(), plan.seconds());
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         final List<Pacer> pacers = new ArrayList<>();
@@ -84,9 +91,12 @@ final class LoadMeter {
             final Future<LoadResult> result = thread.submit((Callable<LoadResult>) generator::run);
             await(result, window.measureFromNs());
             final Reading before = read(generator);
+            fault.run();
             await(result, window.endNs());
             final Reading after = read(generator);
-            return figures(load, result.get(), before, after, plan.system() + "-" + round + "-" + load.key());
+            final LoadResult done = result.get();
+            clients.forEach(PeerClient::check);
+            return figures(load, done, before, after, plan.system() + "-" + round + "-" + load.key());
         } catch (final ExecutionException e) {
             throw new IllegalStateException("the load failed: load=" + load.key() + ", cause=" + e.getCause(), e);
         } finally {

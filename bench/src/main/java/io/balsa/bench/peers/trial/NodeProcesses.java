@@ -24,7 +24,7 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
 /**
- * The nodes of one cluster. Threading: one thread, except {@link #close}, which a shutdown hook may call at any time.
+ * The nodes of one cluster. Threading: one thread, except {@link #pids} and {@link #close}.
  */
 final class NodeProcesses implements AutoCloseable {
     private static final int TOLD_LINES = 5;
@@ -80,15 +80,25 @@ final class NodeProcesses implements AutoCloseable {
     }
 
     /** Returns the resident memory of all nodes, or 0 on a system without {@code /proc}. */
-    long residentBytes() throws IOException {
-        long kilobytes = 0;
-        for (final Process process : processes) {
-            final Path status = Path.of("/proc", Long.toString(process.pid()), "status");
-            for (final String line : Files.exists(status) ? ForeignText.lines(status) : List.<String>of()) {
-                kilobytes += line.startsWith("VmRSS:") ? Long.parseLong(line.replaceAll("\\D", "")) : 0;
-            }
+    long residentBytes() {
+        return pids().stream().mapToLong(pid -> counter(pid, "status", "VmRSS")).sum() << 10;
+    }
+
+    /** Returns the process ids, in the order of the nodes. */
+    synchronized List<Long> pids() {
+        return processes.stream().map(Process::pid).toList();
+    }
+
+    /** Returns a number from a file in {@code /proc}, or 0 if the process or the number does not exist. */
+    static long counter(final long pid, final String file, final String name) {
+        try {
+            return ForeignText.lines(Path.of("/proc", Long.toString(pid), file)).stream()
+                    .filter(line -> line.startsWith(name + ":"))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                    .sum();
+        } catch (final IOException e) {
+            return 0;
         }
-        return kilobytes << 10;
     }
 
     /** Fails if a node has ended. The other nodes would continue with less work. */

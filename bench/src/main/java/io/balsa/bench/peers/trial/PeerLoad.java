@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param ratePerSecond commands per second in an open loop; 0 for a closed loop
  * @param commandBytes size of each command
  * @param killsLeader whether the leader is killed during the load. If so, the load measures only the time from the kill
- *     until a new command is answered.
+ *     until a new command is answered. In a store, each round kills another node, and the load measures the longest latency.
  * @param logMegabytes size of the log that the nodes must recover after all of them were killed; 0 for other loads. If the size is above 0,
  *     the load measures only the time from the restart until a command is answered.
  * @param store what the load does in a key-value store; null if the load sends plain commands. Each value in the store has
@@ -59,6 +59,11 @@ public record PeerLoad(
         return new PeerLoad(outstanding, 0, valueBytes, false, 0, store, 0, null);
     }
 
+    /** Returns an open loop on a store, during which a node is killed. */
+    public static PeerLoad killInStore(final StoreLoad store, final int ratePerSecond, final int valueBytes) {
+        return new PeerLoad(0, ratePerSecond, valueBytes, true, 0, store, 0, null);
+    }
+
     /** Returns this load with another delay between nodes. */
     public PeerLoad delayed(final double ms) {
         return new PeerLoad(outstanding, ratePerSecond, commandBytes, killsLeader, logMegabytes, store, ms, groupCase);
@@ -100,7 +105,7 @@ public record PeerLoad(
             return groupCase.name().toLowerCase(Locale.ROOT);
         }
         if (store != null) {
-            return store.key();
+            return store.key() + (isOn(StoreLoad.Kind.TRANSFER) ? (killsLeader ? "-kill" : "-closed-" + outstanding) : "");
         }
         if (logMegabytes > 0) {
             return "recovery-" + logMegabytes + "mb-" + commandBytes + "b";
@@ -119,14 +124,22 @@ public record PeerLoad(
             return (hasRate() ? Format.count(ratePerSecond) + "/s " : "") + groupCase.words();
         }
         if (store != null) {
-            return store.words()
-                    + (store.kind() == StoreLoad.Kind.YCSB_A ? ", " + Format.count(outstanding) + " outstanding" : "");
+            final boolean namesLoop = store.kind().isYcsb() || isOn(StoreLoad.Kind.TRANSFER);
+            return store.words() + (namesLoop ? ", " + loopWords() : "");
         }
         if (logMegabytes > 0) {
             return Format.count(logMegabytes) + " MB of log";
         }
-        return hasRate()
-                ? String.format(Locale.ROOT, "%,d/s", ratePerSecond)
+        return loopWords();
+    }
+
+    /** Returns whether this is a load of that kind on a store. */
+    boolean isOn(final StoreLoad.Kind kind) {
+        return store != null && store.kind() == kind;
+    }
+
+    private String loopWords() {
+        return hasRate() ? String.format(Locale.ROOT, "%,d/s", ratePerSecond)
                 : String.format(Locale.ROOT, "%,d outstanding", outstanding);
     }
 
@@ -137,7 +150,7 @@ public record PeerLoad(
                 || groupCase == GroupCase.CREATE
                 || groupCase == GroupCase.RESTART
                 || logMegabytes > 0
-                || (store != null && store.kind() == StoreLoad.Kind.RECOVERY);
+                || isOn(StoreLoad.Kind.RECOVERY) || isOn(StoreLoad.Kind.RESTART);
     }
 
     /** Returns whether the latency of each command is recorded. */

@@ -4,6 +4,8 @@ import io.balsa.bench.load.CommandPort;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.peers.system.StoreSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a log, kills all nodes, and restarts them. Measures the time from the restart until the cluster answers a command. The files are
- * still in the page cache.
+ * still in the page cache, unless the memory is limited.
  *
  * <p>Threading: one thread.
  */
@@ -58,10 +60,11 @@ final class RecoveryMeter implements CommandPort.AnswerHandler {
      *
      * @throws IOException if a node cannot be started
      */
-    LoadFigures run(final PeerLoad load) throws IOException {
+    LoadFigures run(final PeerLoad load, final MemoryLimit memory) throws IOException {
         send(load, load.logMegabytes() * BYTES_PER_MEGABYTE / load.commandBytes());
         final long nodeBytes = nodes.residentBytes() / setup.nodes();
         nodes.killAll();
+        memory.evictAll();
         final long startNs = System.nanoTime();
         nodes.start(system, setup, logs, key);
         send(load, 1);
@@ -73,7 +76,7 @@ final class RecoveryMeter implements CommandPort.AnswerHandler {
         sentCount = 0;
         answeredCount = 0;
         failedCount = 0;
-        try (PeerClient client = system.connect(setup, load.commandBytes())) {
+        try (PeerClient client = connect(load)) {
             answeredNs = System.nanoTime();
             while (answeredCount < count) {
                 final long limit = Math.min(count, answeredCount + load.outstanding()) + failedCount;
@@ -87,6 +90,12 @@ final class RecoveryMeter implements CommandPort.AnswerHandler {
                 }
             }
         }
+    }
+
+    private PeerClient connect(final PeerLoad load) {
+        return system instanceof StoreSystem store && load.store() != null && load.isOn(StoreLoad.Kind.RESTART)
+                ? store.connect(setup, load.store(), load.commandBytes())
+                : system.connect(setup, load.commandBytes());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.compare.platform.FileTree;
@@ -16,7 +17,9 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.Locale;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class Trial {
     private static final double FIRST_LOAD_SECONDS = 1;
 
+    /** Time under load in which a restarted node catches up. */
+    private static final double REJOIN_SECONDS = 8;
+
     private final TrialPlan plan;
     private final PeerSystem system;
     private final NodeProcesses nodes;
@@ -35,6 +41,7 @@ public final class Trial {
     private final NodeLinks links;
     private final Path logs;
     private final NewHosts newHosts;
+    private final MemoryLimit memory;
     private @Nullable Connected connected;
 
     /**
@@ -78,9 +85,10 @@ public final class Trial {
                         plan.loads().stream().anyMatch(load -> load.kills() && load.groupCase() == null),
                         plan.loads().stream().anyMatch(load -> load.delayMs() > 0),
                         Path.of(plan.folder()),
-                        Path.of(plan.buffers()))
+                        Path.of(plan.buffers()), plan.memoryMegabytes())
                 .withGroups(Contender.of(plan.system()));
         links = new NodeLinks(setup);
+        memory = new MemoryLimit(setup, nodes);
         newHosts = new NewHosts(system, setup.in("new"), nodes, plan);
     }
 
@@ -122,7 +130,8 @@ public final class Trial {
     private void serve(final PrintStream replies) throws IOException, InterruptedException {
         final String title = system.title() + Contender.of(plan.system()).suffix();
         final PeerLoad first = plan.loads().get(0);
-        start(setup, first);
+        start(setup, plan.loads());
+        memory.start();
         if (!first.kills()) {
             // A cluster must not rest in the middle of its first election.
             meter(first).send(first, FIRST_LOAD_SECONDS);
@@ -138,14 +147,19 @@ public final class Trial {
             if (!load.kills()) {
                 nodes.check();
             }
+            memory.check();
             replies.println(Json.line(new Reply(title, null, nodes.useWithClient(), rate, figures)));
         }
     }
 
-    private void start(final PeerSetup cluster, final PeerLoad load) throws IOException {
+    /** Fills a store once with accounts and once with other keys, for the first load that needs them. */
+    private void start(final PeerSetup cluster, final List<PeerLoad> loads) throws IOException {
         nodes.start(system, cluster, logs, plan.key());
-        if (system instanceof StoreSystem store && load.store() != null) {
-            store.fill(cluster, load.store().keys(), load.commandBytes());
+        final Set<Boolean> filled = new HashSet<>();
+        for (final PeerLoad load : loads) {
+            if (system instanceof StoreSystem store && load.store() != null && filled.add(load.isOn(StoreLoad.Kind.TRANSFER))) {
+                store.fill(cluster, load.store(), load.commandBytes());
+            }
         }
     }
 
@@ -179,6 +193,9 @@ public final class Trial {
         if (!load.kills()) {
             return meter(load).measure(load, round);
         }
+        if (load.killsLeader() && load.store() != null) {
+            return killInStore(load, round);
+        }
         disconnect();
         if (load.killsLeader()) {
             try (OpenClients clients = new OpenClients(system, setup, load.commandBytes())) {
@@ -186,14 +203,24 @@ public final class Trial {
             }
         }
         PeerSetup cluster = setup;
-        if (load.store() != null) {
+        if (load.isOn(StoreLoad.Kind.RECOVERY)) {
             // Use a new cluster. A faster system has written more during the earlier loads,
             // and so would have more to recover.
             cluster = setup.in(load.key());
             nodes.killAll();
             FileTree.delete(cluster.folder());
-            start(cluster, load);
+            start(cluster, List.of(load));
         }
-        return new RecoveryMeter(system, cluster, nodes, logs, plan.key()).run(load);
+        return new RecoveryMeter(system, cluster, nodes, logs, plan.key()).run(load, memory);
+    }
+
+    /** A store has many leaders. A restarted node may lead nothing, so each round kills another one. */
+    private LoadFigures killInStore(final PeerLoad load, final int round) throws IOException, InterruptedException {
+        final int node = (round - 1) % setup.nodes();
+        final LoadFigures figures = meter(load).measure(load, round, () -> nodes.kill(node));
+        nodes.revive(node, system.nodeCommand(setup, node));
+        meter(load).send(load, REJOIN_SECONDS);
+        nodes.check();
+        return figures;
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
  * @param round first round of this start; the first round of a run is 1
  * @param clients number of clients that share each load
  * @param durable whether nodes sync before they acknowledge
+ * @param memoryMegabytes memory of a node; 0 for no limit
  * @param loads all loads that may be requested
  * @param warmupSeconds warm-up of each load
  * @param seconds measured duration of each load
@@ -22,7 +23,7 @@ public record TrialPlan(
         int round,
         int nodes,
         int clients,
-        boolean durable,
+        boolean durable, int memoryMegabytes,
         List<PeerLoad> loads,
         double warmupSeconds,
         double seconds,

@@ -15,6 +15,7 @@ enum PeerMeasure {
     P99("99% latency"),
     PROCESSOR("processor time per command"),
     FAILOVER("time from leader kill to next answer"),
+    OUTAGE("longest latency when a node is killed"),
     RECOVERY("time from restart of all nodes to first answer"),
     EVERY_GROUP("time until every group answers"),
     COLLECTION("rate to the rate before"),
@@ -45,8 +46,11 @@ enum PeerMeasure {
         if (load.groupCase() != null) {
             return load.kills() ? List.of(EVERY_GROUP) : load.hasRate() ? List.of(P99) : List.of(IDLE_SHARE, MEMORY);
         }
+        if (load.store() != null && load.killsLeader()) {
+ return List.of(OUTAGE);
+}
         if (load.store() != null) {
-            return load.kills() ? List.of(RECOVERY, MEMORY) : List.of(RATE, P99, PROCESSOR);
+ return load.kills() ? List.of(RECOVERY, MEMORY) : List.of(RATE, P99, PROCESSOR);
         }
         if (load.kills()) {
             return List.of(load.killsLeader() ? FAILOVER : RECOVERY);
@@ -60,7 +64,7 @@ enum PeerMeasure {
     /** Returns whether this is one of the most important figures of a load. */
     boolean isHeadline(final PeerLoad load) {
         return switch (this) {
-            case RATE, FAILOVER, RECOVERY, EVERY_GROUP, COLLECTION, IDLE_SHARE, MEMORY -> true;
+            case RATE, FAILOVER, OUTAGE, RECOVERY, EVERY_GROUP, COLLECTION, IDLE_SHARE, MEMORY -> true;
             case MEDIAN -> load.outstanding() == 1;
             case P99 -> load.hasRate() || load.store() != null;
             case PROCESSOR -> !load.hasRate();
@@ -78,6 +82,7 @@ enum PeerMeasure {
             case RATE -> figures.commandsPerSecond();
             case MEDIAN, FAILOVER, RECOVERY, EVERY_GROUP -> latency.p50Ns();
             case P99 -> latency.p99Ns();
+ case OUTAGE -> latency.maxNs();
             case PROCESSOR -> figures.nodeMicrosPerCommand() * NS_PER_US;
             case COLLECTION -> {
                 final CollectionCourse course = figures.collection();

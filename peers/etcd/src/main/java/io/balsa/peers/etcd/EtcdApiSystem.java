@@ -30,7 +30,7 @@ abstract class EtcdApiSystem implements StoreSystem {
 
     @Override
     public final boolean supports(final StoreLoad.Kind kind) {
-        return kind != StoreLoad.Kind.YCSB_A;
+        return !kind.isYcsb() && kind != StoreLoad.Kind.TRANSFER && kind != StoreLoad.Kind.RESTART;
     }
 
     @Override
@@ -68,7 +68,8 @@ abstract class EtcdApiSystem implements StoreSystem {
     }
 
     @Override
-    public final void fill(final PeerSetup setup, final int keys, final int valueBytes) {
+    public final void fill(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
+        final int keys = load.keys();
         final ByteSequence value = ByteSequence.from(new byte[valueBytes]);
         final Queue<CompletableFuture<?>> outstanding = new ArrayDeque<>();
         try (Client client = EtcdClient.client(setup, EtcdClient.awaitLeader(setup))) {

@@ -1,5 +1,6 @@
 package io.balsa.peers.jraft;
 
+import io.balsa.bench.load.YcsbMix;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.StoreLoad;
@@ -44,21 +45,22 @@ abstract class RocksSystem implements StoreSystem {
 
     @Override
     public final boolean supports(final StoreLoad.Kind kind) {
-        return kind == StoreLoad.Kind.YCSB_A;
+        return kind.isYcsb() && kind.letter() <= 'c';
     }
 
     @Override
     public final PeerClient connect(final PeerSetup setup, final int commandBytes) {
-        return open(setup, new YcsbRequests(0, commandBytes));
+        return open(setup, new YcsbRequests(0, 0, commandBytes));
     }
 
     @Override
     public final PeerClient connect(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
-        return open(setup, new YcsbRequests(load.keys(), valueBytes));
+        return open(setup, new YcsbRequests(load.keys(), YcsbMix.firstPercent(load.kind().letter()), valueBytes));
     }
 
     @Override
-    public final void fill(final PeerSetup setup, final int keys, final int valueBytes) {
+    public final void fill(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
+        final int keys = load.keys();
         final MutableLong stored = new MutableLong();
         try (PeerClient client = connect(setup, valueBytes)) {
             long sent = 0;

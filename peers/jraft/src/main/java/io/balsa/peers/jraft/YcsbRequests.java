@@ -2,7 +2,7 @@ package io.balsa.peers.jraft;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.balsa.bench.load.Ycsb;
+import io.balsa.bench.load.YcsbMix;
 import io.balsa.bench.peers.system.Requests;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of YCSB A: half are reads, and half are updates. A request depends only on its tag, so all systems get the same requests.
+ * The requests of YCSB A to C, which are reads and updates. A request depends only on its tag, so all systems get the same requests.
  *
  * <pre>
  *            request      answer
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param records number of records in the store; 0 to fill the store, with one new record for each tag
  */
-record YcsbRequests(int records, int valueBytes) implements Requests {
+record YcsbRequests(int records, int readPercent, int valueBytes) implements Requests {
     static final int KEY_LENGTH = 16;
     static final int UPDATED_LENGTH = 1;
 
@@ -47,8 +47,8 @@ record YcsbRequests(int records, int valueBytes) implements Requests {
     public byte[] request(final long tag) {
         final SplittableRandom random = new SplittableRandom(tag);
         final boolean reads = reads(random);
-        final long record = records == 0 ? tag : Ycsb.popularRecord(records, random.nextDouble());
-        final byte[] key = HexFormat.of().toHexDigits(Ycsb.hash(record)).getBytes(US_ASCII);
+        final long record = records == 0 ? tag : YcsbMix.popularRecord(records, random.nextDouble());
+        final byte[] key = HexFormat.of().toHexDigits(YcsbMix.hash(record)).getBytes(US_ASCII);
         if (reads) {
             return key;
         }
@@ -65,13 +65,13 @@ record YcsbRequests(int records, int valueBytes) implements Requests {
         if (!reads(random)) {
             return answer.capacity() == UPDATED_LENGTH ? null : "an update was not applied";
         }
-        final long record = Ycsb.popularRecord(records, random.nextDouble());
+        final long record = YcsbMix.popularRecord(records, random.nextDouble());
         return answer.capacity() == valueBytes && answer.getLong(0, ByteOrder.BIG_ENDIAN) == record
                 ? null
                 : "a read did not return the value of its key: record=" + record;
     }
 
     private boolean reads(final SplittableRandom random) {
-        return records > 0 && random.nextBoolean();
+        return random.nextInt(100) < readPercent;
     }
 }

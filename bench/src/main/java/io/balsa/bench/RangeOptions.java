@@ -1,0 +1,133 @@
+package io.balsa.bench;
+
+import io.balsa.bench.peers.PeerModules;
+import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.peers.trial.MemoryLimit;
+import io.balsa.bench.peers.trial.PeerLoad;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options of {@code peers} that measure the transactional store. */
+final class RangeOptions {
+    private static final String TRANSFERS = "transfers";
+    private static final String CONFLICTS = "conflicts";
+    private static final String KILL = "kill";
+    private static final String RESTART = "restart";
+
+    /** All loads, in the order in which they run. Faults are last, because the restarted code is cold. */
+    private static final List<String> LOADS =
+            List.of("ycsb-c", "ycsb-b", "ycsb-a", "ycsb-f", "ycsb-d", "ycsb-e", TRANSFERS, CONFLICTS, KILL, RESTART);
+
+    /** The other systems, and the loads that they take. */
+    private static final Map<String, List<String>> PEERS = Map.of(
+            PeerModules.IGNITE, List.of(TRANSFERS, CONFLICTS),
+            PeerModules.ON_ROCKSDB.get(0), List.of("ycsb-a", "ycsb-b", "ycsb-c"));
+
+    private static final int ACCOUNT_BYTES = 16;
+    private static final int TRANSFERS_OUTSTANDING = 64;
+    private static final int KILL_RATE = 200;
+    private static final int LEAST_MEGABYTES = 512;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--ranges",
+            paramLabel = "LOAD",
+            split = ",",
+            description = "Measure the transactional store with these loads: ycsb-a to ycsb-f; transfers, among all accounts;"
+                    + " conflicts, which are transfers among the hot accounts; kill, of one node under transfers; restart, of all nodes."
+                    + " --with ignite compares transfers and conflicts; --with balsa-rocksdb compares ycsb-a to ycsb-c with one"
+                    + " group. --outstanding is 256 for YCSB and 64 for transfers; --bytes is 1000.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--records",
+            paramLabel = "N",
+            defaultValue = "100000",
+            description = "With --ranges: number of YCSB's records, and of accounts. Default: ${DEFAULT-VALUE}.")
+    private int records;
+
+    @Option(
+            names = "--hot",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "With --ranges: number of hot accounts. Default: ${DEFAULT-VALUE}.")
+    private int hot;
+
+    @Option(
+            names = "--memory",
+            paramLabel = "MB",
+            defaultValue = "0",
+            description = "With --ranges: memory of each node, with its files in the page cache. Needs Linux and vmtouch."
+                    + " Default: no limit.")
+    private int memoryMegabytes;
+
+    boolean isChosen() {
+        return !names.isEmpty();
+    }
+
+    int memoryMegabytes() {
+        return memoryMegabytes;
+    }
+
+    /** Checks the options, and returns the store and the other systems. */
+    List<String> systems(final List<String> with) {
+        check(LOADS.containsAll(names), "--ranges: unknown load in " + names + "; there are " + String.join(", ", LOADS));
+        check(records >= 2, "--records must be 2 or more");
+        check(!names.contains(CONFLICTS) || (hot >= 2 && hot < records), "--hot: expected=at least 2, and fewer than --records");
+        if (memoryMegabytes != 0) {
+            check(memoryMegabytes >= LEAST_MEGABYTES, "--memory: expected=" + LEAST_MEGABYTES + " or more");
+            check(with.isEmpty(), "--memory, --with: give only one of them");
+            check(MemoryLimit.isAvailable(), "--memory: needs Linux and vmtouch; install it: apt-get install vmtouch");
+        }
+        for (final String system : with) {
+            final List<String> taken = PEERS.getOrDefault(system, List.of());
+            check(!taken.isEmpty(), "--with: no system for --ranges: name=" + system + "; there are "
+                    + String.join(", ", PEERS.keySet().stream().sorted().toList()));
+            check(taken.containsAll(names), "--with " + system + ": takes only --ranges " + String.join(",", taken));
+        }
+        return Stream.concat(Stream.of(PeerModules.RANGES), with.stream()).distinct().toList();
+    }
+
+    /** @param outstanding empty for the defaults; only transfers take several values */
+    List<PeerLoad> loads(final List<Integer> outstanding, final int ycsbOutstanding, final int valueBytes) {
+        check(outstanding.stream().allMatch(count -> count >= 1), "--outstanding must be 1 or more");
+        check(
+                outstanding.size() <= 1 || names.stream().noneMatch(name -> name.startsWith("ycsb")),
+                "--outstanding: with YCSB, give only one number");
+        final List<PeerLoad> loads = new ArrayList<>();
+        for (final String name : LOADS.stream().filter(names::contains).toList()) {
+            switch (name) {
+                case TRANSFERS, CONFLICTS -> {
+                    for (final int count : outstanding.isEmpty() ? List.of(TRANSFERS_OUTSTANDING) : outstanding) {
+                        loads.add(PeerLoad.onStore(transfers(name.equals(CONFLICTS) ? hot : records), count, ACCOUNT_BYTES));
+                    }
+                }
+                case KILL -> loads.add(PeerLoad.killInStore(transfers(records), KILL_RATE, ACCOUNT_BYTES));
+                default -> {
+                    final StoreLoad.Kind kind = StoreLoad.Kind.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+                    loads.add(PeerLoad.onStore(new StoreLoad(kind, records, 0), ycsbOutstanding, valueBytes));
+                }
+            }
+        }
+        return loads;
+    }
+
+    private StoreLoad transfers(final int accounts) {
+        return new StoreLoad(StoreLoad.Kind.TRANSFER, records, accounts);
+    }
+
+    private void check(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new ParameterException(spec.commandLine(), otherwise);
+        }
+    }
+}

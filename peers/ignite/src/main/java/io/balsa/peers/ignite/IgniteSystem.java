@@ -1,0 +1,109 @@
+package io.balsa.peers.ignite;
+
+import io.balsa.bench.peers.system.Bank;
+import io.balsa.bench.peers.system.NetworkNamespace;
+import io.balsa.bench.peers.system.PeerClient;
+import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.peers.system.StoreSystem;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.ignite.client.IgniteClient;
+import org.apache.ignite.internal.properties.IgniteProductVersion;
+import org.apache.ignite.lang.IgniteException;
+
+/** Apache Ignite 3, with one table of accounts. */
+public final class IgniteSystem implements StoreSystem {
+    /** Ignite's code is large, so its nodes start slowly on few cores. */
+    private static final long START_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
+
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The packages that Ignite's own start script opens, beside those of all systems. */
+    private static final List<String> OPENED = List.of(
+            "java.io", "java.lang", "java.lang.invoke", "java.lang.reflect", "java.math", "java.time", "java.util",
+            "jdk.internal.access", "sun.security.x509");
+
+    private final Bank bank = new Bank();
+
+    /** Called by the service loader. */
+    public IgniteSystem() {}
+
+    static String env(String n, String d) { return System.getenv().getOrDefault("IG_" + n, d); }
+
+    @Override
+    public String name() {
+        return "ignite";
+    }
+
+    @Override
+    public String title() {
+        NetworkNamespace.checkAvailable();
+        return "Apache Ignite " + IgniteProductVersion.CURRENT_VERSION;
+    }
+
+    @Override
+    public boolean supports(final StoreLoad.Kind kind) {
+        return kind == StoreLoad.Kind.TRANSFER;
+    }
+
+    @Override
+    public List<String> nodeCommand(final PeerSetup setup, final int node) {
+        final Stream<String> flags = Stream.concat(
+                Stream.of("-Xms3g", "-Xmx3g", "-XX:G1HeapRegionSize=32M", "-Dio.netty.tryReflectionSetAccessible=true"),
+                OPENED.stream().map(name -> "--add-opens=java.base/" + name + "=ALL-UNNAMED"));
+        return setup.java(IgniteNode.class, node, flags.toArray(String[]::new));
+    }
+
+    @Override
+    public void fill(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
+        final IgniteClient client = retry(() -> open(setup));
+        // A zone gets replicas only on the nodes that have joined.
+        retry(() -> {
+            if (client.cluster().nodes().size() < setup.nodes()) {
+                throw new IllegalStateException("not all nodes have joined");
+            }
+            return client;
+        });
+        client.sql().executeScript("""
+                CREATE ZONE bank (PARTITIONS %s, REPLICAS %d) STORAGE PROFILES ['default'];
+                CREATE TABLE accounts (id INT, balance BIGINT, bookings BIGINT, PRIMARY KEY USING HASH (id)) ZONE bank;
+                """.formatted(env("PARTS", "3"), setup.nodes()));
+        try (IgniteAccounts accounts = new IgniteAccounts(client, load.keys())) {
+            accounts.open();
+        }
+    }
+
+    @Override
+    public PeerClient connect(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
+        return bank.client(load, new IgniteAccounts(open(setup), load.keys()));
+    }
+
+    @Override
+    public PeerClient connect(final PeerSetup setup, final int commandBytes) {
+        throw new UnsupportedOperationException("Ignite takes only transfers");
+    }
+
+    /** With all addresses, the client sends each request to the node that owns its keys. */
+    private static IgniteClient open(final PeerSetup setup) {
+        return IgniteClient.builder().addresses(setup.addresses(IgniteNode.CLIENT_PORT).split(",", -1)).build();
+    }
+
+    /** Repeats a step until the cluster has started far enough. */
+    static <T> T retry(final Supplier<T> step) {
+        final long startNs = System.nanoTime();
+        while (true) {
+            try {
+                return step.get();
+            } catch (final IgniteException | IllegalStateException e) {
+                if (System.nanoTime() - startNs > START_TIMEOUT_NS) {
+                    throw new IllegalStateException("timed out waiting for Ignite to start: cause=" + e, e);
+                }
+                LockSupport.parkNanos(RETRY_NS);
+            }
+        }
+    }
+}
