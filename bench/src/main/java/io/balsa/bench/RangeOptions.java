@@ -25,6 +25,8 @@ final class RangeOptions {
     private static final List<String> LOADS =
             List.of("ycsb-c", "ycsb-b", "ycsb-a", "ycsb-f", "ycsb-d", "ycsb-e", TRANSFERS, CONFLICTS, KILL, RESTART);
 
+    private static final List<String> ON_ACCOUNTS = List.of(TRANSFERS, CONFLICTS, KILL);
+
     /** The other systems, and the loads that they take. */
     private static final Map<String, List<String>> PEERS = Map.of(
             PeerModules.IGNITE, List.of(TRANSFERS, CONFLICTS),
@@ -81,6 +83,9 @@ final class RangeOptions {
     /** Checks the options, and returns the store and the other systems. */
     List<String> systems(final List<String> with) {
         check(LOADS.containsAll(names), "--ranges: unknown load in " + names + "; there are " + String.join(", ", LOADS));
+        check(
+                ON_ACCOUNTS.containsAll(names) || names.stream().noneMatch(ON_ACCOUNTS::contains),
+                "--ranges: " + String.join(", ", ON_ACCOUNTS) + " use smaller ranges than the other loads; give them in a run of their own");
         check(records >= 2, "--records must be 2 or more");
         check(!names.contains(CONFLICTS) || (hot >= 2 && hot < records), "--hot: expected=at least 2, and fewer than --records");
         if (memoryMegabytes != 0) {
@@ -101,7 +106,7 @@ final class RangeOptions {
     List<PeerLoad> loads(final List<Integer> outstanding, final int ycsbOutstanding, final int valueBytes) {
         check(outstanding.stream().allMatch(count -> count >= 1), "--outstanding must be 1 or more");
         check(
-                outstanding.size() <= 1 || names.stream().noneMatch(name -> name.startsWith("ycsb")),
+                outstanding.size() <= 1 || ON_ACCOUNTS.containsAll(names),
                 "--outstanding: with YCSB, give only one number");
         final List<PeerLoad> loads = new ArrayList<>();
         for (final String name : LOADS.stream().filter(names::contains).toList()) {

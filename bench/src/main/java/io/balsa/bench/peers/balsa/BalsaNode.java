@@ -48,17 +48,22 @@ public final class BalsaNode {
         System.exit(1);
     }
 
-    private static NodeConfig config(final String[] arguments) {
-        final int node = Integer.parseInt(arguments[0]);
-        final PeerSetup setup = PeerSetup.parse(arguments);
-        final NodeConfig.Builder config = NodeConfig.builder()
+    /** Returns the default settings with the id, the addresses and the folder of a node. */
+    public static NodeConfig.Builder member(final PeerSetup setup, final int node) {
+        return NodeConfig.builder()
                 .clusterId(BalsaSystem.CLUSTER_ID)
                 .nodeId(node + 1)
                 .members(IntStream.range(0, setup.nodes())
                         .mapToObj(i -> Member.parse((i + 1) + "=" + setup.addressFor(node, i, BalsaSystem.PEER_PORT)
                                 + ":" + setup.port(i, BalsaSystem.CLIENT_PORT)))
                         .toArray(Member[]::new))
-                .dataDirectory(setup.data(node))
+                .dataDirectory(setup.data(node));
+    }
+
+    private static NodeConfig config(final String[] arguments) {
+        final int node = Integer.parseInt(arguments[0]);
+        final PeerSetup setup = PeerSetup.parse(arguments);
+        final NodeConfig.Builder config = member(setup, node)
                 .threadingMode(setup.groups() > 0 ? ThreadingMode.SHARED : ThreadingMode.SHARED_ADAPTIVE_SYNC)
                 .set(
                         NodeSetting.MAX_CONNECTIONS,

@@ -70,11 +70,6 @@ public final class Bank {
         }
 
         @Override
-        public int leader() {
-            throw new UnsupportedOperationException("the accounts have several leaders");
-        }
-
-        @Override
         public void close() {
             accounts.close();
         }

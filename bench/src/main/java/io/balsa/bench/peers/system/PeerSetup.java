@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
  * @param groups see {@link Contender}; a client sends its commands to the groups in turn
  * @param machines see {@link Contender}; a client sends its commands to the state machines in turn
  * @param memoryMegabytes memory of a node, with its share of the page cache; 0 for no limit
+ * @param accounts number of accounts, if the cluster is for transfers; otherwise 0
  */
 public record PeerSetup(
         int nodes,
@@ -36,7 +37,7 @@ public record PeerSetup(
         Path buffers,
         int firstPort,
         int groups,
-        int machines, int memoryMegabytes) {
+        int machines, int memoryMegabytes, int accounts) {
     /** The address of all nodes and clients. */
     public static final String HOST = "127.0.0.1";
 
@@ -66,7 +67,7 @@ public record PeerSetup(
             final boolean killsNodes,
             final boolean hasRelays,
             final Path folder,
-            final Path buffers, final int memoryMegabytes) {
+            final Path buffers) {
         final int count = (hasRelays ? 2 : 1) * nodes * PORTS_PER_NODE;
         // Each process starts its search at a different block of ports. Otherwise, runs that start at the same moment
         // would choose the same ports.
@@ -76,7 +77,7 @@ public record PeerSetup(
             final boolean isBlock = ports.get(count - 1) - ports.get(0) == count - 1;
             if (isBlock && ports.stream().allMatch(PeerSetup::isFreeForDatagrams)) {
                 return new PeerSetup(
-                        nodes, clients, durable, killsNodes, hasRelays, folder, buffers, ports.get(0), 0, 0, memoryMegabytes);
+                        nodes, clients, durable, killsNodes, hasRelays, folder, buffers, ports.get(0), 0, 0, 0, 0);
             }
             first = ports.get(count - 1);
         }
@@ -131,7 +132,7 @@ public record PeerSetup(
                 folder.resolve(name),
                 buffers,
                 firstPort,
-                groups, machines, memoryMegabytes);
+                groups, machines, memoryMegabytes, accounts);
     }
 
     /** Returns this setup with the groups and state machines of a contender. */
@@ -146,7 +147,12 @@ public record PeerSetup(
                 buffers,
                 firstPort,
                 contender.groups(),
-                contender.machines(), memoryMegabytes);
+                contender.machines(), memoryMegabytes, accounts);
+    }
+
+    /** Returns this setup with the sizes of a store. */
+    public PeerSetup withSizes(final int megabytes, final int accountCount) {
+        return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder, buffers, firstPort, groups, machines, megabytes, accountCount);
     }
 
     /** Returns the number of groups that get commands, at least 1. */
@@ -180,7 +186,7 @@ public record PeerSetup(
                         buffers.toString(),
                         Integer.toString(firstPort),
                         Integer.toString(groups),
-                        Integer.toString(machines), Integer.toString(memoryMegabytes)));
+                        Integer.toString(machines), Integer.toString(memoryMegabytes), Integer.toString(accounts)));
     }
 
     /**
@@ -197,6 +203,6 @@ public record PeerSetup(
                 Path.of(arguments[7]),
                 Integer.parseInt(arguments[8]),
                 Integer.parseInt(arguments[9]),
-                Integer.parseInt(arguments[10]), Integer.parseInt(arguments[11]));
+                Integer.parseInt(arguments[10]), Integer.parseInt(arguments[11]), Integer.parseInt(arguments[12]));
     }
 }

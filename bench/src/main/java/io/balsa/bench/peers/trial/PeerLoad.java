@@ -83,9 +83,9 @@ public record PeerLoad(
                 special);
     }
 
-    /** Returns whether the same clients can send both loads. */
+    /** Returns whether the same clients send both loads. */
     public boolean sharesClients(final PeerLoad other) {
-        return commandBytes == other.commandBytes && Objects.equals(store, other.store);
+        return commandBytes == other.commandBytes && killsLeader == other.killsLeader && Objects.equals(store, other.store);
     }
 
     /**

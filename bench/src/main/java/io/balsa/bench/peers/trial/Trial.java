@@ -78,6 +78,7 @@ public final class Trial {
         this.system = system;
         this.nodes = nodes;
         logs = Path.of(plan.output(), "nodes");
+        final StoreLoad store = plan.loads().get(0).store();
         setup = PeerSetup.withFreePorts(
                         plan.nodes(),
                         plan.clients(),
@@ -85,8 +86,9 @@ public final class Trial {
                         plan.loads().stream().anyMatch(load -> load.kills() && load.groupCase() == null),
                         plan.loads().stream().anyMatch(load -> load.delayMs() > 0),
                         Path.of(plan.folder()),
-                        Path.of(plan.buffers()), plan.memoryMegabytes())
-                .withGroups(Contender.of(plan.system()));
+                        Path.of(plan.buffers()))
+.withGroups(Contender.of(plan.system()))
+.withSizes(plan.memoryMegabytes(), store != null && store.kind() == StoreLoad.Kind.TRANSFER ? store.keys() : 0);
         links = new NodeLinks(setup);
         memory = new MemoryLimit(setup, nodes);
         newHosts = new NewHosts(system, setup.in("new"), nodes, plan);

@@ -3,6 +3,8 @@ package io.balsa.peers.ignite;
 import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.bench.peers.system.PeerSetup;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -12,8 +14,9 @@ import org.apache.ignite.InitParameters;
 /** Main class of the process of one node. It refuses to start outside a network namespace. */
 final class IgniteNode {
     static final int CLIENT_PORT = 0;
-    private static final int PEER_PORT = 1;
-    private static final int REST_PORT = 2;
+    static final int TRANSFER_PORT = 1;
+    private static final int PEER_PORT = 2;
+    private static final int REST_PORT = 3;
 
     /** By default, Ignite does not sync the logs of tables. Each stripe of the log syncs on its own, so there is only one. */
     private static final String CONFIG = """
@@ -21,14 +24,14 @@ final class IgniteNode {
               network { port: %d, listenAddresses: ["%s"], nodeFinder.netClusterNodes: ["%s"] }
               clientConnector { port: %d, metricsEnabled: false }
               rest.port: %d
-              raft { fsync: %b, disruptor { stripes: STRIPES, logManagerStripes: LOGS } }
-              storage.profiles.default { engine: ENGINE, sizeBytes: 1073741824 }
+              raft { fsync: %b, disruptor.logManagerStripes: 1 }
+              storage.profiles.default { engine: aipersist, sizeBytes: 1073741824 }
             }
-            """.replace("STRIPES", IgniteSystem.env("STRIPES", "1")).replace("LOGS", IgniteSystem.env("LOGS", "1")).replace("ENGINE", IgniteSystem.env("ENGINE", "aipersist"));
+            """;
 
     private IgniteNode() {}
 
-    public static void main(final String[] arguments) throws IOException, InterruptedException {
+    public static void main(final String[] arguments) throws IOException {
         NetworkNamespace.checkIsolated();
         Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
             error.printStackTrace(System.err);
@@ -50,7 +53,11 @@ final class IgniteNode {
             initialize(server, setup);
         }
         server.waitForInitAsync().join();
-        Thread.currentThread().join();
+        try (ServerSocket listener = new ServerSocket(setup.port(node, TRANSFER_PORT), 0, InetAddress.getByName(PeerSetup.HOST))) {
+            while (true) {
+                new Thread(new TransferServer(server.api(), listener.accept())::serve, "transfers").start();
+            }
+        }
     }
 
     /** Ignite refuses until it has found all nodes. */
@@ -65,7 +72,7 @@ final class IgniteNode {
         });
     }
 
-    private static String name(final int node) {
+    static String name(final int node) {
         return "node-" + node;
     }
 }

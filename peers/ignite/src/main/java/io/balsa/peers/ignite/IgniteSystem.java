@@ -1,5 +1,6 @@
 package io.balsa.peers.ignite;
 
+import io.balsa.bench.peers.system.Account;
 import io.balsa.bench.peers.system.Bank;
 import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.bench.peers.system.PeerClient;
@@ -9,11 +10,16 @@ import io.balsa.bench.peers.system.StoreSystem;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ignite.client.IgniteClient;
 import org.apache.ignite.internal.properties.IgniteProductVersion;
 import org.apache.ignite.lang.IgniteException;
+import org.apache.ignite.sql.ResultSet;
+import org.apache.ignite.sql.SqlRow;
+import org.apache.ignite.table.RecordView;
+import org.apache.ignite.table.Tuple;
 
 /** Apache Ignite 3, with one table of accounts. */
 public final class IgniteSystem implements StoreSystem {
@@ -31,8 +37,6 @@ public final class IgniteSystem implements StoreSystem {
 
     /** Called by the service loader. */
     public IgniteSystem() {}
-
-    static String env(String n, String d) { return System.getenv().getOrDefault("IG_" + n, d); }
 
     @Override
     public String name() {
@@ -60,26 +64,24 @@ public final class IgniteSystem implements StoreSystem {
 
     @Override
     public void fill(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
-        final IgniteClient client = retry(() -> open(setup));
-        // A zone gets replicas only on the nodes that have joined.
-        retry(() -> {
-            if (client.cluster().nodes().size() < setup.nodes()) {
-                throw new IllegalStateException("not all nodes have joined");
-            }
-            return client;
-        });
-        client.sql().executeScript("""
-                CREATE ZONE bank (PARTITIONS %s, REPLICAS %d) STORAGE PROFILES ['default'];
-                CREATE TABLE accounts (id INT, balance BIGINT, bookings BIGINT, PRIMARY KEY USING HASH (id)) ZONE bank;
-                """.formatted(env("PARTS", "3"), setup.nodes()));
-        try (IgniteAccounts accounts = new IgniteAccounts(client, load.keys())) {
-            accounts.open();
+        try (IgniteClient client = retry(() -> open(setup))) {
+            // A zone gets replicas only on the nodes that have joined.
+            awaitCount("nodes", setup.nodes(), () -> client.cluster().nodes().size());
+            client.sql().executeScript(Rows.createTable(setup.nodes()));
+            awaitCount("replicas", Rows.PARTITIONS * setup.nodes(), () -> {
+                try (ResultSet<SqlRow> rows = client.sql().execute(null, Rows.COUNT_REPLICAS)) {
+                    return rows.next().longValue(0);
+                }
+            });
+            final RecordView<Tuple> table = client.tables().table(Rows.TABLE).recordView();
+            IgniteAccounts.batches(load.keys())
+                    .forEach(batch -> table.upsertAll(null, batch.mapToObj(id -> Rows.row(id, Account.OPENING)).toList()));
         }
     }
 
     @Override
     public PeerClient connect(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
-        return bank.client(load, new IgniteAccounts(open(setup), load.keys()));
+        return bank.client(load, new IgniteAccounts(open(setup), setup, load.keys()));
     }
 
     @Override
@@ -87,9 +89,18 @@ public final class IgniteSystem implements StoreSystem {
         throw new UnsupportedOperationException("Ignite takes only transfers");
     }
 
-    /** With all addresses, the client sends each request to the node that owns its keys. */
     private static IgniteClient open(final PeerSetup setup) {
         return IgniteClient.builder().addresses(setup.addresses(IgniteNode.CLIENT_PORT).split(",", -1)).build();
+    }
+
+    private static void awaitCount(final String what, final int expected, final LongSupplier count) {
+        retry(() -> {
+            final long found = count.getAsLong();
+            if (found != expected) {
+                throw new IllegalStateException("some " + what + " are missing: found=" + found + ", expected=" + expected);
+            }
+            return found;
+        });
     }
 
     /** Repeats a step until the cluster has started far enough. */
@@ -102,6 +113,7 @@ public final class IgniteSystem implements StoreSystem {
                 if (System.nanoTime() - startNs > START_TIMEOUT_NS) {
                     throw new IllegalStateException("timed out waiting for Ignite to start: cause=" + e, e);
                 }
+                System.err.println("not started yet: " + e.getMessage());
                 LockSupport.parkNanos(RETRY_NS);
             }
         }

@@ -1,0 +1,71 @@
+package io.balsa.peers.ranges;
+
+import io.balsa.bench.peers.system.Account;
+import io.balsa.bench.peers.system.Bank;
+import io.balsa.ranges.RangeStore;
+import io.balsa.ranges.Snapshot;
+import io.balsa.ranges.Transaction;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The accounts in the range store. */
+final class RangeAccounts implements Bank.Accounts {
+    private static final int PAGE = 10_000;
+
+    private final Table table = Table.accounts();
+    private final RangeStore store;
+    private final AtomicLong retries = new AtomicLong();
+
+    /** Takes over the client. */
+    RangeAccounts(final RangeStore store) {
+        this.store = store;
+    }
+
+    static byte[] encode(final Account account) {
+        return ByteBuffer.allocate(2 * Long.BYTES).putLong(account.balance()).putLong(account.bookings()).array();
+    }
+
+    private static Account decode(final byte[] value) {
+        final ByteBuffer fields = ByteBuffer.wrap(value);
+        return new Account(fields.getLong(0), fields.getLong(Long.BYTES));
+    }
+
+    @Override
+    public CompletableFuture<?> transfer(final int from, final int to, final long amount) {
+        retries.decrementAndGet();
+        return store.runAsync(tx -> {
+            retries.incrementAndGet();
+            return CompletableFuture.allOf(book(tx, table.key(from), -amount), book(tx, table.key(to), amount));
+        });
+    }
+
+    private static CompletableFuture<Void> book(final Transaction tx, final byte[] key, final long amount) {
+        return tx.getAsync(key)
+                .thenAccept(value -> tx.put(key, encode(decode(Objects.requireNonNull(value, "an account is missing")).book(amount))));
+    }
+
+    @Override
+    public Account sum() {
+        System.err.println("retries=" + retries + ", " + RangesSystem.describe(store));
+        Account sum = new Account(0, 0);
+        try (Snapshot snapshot = store.snapshot()) {
+            List<Map.Entry<byte[], byte[]>> page = snapshot.scan(table.first(), table.end(), PAGE);
+            while (!page.isEmpty()) {
+                sum = page.stream().map(row -> decode(row.getValue())).reduce(sum, Account::plus);
+                final byte[] last = page.get(page.size() - 1).getKey();
+                page = snapshot.scan(Arrays.copyOf(last, last.length + 1), table.end(), PAGE);
+            }
+        }
+        return sum;
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,109 @@
+package io.balsa.peers.ranges;
+
+import io.balsa.bench.peers.balsa.BalsaSystem;
+import io.balsa.bench.peers.system.Bank;
+import io.balsa.bench.peers.system.PeerClient;
+import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.peers.system.StoreSystem;
+import io.balsa.client.ClientException;
+import io.balsa.ranges.RangeStatus;
+import io.balsa.ranges.RangeStore;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Balsa's transactional store. */
+public final class RangesSystem implements StoreSystem {
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
+
+    private final Bank bank = new Bank();
+
+    /** Called by the service loader. */
+    public RangesSystem() {}
+
+    @Override
+    public String name() {
+        return "ranges";
+    }
+
+    @Override
+    public String title() {
+        return "Balsa's range store";
+    }
+
+    @Override
+    public boolean supports(final StoreLoad.Kind kind) {
+        return kind.isYcsb() || kind == StoreLoad.Kind.TRANSFER || kind == StoreLoad.Kind.RESTART;
+    }
+
+    @Override
+    public List<String> nodeCommand(final PeerSetup setup, final int node) {
+        final String heap = RangesNode.quarterMegabytes(setup) + "m";
+        return setup.memoryMegabytes() == 0
+                ? setup.java(RangesNode.class, node)
+                : setup.java(RangesNode.class, node, "-Xms" + heap, "-Xmx" + heap);
+    }
+
+    @Override
+    public void fill(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
+        try (RangeStore store = open(setup)) {
+            await("the store to start", () -> answers(store));
+            final long startNs = System.nanoTime();
+            (load.kind() == StoreLoad.Kind.TRANSFER ? Table.accounts() : Table.records(valueBytes)).fill(store, load.keys());
+            final long splitBytes = RangesNode.settings(setup).splitBytes();
+            await("the ranges to split", () -> store.ranges().stream()
+                    .allMatch(range -> range.problem().isEmpty() && range.liveBytes() <= splitBytes));
+            System.err.println("filled: seconds=" + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + ", " + describe(store));
+        }
+    }
+
+    private static boolean answers(final RangeStore store) {
+        try {
+            return !store.ranges().isEmpty();
+        } catch (final ClientException e) {
+            System.err.println("no answer yet: " + e.getMessage());
+            return false;
+        }
+    }
+
+    private static void await(final String what, final BooleanSupplier isDone) {
+        final long startNs = System.nanoTime();
+        while (!isDone.getAsBoolean()) {
+            if (System.nanoTime() - startNs > PATIENCE_NS) {
+                throw new IllegalStateException("timed out waiting for " + what);
+            }
+            LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+
+    static String describe(final RangeStore store) {
+        final List<RangeStatus> ranges = store.ranges();
+        return "ranges=" + ranges.size() + ", liveBytes=" + ranges.stream().mapToLong(RangeStatus::liveBytes).sum()
+                + ", oldBytes=" + ranges.stream().mapToLong(RangeStatus::oldBytes).sum();
+    }
+
+    @Override
+    public PeerClient connect(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
+        final RangeStore store = open(setup);
+        return switch (load.kind()) {
+            case TRANSFER -> bank.client(load, new RangeAccounts(store));
+            case RESTART -> {
+                await("the store to start", () -> answers(store));
+                yield new EveryRangeClient(store);
+            }
+            default -> new YcsbClient(store, load, valueBytes);
+        };
+    }
+
+    @Override
+    public PeerClient connect(final PeerSetup setup, final int commandBytes) {
+        throw new UnsupportedOperationException("the range store takes no plain commands");
+    }
+
+    private static RangeStore open(final PeerSetup setup) {
+        return RangeStore.open(setup.addresses(BalsaSystem.CLIENT_PORT));
+    }
+}
