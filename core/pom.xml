@@ -247,7 +247,9 @@
           </additionalOptions>
           <sourceFileIncludes>
             <include>io/balsa/backup/ArchiveBackup.java</include>
+            <include>io/balsa/backup/GroupBackups.java</include>
             <include>io/balsa/backup/OfflineBackup.java</include>
+            <include>io/balsa/backup/PartialBackupException.java</include>
             <include>io/balsa/backup/ReplayedState.java</include>
             <include>io/balsa/client/BalsaClient.java</include>
             <include>io/balsa/client/ClientConfig.java</include>
@@ -260,6 +262,7 @@
             <include>io/balsa/client/GroupClient.java</include>
             <include>io/balsa/client/HostAdmin.java</include>
             <include>io/balsa/client/HostStatus.java</include>
+            <include>io/balsa/client/PlacementReport.java</include>
             <include>io/balsa/client/HostSurvey.java</include>
             <include>io/balsa/client/Impairment.java</include>
             <include>io/balsa/client/IndeterminateOutcomeException.java</include>

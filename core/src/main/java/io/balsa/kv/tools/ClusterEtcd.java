@@ -5,6 +5,7 @@ import io.balsa.disk.OwnerOnly;
 import io.balsa.node.Member;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.ClusterTls;
+import io.balsa.tools.PropertyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

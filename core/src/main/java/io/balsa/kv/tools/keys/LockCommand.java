@@ -6,6 +6,7 @@ import io.balsa.kv.KvClient;
 import io.balsa.kv.KvLock;
 import io.balsa.kv.KvRecord;
 import io.balsa.tools.ClusterException;
+import io.balsa.tools.RecordLine;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
