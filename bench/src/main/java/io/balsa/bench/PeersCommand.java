@@ -237,7 +237,7 @@ final class PeersCommand implements Callable<Integer> {
     private RangeOptions ranges;
 
     @Option(
- names = "--groups",
+            names = "--groups",
             paramLabel = "N",
             split = ",",
             description = "Compare hosts that have these numbers of Raft groups with a single node: under load, idle,"
@@ -290,7 +290,8 @@ final class PeersCommand implements Callable<Integer> {
                 delayed(loads()),
                 seconds,
                 starts(systems.size()),
-                warmupLimit, ranges.memoryMegabytes());
+                warmupLimit,
+                ranges.memoryMegabytes());
         final Path runs = output == null ? home.resolve("results").resolve("peers") : output;
         Files.createDirectories(runs);
         final Path data = dataDirectory != null ? dataDirectory : plan.durable() ? runs : MEMORY;
@@ -301,11 +302,7 @@ final class PeersCommand implements Callable<Integer> {
                 "--mode " + mode + ": the data would be " + (plan.durable() ? "in memory" : "on a disk") + ": folder="
                         + data + "; choose another directory with --data-dir");
         final Instant startedAt = Instant.now();
-        final PeersDirectory directory = PeersDirectory.create(
-                runs,
-                startedAt,
-                topic() + "-"
-                        + environment.commit7());
+        final PeersDirectory directory = PeersDirectory.create(runs, startedAt, topic() + "-" + environment.commit7());
         directory.write(environment);
         System.out.printf(
                 "%s, about %.0f minutes, results in %s%n",
@@ -386,7 +383,8 @@ final class PeersCommand implements Callable<Integer> {
         if (ranges.isChosen()) {
             return rangeLoads();
         }
-        Stream.of("--records", "--hot", "--memory").forEach(option -> check(!isGiven(option), option + ": also give --ranges"));
+        Stream.of("--records", "--hot", "--memory")
+                .forEach(option -> check(!isGiven(option), option + ": also give --ranges"));
         if (!groups.isEmpty()) {
             return groupLoads();
         }
@@ -442,7 +440,7 @@ final class PeersCommand implements Callable<Integer> {
             return givenStarts;
         }
         if (!groups.isEmpty() || ranges.isChosen()) {
- return 1;
+            return 1;
         }
         // Resting clusters keep their heaps of 1 GiB a process. Some systems also never shorten their logs.
         final long memoryGib =
@@ -519,9 +517,22 @@ final class PeersCommand implements Callable<Integer> {
     }
 
     private List<PeerLoad> rangeLoads() {
-        Stream.of("--mode", "--rates", "--failover", "--recovery", "--etcd-api", "--ycsb", "--groups", "--cases", "--base", "--clients", "--delay")
+        Stream.of(
+                        "--mode",
+                        "--rates",
+                        "--failover",
+                        "--recovery",
+                        "--etcd-api",
+                        "--ycsb",
+                        "--groups",
+                        "--cases",
+                        "--base",
+                        "--clients",
+                        "--delay")
                 .forEach(option -> check(!isGiven(option), "--ranges, " + option + ": give only one of them"));
-        check(bytes.size() == 1 && bytes.get(0) <= MOST_VALUE_BYTES, "--bytes: with --ranges, give only one size, at most " + MOST_VALUE_BYTES);
+        check(
+                bytes.size() == 1 && bytes.get(0) <= MOST_VALUE_BYTES,
+                "--bytes: with --ranges, give only one size, at most " + MOST_VALUE_BYTES);
         return ranges.loads(
                 isGiven("--outstanding") ? outstanding : List.of(),
                 outstanding.get(0),

@@ -29,8 +29,10 @@ final class RangeOptions {
 
     /** The other systems, and the loads that they take. */
     private static final Map<String, List<String>> PEERS = Map.of(
-            PeerModules.IGNITE, List.of(TRANSFERS, CONFLICTS),
-            PeerModules.ON_ROCKSDB.get(0), List.of("ycsb-a", "ycsb-b", "ycsb-c"));
+            PeerModules.IGNITE,
+            List.of(TRANSFERS, CONFLICTS),
+            PeerModules.ON_ROCKSDB.get(0),
+            List.of("ycsb-a", "ycsb-b", "ycsb-c"));
 
     private static final int ACCOUNT_BYTES = 16;
     private static final int TRANSFERS_OUTSTANDING = 64;
@@ -44,10 +46,11 @@ final class RangeOptions {
             names = "--ranges",
             paramLabel = "LOAD",
             split = ",",
-            description = "Measure the transactional store with these loads: ycsb-a to ycsb-f; transfers, among all accounts;"
-                    + " conflicts, which are transfers among the hot accounts; kill, of one node under transfers; restart, of all nodes."
-                    + " --with ignite compares transfers and conflicts; --with balsa-rocksdb compares ycsb-a to ycsb-c with one"
-                    + " group. --outstanding is 256 for YCSB and 64 for transfers; --bytes is 1000.")
+            description =
+                    "Measure the transactional store with these loads: ycsb-a to ycsb-f; transfers, among all accounts;"
+                            + " conflicts, which are transfers among the hot accounts; kill, of one node under transfers; restart, of all nodes."
+                            + " --with ignite compares transfers and conflicts; --with balsa-rocksdb compares ycsb-a to ycsb-c with one"
+                            + " group. --outstanding is 256 for YCSB and 64 for transfers; --bytes is 1000.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -68,8 +71,9 @@ final class RangeOptions {
             names = "--memory",
             paramLabel = "MB",
             defaultValue = "0",
-            description = "With --ranges: memory of each node, with its files in the page cache. Needs Linux and vmtouch."
-                    + " Default: no limit.")
+            description =
+                    "With --ranges: memory of each node, with its files in the page cache. Needs Linux and vmtouch."
+                            + " Default: no limit.")
     private int memoryMegabytes;
 
     boolean isChosen() {
@@ -82,12 +86,17 @@ final class RangeOptions {
 
     /** Checks the options, and returns the store and the other systems. */
     List<String> systems(final List<String> with) {
-        check(LOADS.containsAll(names), "--ranges: unknown load in " + names + "; there are " + String.join(", ", LOADS));
+        check(
+                LOADS.containsAll(names),
+                "--ranges: unknown load in " + names + "; there are " + String.join(", ", LOADS));
         check(
                 ON_ACCOUNTS.containsAll(names) || names.stream().noneMatch(ON_ACCOUNTS::contains),
-                "--ranges: " + String.join(", ", ON_ACCOUNTS) + " use smaller ranges than the other loads; give them in a run of their own");
+                "--ranges: " + String.join(", ", ON_ACCOUNTS)
+                        + " use smaller ranges than the other loads; give them in a run of their own");
         check(records >= 2, "--records must be 2 or more");
-        check(!names.contains(CONFLICTS) || (hot >= 2 && hot < records), "--hot: expected=at least 2, and fewer than --records");
+        check(
+                !names.contains(CONFLICTS) || (hot >= 2 && hot < records),
+                "--hot: expected=at least 2, and fewer than --records");
         if (memoryMegabytes != 0) {
             check(memoryMegabytes >= LEAST_MEGABYTES, "--memory: expected=" + LEAST_MEGABYTES + " or more");
             check(with.isEmpty(), "--memory, --with: give only one of them");
@@ -95,11 +104,15 @@ final class RangeOptions {
         }
         for (final String system : with) {
             final List<String> taken = PEERS.getOrDefault(system, List.of());
-            check(!taken.isEmpty(), "--with: no system for --ranges: name=" + system + "; there are "
-                    + String.join(", ", PEERS.keySet().stream().sorted().toList()));
+            check(
+                    !taken.isEmpty(),
+                    "--with: no system for --ranges: name=" + system + "; there are "
+                            + String.join(", ", PEERS.keySet().stream().sorted().toList()));
             check(taken.containsAll(names), "--with " + system + ": takes only --ranges " + String.join(",", taken));
         }
-        return Stream.concat(Stream.of(PeerModules.RANGES), with.stream()).distinct().toList();
+        return Stream.concat(Stream.of(PeerModules.RANGES), with.stream())
+                .distinct()
+                .toList();
     }
 
     /** @param outstanding empty for the defaults; only transfers take several values */
@@ -113,12 +126,14 @@ final class RangeOptions {
             switch (name) {
                 case TRANSFERS, CONFLICTS -> {
                     for (final int count : outstanding.isEmpty() ? List.of(TRANSFERS_OUTSTANDING) : outstanding) {
-                        loads.add(PeerLoad.onStore(transfers(name.equals(CONFLICTS) ? hot : records), count, ACCOUNT_BYTES));
+                        loads.add(PeerLoad.onStore(
+                                transfers(name.equals(CONFLICTS) ? hot : records), count, ACCOUNT_BYTES));
                     }
                 }
                 case KILL -> loads.add(PeerLoad.killInStore(transfers(records), KILL_RATE, ACCOUNT_BYTES));
                 default -> {
-                    final StoreLoad.Kind kind = StoreLoad.Kind.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+                    final StoreLoad.Kind kind =
+                            StoreLoad.Kind.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
                     loads.add(PeerLoad.onStore(new StoreLoad(kind, records, 0), ycsbOutstanding, valueBytes));
                 }
             }

@@ -46,7 +46,8 @@ public final class PeerModules {
     private static final String CLASS_PATH = "target/classpath.txt";
 
     /** Modules that are built together with an adapter. */
-    private static final List<String> NEEDED = List.of("consensus", "core", "etcd", "rocksdb", "ranges", "compare", "bench");
+    private static final List<String> NEEDED =
+            List.of("consensus", "core", "etcd", "rocksdb", "ranges", "compare", "bench");
 
     private static final String ERROR = "[ERROR]";
     private static final int TOLD_LINES = 3;
@@ -75,7 +76,8 @@ public final class PeerModules {
             try (Stream<Path> entries = Files.list(folder)) {
                 entries.filter(entry -> Files.isRegularFile(entry.resolve("pom.xml")))
                         .map(entry -> entry.getFileName().toString())
-                        .filter(name -> !ONLY_STORES.contains(name)).sorted()
+                        .filter(name -> !ONLY_STORES.contains(name))
+                        .sorted()
                         .forEach(names::add);
             }
         }

@@ -33,7 +33,8 @@ public record PeersPlan(
         List<PeerLoad> loads,
         double seconds,
         int starts,
-        double warmupLimitSeconds, int memoryMegabytes) {
+        double warmupLimitSeconds,
+        int memoryMegabytes) {
     /** Shortest length of the warm-up before the first measurement. On two cores, three JVMs need about three times as long. */
     private static final double FIRST_WARMUP_SECONDS = 20;
 

@@ -132,7 +132,9 @@ public record PeersRecord(
         return trials.stream()
                 .flatMap(trial -> Stream.concat(
                                 Stream.ofNullable(trial.failure()),
-                                trial.loads().stream().filter(load -> load.failure() != null).map(LoadFigures::words))
+                                trial.loads().stream()
+                                        .filter(load -> load.failure() != null)
+                                        .map(LoadFigures::words))
                         .map(failure -> "failed: " + trial.system() + ": " + failure))
                 .distinct()
                 .toList();

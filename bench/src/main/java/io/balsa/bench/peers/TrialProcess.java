@@ -50,7 +50,8 @@ final class TrialProcess implements TurnEngine.Participant {
         final Path planFile = Path.of(plan.output(), "trials", plan.key() + "-plan.json");
         log = planFile.resolveSibling(plan.key() + ".log");
         Json.write(planFile, plan);
-        final List<String> command = OwnedCommand.of(JvmCommand.of(classPath, Trial.class, List.of(planFile.toString())));
+        final List<String> command =
+                OwnedCommand.of(JvmCommand.of(classPath, Trial.class, List.of(planFile.toString())));
         process = new ProcessBuilder(plan.system().equals(PeerModules.IGNITE) ? NetworkNamespace.of(command) : command)
                 .redirectError(log.toFile())
                 .start();

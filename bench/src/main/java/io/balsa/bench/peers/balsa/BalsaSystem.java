@@ -14,6 +14,7 @@ public class BalsaSystem implements PeerSystem {
     static final int PEER_PORT = 0;
     /** The number of the client port of a node. */
     public static final int CLIENT_PORT = 1;
+
     static final int MONITORING_PORT = 2;
 
     /** The service loader calls this constructor. */

@@ -53,7 +53,10 @@ public final class Bank {
             final int from = random.nextInt(load.count());
             final int to = (from + 1 + random.nextInt(load.count() - 1)) % load.count();
             sent++;
-            answerAfter(tag, accounts.transfer(from, to, 1L + random.nextInt(LARGEST_AMOUNT)).thenRun(answered::incrementAndGet));
+            answerAfter(
+                    tag,
+                    accounts.transfer(from, to, 1L + random.nextInt(LARGEST_AMOUNT))
+                            .thenRun(answered::incrementAndGet));
             return true;
         }
 
@@ -63,8 +66,9 @@ public final class Bank {
             final Account sum = accounts.sum();
             final long balance = load.keys() * Account.OPENING.balance();
             if (sum.balance() != balance || sum.bookings() < least || sum.bookings() > 2 * sent) {
-                throw new IllegalStateException("the accounts are wrong: balances=%d, expected=%d, bookings=%d, expected=%d to %d"
-                        .formatted(sum.balance(), balance, sum.bookings(), least, 2 * sent));
+                throw new IllegalStateException(
+                        "the accounts are wrong: balances=%d, expected=%d, bookings=%d, expected=%d to %d"
+                                .formatted(sum.balance(), balance, sum.bookings(), least, 2 * sent));
             }
             System.err.println("the accounts are right: balances=" + balance + ", bookings=" + sum.bookings());
         }

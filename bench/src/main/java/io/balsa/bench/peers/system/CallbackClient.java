@@ -31,7 +31,8 @@ public abstract class CallbackClient implements PeerClient {
 
     /** Adds an answer when a future completes. The command has failed if the future has. */
     protected final void answerAfter(final long tag, final CompletableFuture<?> outcome) {
-        final var unused = outcome.whenComplete((result, error) -> onAnswer(tag, error == null ? null : error.toString()));
+        final var unused =
+                outcome.whenComplete((result, error) -> onAnswer(tag, error == null ? null : error.toString()));
     }
 
     @Override

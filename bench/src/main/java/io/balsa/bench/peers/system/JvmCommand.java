@@ -27,7 +27,8 @@ public final class JvmCommand {
     }
 
     /** Returns the command with further flags, which override the common ones. */
-    static List<String> of(final String classPath, final List<String> flags, final Class<?> main, final List<String> arguments) {
+    static List<String> of(
+            final String classPath, final List<String> flags, final Class<?> main, final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);

@@ -12,7 +12,13 @@ import java.util.stream.Stream;
 /** Runs a system that listens on all interfaces in a Linux network namespace of its own, which has only loopback. It needs no root. */
 public final class NetworkNamespace {
     private static final List<String> ENTER = List.of(
-            "unshare", "--map-root-user", "--net", "/bin/sh", "-c", "PATH=$PATH:/usr/sbin:/sbin ip link set lo up && exec \"$@\"", "sh");
+            "unshare",
+            "--map-root-user",
+            "--net",
+            "/bin/sh",
+            "-c",
+            "PATH=$PATH:/usr/sbin:/sbin ip link set lo up && exec \"$@\"",
+            "sh");
 
     private NetworkNamespace() {}
 
@@ -29,7 +35,9 @@ public final class NetworkNamespace {
     public static void checkAvailable() {
         String cause;
         try {
-            final Process probe = new ProcessBuilder(of(List.of("true"))).redirectErrorStream(true).start();
+            final Process probe = new ProcessBuilder(of(List.of("true")))
+                    .redirectErrorStream(true)
+                    .start();
             cause = new String(probe.getInputStream().readAllBytes(), UTF_8).strip();
             if (probe.onExit().join().exitValue() == 0) {
                 return;
@@ -37,8 +45,9 @@ public final class NetworkNamespace {
         } catch (final IOException e) {
             cause = e.getMessage();
         }
-        throw new IllegalStateException("the system listens on all interfaces, and no network namespace can be created for it: cause="
-                + cause + "; use Linux, install util-linux and iproute2, and allow user namespaces");
+        throw new IllegalStateException(
+                "the system listens on all interfaces, and no network namespace can be created for it: cause=" + cause
+                        + "; use Linux, install util-linux and iproute2, and allow user namespaces");
     }
 
     /**

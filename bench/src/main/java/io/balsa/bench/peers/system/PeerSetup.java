@@ -37,7 +37,9 @@ public record PeerSetup(
         Path buffers,
         int firstPort,
         int groups,
-        int machines, int memoryMegabytes, int accounts) {
+        int machines,
+        int memoryMegabytes,
+        int accounts) {
     /** The address of all nodes and clients. */
     public static final String HOST = "127.0.0.1";
 
@@ -132,7 +134,10 @@ public record PeerSetup(
                 folder.resolve(name),
                 buffers,
                 firstPort,
-                groups, machines, memoryMegabytes, accounts);
+                groups,
+                machines,
+                memoryMegabytes,
+                accounts);
     }
 
     /** Returns this setup with the groups and state machines of a contender. */
@@ -147,12 +152,26 @@ public record PeerSetup(
                 buffers,
                 firstPort,
                 contender.groups(),
-                contender.machines(), memoryMegabytes, accounts);
+                contender.machines(),
+                memoryMegabytes,
+                accounts);
     }
 
     /** Returns this setup with the sizes of a store. */
     public PeerSetup withSizes(final int megabytes, final int accountCount) {
-        return new PeerSetup(nodes, clients, durable, killsNodes, hasRelays, folder, buffers, firstPort, groups, machines, megabytes, accountCount);
+        return new PeerSetup(
+                nodes,
+                clients,
+                durable,
+                killsNodes,
+                hasRelays,
+                folder,
+                buffers,
+                firstPort,
+                groups,
+                machines,
+                megabytes,
+                accountCount);
     }
 
     /** Returns the number of groups that get commands, at least 1. */
@@ -173,7 +192,8 @@ public record PeerSetup(
      */
     public List<String> java(final Class<?> main, final int node, final String... flags) {
         return JvmCommand.of(
-                System.getProperty("java.class.path"), List.of(flags),
+                System.getProperty("java.class.path"),
+                List.of(flags),
                 main,
                 List.of(
                         Integer.toString(node),
@@ -186,7 +206,9 @@ public record PeerSetup(
                         buffers.toString(),
                         Integer.toString(firstPort),
                         Integer.toString(groups),
-                        Integer.toString(machines), Integer.toString(memoryMegabytes), Integer.toString(accounts)));
+                        Integer.toString(machines),
+                        Integer.toString(memoryMegabytes),
+                        Integer.toString(accounts)));
     }
 
     /**
@@ -203,6 +225,8 @@ public record PeerSetup(
                 Path.of(arguments[7]),
                 Integer.parseInt(arguments[8]),
                 Integer.parseInt(arguments[9]),
-                Integer.parseInt(arguments[10]), Integer.parseInt(arguments[11]), Integer.parseInt(arguments[12]));
+                Integer.parseInt(arguments[10]),
+                Integer.parseInt(arguments[11]),
+                Integer.parseInt(arguments[12]));
     }
 }

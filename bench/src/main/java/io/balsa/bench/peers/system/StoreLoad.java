@@ -77,7 +77,8 @@ public record StoreLoad(Kind kind, int keys, int count) {
             case RANGE -> "reads of " + (count == 1 ? "1 key" : Format.count(count) + " keys");
             case WATCH -> "puts with " + Format.count(count) + " watchers";
             case RECOVERY, RESTART -> Format.count(keys) + " keys";
-            case YCSB_A, YCSB_B, YCSB_C, YCSB_D, YCSB_E, YCSB_F -> kind.name().replace('_', ' ') + " on " + Format.count(keys) + " records";
+            case YCSB_A, YCSB_B, YCSB_C, YCSB_D, YCSB_E, YCSB_F ->
+                kind.name().replace('_', ' ') + " on " + Format.count(keys) + " records";
             case TRANSFER -> "transfers among " + Format.count(count) + " accounts";
             case KUBERNETES -> "a load like Kubernetes'";
         };

@@ -107,7 +107,8 @@ public record LoadFigures(
             return "%s: every group has answered after %,.0f ms".formatted(load.words(), latency.maxNs() / 1e6);
         }
         if (load.killsLeader() && load.store() != null && latency != null) {
-            return "node killed, longest latency %,.0f ms%s".formatted(latency.maxNs() / 1e6, failure == null ? "" : "; " + failure);
+            return "node killed, longest latency %,.0f ms%s"
+                    .formatted(latency.maxNs() / 1e6, failure == null ? "" : "; " + failure);
         }
         if (load.kills()) {
             return latency == null

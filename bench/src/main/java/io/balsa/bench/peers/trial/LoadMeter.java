@@ -82,7 +82,8 @@ final class LoadMeter {
     }
 
     /** @param fault runs when the measured part begins */
-    LoadFigures measure(final PeerLoad load, final int round, final Runnable fault) throws IOException, InterruptedException {
+    LoadFigures measure(final PeerLoad load, final int round, final Runnable fault)
+            throws IOException, InterruptedException {
         final LoadWindow window = window(plan.warmupSeconds(), plan.seconds());
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         final List<Pacer> pacers = new ArrayList<>();

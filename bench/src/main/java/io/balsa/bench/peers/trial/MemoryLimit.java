@@ -78,10 +78,12 @@ public final class MemoryLimit {
             final long pid = pids.get(node);
             final long ownBytes = NodeProcesses.counter(pid, "status", "RssAnon") << 10;
             if (ownBytes > limitBytes) {
-                failure = "a node needs more memory than it has: node=%d, megabytes=%d; raise --memory".formatted(node, ownBytes >> 20);
+                failure = "a node needs more memory than it has: node=%d, megabytes=%d; raise --memory"
+                        .formatted(node, ownBytes >> 20);
             }
             final long roomBytes = limitBytes - (NodeProcesses.counter(pid, "status", "VmRSS") << 10);
-            final long movedBytes = NodeProcesses.counter(pid, "io", "read_bytes") + NodeProcesses.counter(pid, "io", "write_bytes");
+            final long movedBytes =
+                    NodeProcesses.counter(pid, "io", "read_bytes") + NodeProcesses.counter(pid, "io", "write_bytes");
             if (movedBytes - evictedAtBytes.getOrDefault(pid, 0L) > Math.max(LEAST_EVICTED_BYTES, roomBytes)) {
                 evictedAtBytes.put(pid, movedBytes);
                 try {

@@ -85,7 +85,9 @@ public record PeerLoad(
 
     /** Returns whether the same clients send both loads. */
     public boolean sharesClients(final PeerLoad other) {
-        return commandBytes == other.commandBytes && killsLeader == other.killsLeader && Objects.equals(store, other.store);
+        return commandBytes == other.commandBytes
+                && killsLeader == other.killsLeader
+                && Objects.equals(store, other.store);
     }
 
     /**
@@ -105,7 +107,8 @@ public record PeerLoad(
             return groupCase.name().toLowerCase(Locale.ROOT);
         }
         if (store != null) {
-            return store.key() + (isOn(StoreLoad.Kind.TRANSFER) ? (killsLeader ? "-kill" : "-closed-" + outstanding) : "");
+            return store.key()
+                    + (isOn(StoreLoad.Kind.TRANSFER) ? (killsLeader ? "-kill" : "-closed-" + outstanding) : "");
         }
         if (logMegabytes > 0) {
             return "recovery-" + logMegabytes + "mb-" + commandBytes + "b";
@@ -139,7 +142,8 @@ public record PeerLoad(
     }
 
     private String loopWords() {
-        return hasRate() ? String.format(Locale.ROOT, "%,d/s", ratePerSecond)
+        return hasRate()
+                ? String.format(Locale.ROOT, "%,d/s", ratePerSecond)
                 : String.format(Locale.ROOT, "%,d outstanding", outstanding);
     }
 
@@ -150,7 +154,8 @@ public record PeerLoad(
                 || groupCase == GroupCase.CREATE
                 || groupCase == GroupCase.RESTART
                 || logMegabytes > 0
-                || isOn(StoreLoad.Kind.RECOVERY) || isOn(StoreLoad.Kind.RESTART);
+                || isOn(StoreLoad.Kind.RECOVERY)
+                || isOn(StoreLoad.Kind.RESTART);
     }
 
     /** Returns whether the latency of each command is recorded. */

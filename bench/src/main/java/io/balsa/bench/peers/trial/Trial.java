@@ -19,9 +19,9 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.Locale;
 import java.util.ServiceLoader;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,8 +87,10 @@ public final class Trial {
                         plan.loads().stream().anyMatch(load -> load.delayMs() > 0),
                         Path.of(plan.folder()),
                         Path.of(plan.buffers()))
-.withGroups(Contender.of(plan.system()))
-.withSizes(plan.memoryMegabytes(), store != null && store.kind() == StoreLoad.Kind.TRANSFER ? store.keys() : 0);
+                .withGroups(Contender.of(plan.system()))
+                .withSizes(
+                        plan.memoryMegabytes(),
+                        store != null && store.kind() == StoreLoad.Kind.TRANSFER ? store.keys() : 0);
         links = new NodeLinks(setup);
         memory = new MemoryLimit(setup, nodes);
         newHosts = new NewHosts(system, setup.in("new"), nodes, plan);
@@ -159,7 +161,9 @@ public final class Trial {
         nodes.start(system, cluster, logs, plan.key());
         final Set<Boolean> filled = new HashSet<>();
         for (final PeerLoad load : loads) {
-            if (system instanceof StoreSystem store && load.store() != null && filled.add(load.isOn(StoreLoad.Kind.TRANSFER))) {
+            if (system instanceof StoreSystem store
+                    && load.store() != null
+                    && filled.add(load.isOn(StoreLoad.Kind.TRANSFER))) {
                 store.fill(cluster, load.store(), load.commandBytes());
             }
         }

@@ -100,8 +100,11 @@ public final class HeadlineTable {
                 + (hasRelays ? " nodes behind relays, " : " nodes, ")
                 + (plan.clients() == 1 ? "" : plan.clients() + " clients, ")
                 + (plan.durable() ? "synced to disk" : "in memory")
-                + (plan.memoryMegabytes() == 0 ? "" : ", " + Format.count(plan.memoryMegabytes()) + " MiB of memory each")
-                + (sizes.size() == 1 ? (plan.loads().get(0).store() == null ? ", commands of " : ", values of ") + sizes.get(0)
+                + (plan.memoryMegabytes() == 0
+                        ? ""
+                        : ", " + Format.count(plan.memoryMegabytes()) + " MiB of memory each")
+                + (sizes.size() == 1
+                        ? (plan.loads().get(0).store() == null ? ", commands of " : ", values of ") + sizes.get(0)
                                 + " bytes"
                         : "");
     }

@@ -47,10 +47,10 @@ enum PeerMeasure {
             return load.kills() ? List.of(EVERY_GROUP) : load.hasRate() ? List.of(P99) : List.of(IDLE_SHARE, MEMORY);
         }
         if (load.store() != null && load.killsLeader()) {
- return List.of(OUTAGE);
-}
+            return List.of(OUTAGE);
+        }
         if (load.store() != null) {
- return load.kills() ? List.of(RECOVERY, MEMORY) : List.of(RATE, P99, PROCESSOR);
+            return load.kills() ? List.of(RECOVERY, MEMORY) : List.of(RATE, P99, PROCESSOR);
         }
         if (load.kills()) {
             return List.of(load.killsLeader() ? FAILOVER : RECOVERY);
@@ -82,7 +82,7 @@ enum PeerMeasure {
             case RATE -> figures.commandsPerSecond();
             case MEDIAN, FAILOVER, RECOVERY, EVERY_GROUP -> latency.p50Ns();
             case P99 -> latency.p99Ns();
- case OUTAGE -> latency.maxNs();
+            case OUTAGE -> latency.maxNs();
             case PROCESSOR -> figures.nodeMicrosPerCommand() * NS_PER_US;
             case COLLECTION -> {
                 final CollectionCourse course = figures.collection();

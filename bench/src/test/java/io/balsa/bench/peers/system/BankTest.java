@@ -15,12 +15,14 @@ class BankTest {
 
     @Test
     void shouldAcceptTransfersThatAreBookedOnce() {
-        assertThatCode(afterOneTransfer(sum -> sum.book(-1).book(1), true)::check).doesNotThrowAnyException();
+        assertThatCode(afterOneTransfer(sum -> sum.book(-1).book(1), true)::check)
+                .doesNotThrowAnyException();
     }
 
     @Test
     void shouldAcceptBothOutcomesOfAnUnansweredTransfer() {
-        assertThatCode(afterOneTransfer(sum -> sum.book(-1).book(1), false)::check).doesNotThrowAnyException();
+        assertThatCode(afterOneTransfer(sum -> sum.book(-1).book(1), false)::check)
+                .doesNotThrowAnyException();
         assertThatCode(afterOneTransfer(sum -> sum, false)::check).doesNotThrowAnyException();
     }
 

@@ -16,7 +16,8 @@ class NetworkNamespaceTest {
         assumeThatCode(NetworkNamespace::checkAvailable).doesNotThrowAnyException();
         final Path network = Path.of("/proc/self/ns/net");
 
-        final Process process = new ProcessBuilder(NetworkNamespace.of(List.of("readlink", network.toString()))).start();
+        final Process process =
+                new ProcessBuilder(NetworkNamespace.of(List.of("readlink", network.toString()))).start();
 
         assertThat(new String(process.getInputStream().readAllBytes(), UTF_8).strip())
                 .startsWith("net:")

@@ -40,9 +40,11 @@ final class IgniteAccounts implements Bank.Accounts {
             links.put(IgniteNode.name(node), new TransferLink(setup.port(node, IgniteNode.TRANSFER_PORT)));
         }
         final PartitionManager partitions = table.partitionManager();
-        final Map<Partition, ClusterNode> primaries = partitions.primaryReplicasAsync().join();
+        final Map<Partition, ClusterNode> primaries =
+                partitions.primaryReplicasAsync().join();
         owners = IntStream.range(0, count)
-                .mapToObj(id -> Objects.requireNonNull(primaries.get(partitions.partitionAsync(Rows.key(id)).join())))
+                .mapToObj(id -> Objects.requireNonNull(
+                        primaries.get(partitions.partitionAsync(Rows.key(id)).join())))
                 .map(node -> Objects.requireNonNull(links.get(node.name())))
                 .toList();
     }
@@ -60,10 +62,13 @@ final class IgniteAccounts implements Bank.Accounts {
 
     @Override
     public Account sum() {
-        new CompletableFuture<Boolean>().completeOnTimeout(true, STALE_MS, TimeUnit.MILLISECONDS).join();
+        new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, STALE_MS, TimeUnit.MILLISECONDS)
+                .join();
         final Transaction tx = client.transactions().begin(new TransactionOptions().readOnly(true));
         final Account sum = batches(owners.size())
-                .flatMap(batch -> table.recordView().getAll(tx, batch.mapToObj(Rows::key).toList()).stream())
+                .flatMap(batch ->
+                        table.recordView().getAll(tx, batch.mapToObj(Rows::key).toList()).stream())
                 .filter(Objects::nonNull)
                 .map(Rows::account)
                 .reduce(new Account(0, 0), Account::plus);

@@ -53,7 +53,8 @@ final class IgniteNode {
             initialize(server, setup);
         }
         server.waitForInitAsync().join();
-        try (ServerSocket listener = new ServerSocket(setup.port(node, TRANSFER_PORT), 0, InetAddress.getByName(PeerSetup.HOST))) {
+        try (ServerSocket listener =
+                new ServerSocket(setup.port(node, TRANSFER_PORT), 0, InetAddress.getByName(PeerSetup.HOST))) {
             while (true) {
                 new Thread(new TransferServer(server.api(), listener.accept())::serve, "transfers").start();
             }
@@ -64,7 +65,9 @@ final class IgniteNode {
     private static void initialize(final IgniteServer server, final PeerSetup setup) {
         final InitParameters cluster = InitParameters.builder()
                 .clusterName("bench")
-                .metaStorageNodeNames(IntStream.range(0, setup.nodes()).mapToObj(IgniteNode::name).toList())
+                .metaStorageNodeNames(IntStream.range(0, setup.nodes())
+                        .mapToObj(IgniteNode::name)
+                        .toList())
                 .build();
         IgniteSystem.retry(() -> {
             server.initCluster(cluster);

@@ -30,8 +30,15 @@ public final class IgniteSystem implements StoreSystem {
 
     /** The packages that Ignite's own start script opens, beside those of all systems. */
     private static final List<String> OPENED = List.of(
-            "java.io", "java.lang", "java.lang.invoke", "java.lang.reflect", "java.math", "java.time", "java.util",
-            "jdk.internal.access", "sun.security.x509");
+            "java.io",
+            "java.lang",
+            "java.lang.invoke",
+            "java.lang.reflect",
+            "java.math",
+            "java.time",
+            "java.util",
+            "jdk.internal.access",
+            "sun.security.x509");
 
     private final Bank bank = new Bank();
 
@@ -75,7 +82,9 @@ public final class IgniteSystem implements StoreSystem {
             });
             final RecordView<Tuple> table = client.tables().table(Rows.TABLE).recordView();
             IgniteAccounts.batches(load.keys())
-                    .forEach(batch -> table.upsertAll(null, batch.mapToObj(id -> Rows.row(id, Account.OPENING)).toList()));
+                    .forEach(batch -> table.upsertAll(
+                            null,
+                            batch.mapToObj(id -> Rows.row(id, Account.OPENING)).toList()));
         }
     }
 
@@ -90,14 +99,17 @@ public final class IgniteSystem implements StoreSystem {
     }
 
     private static IgniteClient open(final PeerSetup setup) {
-        return IgniteClient.builder().addresses(setup.addresses(IgniteNode.CLIENT_PORT).split(",", -1)).build();
+        return IgniteClient.builder()
+                .addresses(setup.addresses(IgniteNode.CLIENT_PORT).split(",", -1))
+                .build();
     }
 
     private static void awaitCount(final String what, final int expected, final LongSupplier count) {
         retry(() -> {
             final long found = count.getAsLong();
             if (found != expected) {
-                throw new IllegalStateException("some " + what + " are missing: found=" + found + ", expected=" + expected);
+                throw new IllegalStateException(
+                        "some " + what + " are missing: found=" + found + ", expected=" + expected);
             }
             return found;
         });

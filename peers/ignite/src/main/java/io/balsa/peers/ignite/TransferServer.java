@@ -50,8 +50,8 @@ final class TransferServer {
                 final int from = in.readInt();
                 final int to = in.readInt();
                 final long amount = in.readLong();
-                final var unused = run(tx -> transfer(tx, from, to, amount), 0)
-                        .whenComplete((done, error) -> answer(id, error));
+                final var unused =
+                        run(tx -> transfer(tx, from, to, amount), 0).whenComplete((done, error) -> answer(id, error));
             }
         } catch (final IOException e) {
             System.err.println("the client has left: " + e);
@@ -61,7 +61,8 @@ final class TransferServer {
     /** One step follows the other. If a step meets a lock while another is under way, Ignite 3.1.0 may never release that one's lock. */
     private CompletableFuture<Void> transfer(final Transaction tx, final int from, final int to, final long amount) {
         return table.getAsync(tx, Rows.key(from)).thenCompose(source -> table.getAsync(tx, Rows.key(to))
-                .thenCompose(target -> book(tx, from, source, -amount).thenCompose(booked -> book(tx, to, target, amount))));
+                .thenCompose(
+                        target -> book(tx, from, source, -amount).thenCompose(booked -> book(tx, to, target, amount))));
     }
 
     private CompletableFuture<Void> book(final Transaction tx, final int id, final Tuple row, final long amount) {
@@ -73,9 +74,10 @@ final class TransferServer {
         return ignite.transactions().beginAsync().thenCompose(tx -> work.apply(tx)
                 .handle((done, error) -> error == null
                         ? tx.commitAsync()
-                        : tx.rollbackAsync().thenCompose(undone -> retries == MOST_RETRIES
-                                ? CompletableFuture.<Void>failedFuture(error)
-                                : pause(retries).thenCompose(over -> run(work, retries + 1))))
+                        : tx.rollbackAsync()
+                                .thenCompose(undone -> retries == MOST_RETRIES
+                                        ? CompletableFuture.<Void>failedFuture(error)
+                                        : pause(retries).thenCompose(over -> run(work, retries + 1))))
                 .thenCompose(outcome -> outcome));
     }
 

@@ -55,7 +55,9 @@ abstract class RocksSystem implements StoreSystem {
 
     @Override
     public final PeerClient connect(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
-        return open(setup, new YcsbRequests(load.keys(), YcsbMix.firstPercent(load.kind().letter()), valueBytes));
+        return open(
+                setup,
+                new YcsbRequests(load.keys(), YcsbMix.firstPercent(load.kind().letter()), valueBytes));
     }
 
     @Override

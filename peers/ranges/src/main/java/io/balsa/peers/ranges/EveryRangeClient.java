@@ -17,12 +17,16 @@ final class EveryRangeClient extends CallbackClient {
 
     @Override
     public boolean offer(final long tag) {
-        final CompletableFuture<?>[] reads =
-                store.ranges().stream().map(range -> store.getAsync(range.from())).toArray(CompletableFuture<?>[]::new);
-        answerAfter(tag, CompletableFuture.allOf(reads).thenCompose(read -> store.runAsync(tx -> {
-            tx.put(KEY, KEY);
-            return CompletableFuture.completedFuture(true);
-        })));
+        final CompletableFuture<?>[] reads = store.ranges().stream()
+                .map(range -> store.getAsync(range.from()))
+                .toArray(CompletableFuture<?>[]::new);
+        answerAfter(
+                tag,
+                CompletableFuture.allOf(reads)
+                        .thenCompose(read -> store.runAsync(tx -> {
+                            tx.put(KEY, KEY);
+                            return CompletableFuture.completedFuture(true);
+                        })));
         return true;
     }
 

@@ -27,7 +27,10 @@ final class RangeAccounts implements Bank.Accounts {
     }
 
     static byte[] encode(final Account account) {
-        return ByteBuffer.allocate(2 * Long.BYTES).putLong(account.balance()).putLong(account.bookings()).array();
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(account.balance())
+                .putLong(account.bookings())
+                .array();
     }
 
     private static Account decode(final byte[] value) {
@@ -46,7 +49,10 @@ final class RangeAccounts implements Bank.Accounts {
 
     private static CompletableFuture<Void> book(final Transaction tx, final byte[] key, final long amount) {
         return tx.getAsync(key)
-                .thenAccept(value -> tx.put(key, encode(decode(Objects.requireNonNull(value, "an account is missing")).book(amount))));
+                .thenAccept(value -> tx.put(
+                        key,
+                        encode(decode(Objects.requireNonNull(value, "an account is missing"))
+                                .book(amount))));
     }
 
     @Override

@@ -17,8 +17,8 @@ final class RangesNode {
 
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         final PeerSetup setup = PeerSetup.parse(arguments);
-        final RangeServer server =
-                RangeServer.launch(BalsaNode.member(setup, Integer.parseInt(arguments[0])).build(), settings(setup));
+        final RangeServer server = RangeServer.launch(
+                BalsaNode.member(setup, Integer.parseInt(arguments[0])).build(), settings(setup));
         server.host().awaitStop();
         System.err.println("stopped: " + server.host().failure());
         System.exit(1);

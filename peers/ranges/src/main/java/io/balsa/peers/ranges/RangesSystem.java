@@ -52,11 +52,13 @@ public final class RangesSystem implements StoreSystem {
         try (RangeStore store = open(setup)) {
             await("the store to start", () -> answers(store));
             final long startNs = System.nanoTime();
-            (load.kind() == StoreLoad.Kind.TRANSFER ? Table.accounts() : Table.records(valueBytes)).fill(store, load.keys());
+            (load.kind() == StoreLoad.Kind.TRANSFER ? Table.accounts() : Table.records(valueBytes))
+                    .fill(store, load.keys());
             final long splitBytes = RangesNode.settings(setup).splitBytes();
             await("the ranges to split", () -> store.ranges().stream()
                     .allMatch(range -> range.problem().isEmpty() && range.liveBytes() <= splitBytes));
-            System.err.println("filled: seconds=" + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + ", " + describe(store));
+            System.err.println("filled: seconds=" + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + ", "
+                    + describe(store));
         }
     }
 
@@ -81,8 +83,9 @@ public final class RangesSystem implements StoreSystem {
 
     static String describe(final RangeStore store) {
         final List<RangeStatus> ranges = store.ranges();
-        return "ranges=" + ranges.size() + ", liveBytes=" + ranges.stream().mapToLong(RangeStatus::liveBytes).sum()
-                + ", oldBytes=" + ranges.stream().mapToLong(RangeStatus::oldBytes).sum();
+        return "ranges=" + ranges.size() + ", liveBytes="
+                + ranges.stream().mapToLong(RangeStatus::liveBytes).sum() + ", oldBytes="
+                + ranges.stream().mapToLong(RangeStatus::oldBytes).sum();
     }
 
     @Override

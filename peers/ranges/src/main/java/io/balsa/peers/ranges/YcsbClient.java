@@ -43,13 +43,15 @@ final class YcsbClient extends CallbackClient {
             case READ -> store.getAsync(key).thenAccept(value -> checkValue(record, value));
             case UPDATE -> store.runAsync(tx -> put(tx, key, record));
             case INSERT -> store.runAsync(tx -> put(tx, key, record)).thenRun(() -> inserted.add(record));
-            case READ_MODIFY_WRITE -> store.runAsync(tx -> tx.getAsync(key)
-                    .thenAccept(value -> checkValue(record, value))
-                    .thenCompose(checked -> put(tx, key, record)));
+            case READ_MODIFY_WRITE ->
+                store.runAsync(tx -> tx.getAsync(key)
+                        .thenAccept(value -> checkValue(record, value))
+                        .thenCompose(checked -> put(tx, key, record)));
             case SCAN -> {
                 final int length = YcsbMix.scanLength(random);
                 yield store.runAsync(tx -> tx.scanAsync(key, table.end(), length))
-                        .thenAccept(rows -> checkValue(record, rows.isEmpty() ? null : rows.get(0).getValue()));
+                        .thenAccept(rows -> checkValue(
+                                record, rows.isEmpty() ? null : rows.get(0).getValue()));
             }
         };
     }
