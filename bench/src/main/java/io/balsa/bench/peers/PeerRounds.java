@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -166,14 +167,17 @@ public final class PeerRounds implements AutoCloseable {
             return;
         }
         progress.phase("warm up until compiler and rate have settled", turns.size() * plan.warmupSeconds(group));
-        turns.settle(use -> plan.warmup(group, use), false, (arm, seconds) -> arm.warmUp(group, seconds))
+        // A slice of the warm-up ends with its last answer, which takes seconds under many conflicts.
+        final long endNs = System.nanoTime() + Math.round(turns.size() * plan.warmupLimitSeconds(group) * 1e9);
+        final BooleanSupplier isLate = () -> plan.hasRanges() && System.nanoTime() > endNs;
+        turns.settle(use -> plan.warmup(group, use).until(isLate), false, (arm, seconds) -> arm.warmUp(group, seconds))
                 .forEach((system, warmup) -> {
                     // Keep the first warm-up, which began with cold code, or a later one that did not settle.
                     if (latest(system).warmup == null || warmup.remark() != null) {
                         latest(system).warmup = warmup;
                     }
                     progress.result(system + ": "
-                            + warmup.describe().replace(BenchSetting.WARMUP_LIMIT_SECONDS.key(), "--warmup-limit"));
+                            + warmup.describe().replace(BenchSetting.WARMUP_LIMIT_SECONDS.key(), "--warmup-limit").replace("--minutes", "--warmup-limit"));
                 });
     }
 

@@ -38,6 +38,9 @@ public record PeersPlan(
     /** Shortest length of the warm-up before the first measurement. On two cores, three JVMs need about three times as long. */
     private static final double FIRST_WARMUP_SECONDS = 20;
 
+    /** The loads of the transactional store share nearly all their code, so a long first warm-up need not be repeated. */
+    private static final double LATER_RANGES_WARMUP_SECONDS = 45;
+
     private static final double LEAD_SECONDS = 1.5;
 
     /** Seconds to start a cluster, elect a leader and end a trial. */
@@ -120,7 +123,15 @@ public record PeersPlan(
     /** Starts the warm-up of a group. After the first group, most code is already compiled. */
     Warmup warmup(final List<PeerLoad> group, final ProcessUse before) {
         final double share = group.contains(loads.get(0)) ? 1 : 0.5;
-        return new Warmup(share * FIRST_WARMUP_SECONDS, share * warmupLimitSeconds, before);
+        return new Warmup(share * FIRST_WARMUP_SECONDS, warmupLimitSeconds(group), before);
+    }
+
+    /** Returns the longest warm-up of a group. */
+    double warmupLimitSeconds(final List<PeerLoad> group) {
+        if (group.contains(loads.get(0))) {
+            return warmupLimitSeconds;
+        }
+        return hasRanges() ? Math.min(LATER_RANGES_WARMUP_SECONDS, warmupLimitSeconds / 2) : warmupLimitSeconds / 2;
     }
 
     /** Returns the expected length of one system's warm-up; 0 for a recovery, which measures new processes. */

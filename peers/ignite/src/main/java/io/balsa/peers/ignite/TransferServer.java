@@ -58,7 +58,7 @@ final class TransferServer {
         }
     }
 
-    /** One step follows the other. If a step meets a lock while another is under way, Ignite 3.1.0 may never release that one's lock. */
+    /** One step follows the other, so that none is under way when a conflict aborts the transaction. */
     private CompletableFuture<Void> transfer(final Transaction tx, final int from, final int to, final long amount) {
         return table.getAsync(tx, Rows.key(from)).thenCompose(source -> table.getAsync(tx, Rows.key(to))
                 .thenCompose(
