@@ -5,6 +5,7 @@ import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.ranges.RangeStore;
+import io.balsa.ranges.Texts;
 import io.balsa.simulation.safety.LinearizabilityChecker;
 import io.balsa.simulation.safety.Operation;
 import io.balsa.testing.Ports;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
@@ -25,6 +27,8 @@ import org.agrona.IoUtil;
 public final class Tour implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
     private static final int KEYS_PER_RANGE = 200;
+    /** So many notes fill a range, however fast the clients write. */
+    private static final int NOTE_BYTES = 80;
 
     private final Path folder;
     private final LocalCluster cluster;
@@ -54,7 +58,7 @@ public final class Tour implements AutoCloseable {
         command(
                 "start",
                 "--base-port=" + Ports.free(),
-                "--set=ranges.split.bytes=16384",
+                "--set=ranges.split.bytes=" + KEYS_PER_RANGE * NOTE_BYTES,
                 "--set=ranges.memory.bytes=67108864",
                 "--set=segment.bytes=4194304",
                 "--set=placement.replace.ms=30000");
@@ -65,6 +69,11 @@ public final class Tour implements AutoCloseable {
         try (RangeStore store = RangeStore.open(config);
                 Callers callers = new Callers(store, KEYS_PER_RANGE * rangeCount)) {
             System.out.println("2. Clients run transactions, and the ranges split");
+            store.run(tx -> {
+                IntStream.range(0, KEYS_PER_RANGE * rangeCount)
+                        .forEach(key -> tx.put(Texts.bytes("key-" + key + "/note"), new byte[NOTE_BYTES]));
+                return true;
+            });
             await(survey -> survey.groups().size() > rangeCount);
 
             System.out.println("3. Host 4 joins, and gets its share");
@@ -74,7 +83,7 @@ public final class Tour implements AutoCloseable {
             System.out.println("4. Host 1 is killed");
             cluster.process(1).kill();
             final int answeredBefore = callers.answeredCount();
-            await(survey -> callers.answeredCount() >= answeredBefore + KEYS_PER_RANGE * rangeCount);
+            await(survey -> callers.answeredCount() >= answeredBefore + 50 * rangeCount);
 
             System.out.println("5. Host 1 starts again, and the store is saved under load");
             command("start");
