@@ -33,7 +33,7 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
     private static final int NEWCOMER_EVERY = 6;
 
     /** What a host shares among its groups, and the factory that uses it. */
-    record Process(AutoCloseable shared, IntFunction<? extends StateMachine> machines) {}
+    record HostParts(AutoCloseable shared, IntFunction<? extends StateMachine> machines) {}
 
     /** @param key position in {@link #keys} */
     record Request<C>(int key, C command, boolean isSplit) {}
@@ -43,7 +43,7 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
     /** Has the problem, the model and the folders of all groups. */
     final Replicas<C, Q, R> all;
 
-    private final Simulated.Opener<Process> hosts;
+    private final Simulated.Opener<HostParts> hosts;
     private final Map<Integer, KeyGroup<C, Q, R>> groups = new TreeMap<>();
     private final Map<Integer, List<AutoCloseable>> openByHost = new TreeMap<>();
     private final List<Request<C>> requests = new ArrayList<>();
@@ -55,7 +55,7 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
     GroupTrial(
             final Service<C, Q, R> service,
             final Sharding<K, C, Q, R> sharding,
-            final Simulated.Opener<Process> hosts,
+            final Simulated.Opener<HostParts> hosts,
             final long seed) {
         this.sharding = sharding;
         this.hosts = hosts;
@@ -74,7 +74,7 @@ final class GroupTrial<K, C, Q, R> implements GroupService, AutoCloseable {
     public IntFunction<StateMachine> onHostStart(final int hostId, final Disk disk) {
         final List<AutoCloseable> open = new ArrayList<>();
         CloseHelper.closeAll(openByHost.put(hostId, open));
-        final Process process;
+        final HostParts process;
         try {
             process = hosts.open(Files.createDirectories(all.folders().resolve("host-" + hostId)));
         } catch (final Exception e) {

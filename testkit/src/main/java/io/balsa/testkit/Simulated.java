@@ -153,9 +153,9 @@ public final class Simulated<C, Q, R> {
             throw new IllegalArgumentException(
                     "the test needs keys, each in a first group with an id from 0: keys=" + keys);
         }
-        final Opener<GroupTrial.Process> processes = folder -> {
+        final Opener<GroupTrial.HostParts> processes = folder -> {
             final S opened = shared.open(folder);
-            return new GroupTrial.Process(opened, groupId -> machines.apply(opened, groupId));
+            return new GroupTrial.HostParts(opened, groupId -> machines.apply(opened, groupId));
         };
         final Function<Random, K> anyKey = random -> keys.get(random.nextInt(keys.size()));
         final Service<C, Q, R> service = new Service<>(
