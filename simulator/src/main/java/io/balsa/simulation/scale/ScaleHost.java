@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class ScaleHost {
     static final long CYCLE_NS = 100_000;
 
-    /** The command that stops each replica of its group. */
-    static final byte[] POISON = {1};
-
     private static final long SYNC_NS = 1_000_000;
 
     private final SimScheduler scheduler;

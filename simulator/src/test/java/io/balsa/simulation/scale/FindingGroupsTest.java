@@ -10,6 +10,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.RaftHost;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Thorough;
+import io.balsa.typed.Codec;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ class FindingGroupsTest {
         start(12);
         cluster.create(7);
         cluster.awaitCalls();
-        cluster.submit(1, ScaleHost.POISON);
+        cluster.submit(1, Codec.STRING.encode(NoState.POISON));
         assertThatThrownBy(cluster::awaitCalls).hasCauseInstanceOf(IndeterminateOutcomeException.class);
 
         assertThatThrownBy(() -> command(1)).hasCauseInstanceOf(NoLeaderException.class);
