@@ -129,7 +129,7 @@ final class Journal {
                 """
                 succeeded calls   %d; the longest that wrote took %.1f s
                 failed calls      %s
-                unknown outcomes  %d in clients that lived
+                unknown outcomes  %d in clients that lived; only a fault of several hosts may cause one
                 killed calls      %d, of which %d had begun to commit
                 longest stall     %.1f s without a commit, through a single fault""",
                 succeeded,

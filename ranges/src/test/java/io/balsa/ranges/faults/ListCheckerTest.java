@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ListCheckerTest {
     static List<ListCall> history(final String text) {
         final List<ListCall> calls = new ArrayList<>();
-        for (final String call : text.split(";")) {
+        for (final String call : text.split(";", -1)) {
             final String[] words = call.strip().split(" ", 4);
             calls.add(new ListCall(
                     calls.size(),
@@ -92,7 +92,7 @@ class ListCheckerTest {
                         .matcher(found.text())
                         .results()
                         .map(edge -> edge.group(1)))
-                .containsExactlyInAnyOrder(edges.split(" "));
+                .containsExactlyInAnyOrder(edges.split(" ", -1));
     }
 
     @Test

@@ -21,12 +21,14 @@ record ListStep(int key, boolean isAppend, List<Long> elements) {
                 false,
                 stored == null || stored.isEmpty()
                         ? List.of()
-                        : Arrays.stream(stored.split(",")).map(Long::valueOf).toList());
+                        : Arrays.stream(stored.split(",", -1))
+                                .map(Long::valueOf)
+                                .toList());
     }
 
     /** Parses steps that are separated by spaces. */
     static List<ListStep> parse(final String text) {
-        return Arrays.stream(text.split(" "))
+        return Arrays.stream(text.split(" ", -1))
                 .filter(word -> !word.isEmpty())
                 .map(word -> {
                     final String[] parts = word.split("[+=]", 2);
