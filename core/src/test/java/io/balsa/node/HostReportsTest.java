@@ -26,6 +26,7 @@ class HostReportsTest extends CountingHosts {
         assertThat(report().sizeBytes()).as("the log").isBetween(99_000L, 110_000L);
 
         SnapshotRequest.send(ClientConfig.builder().members(hosts.clientAddresses()).group(7).build());
+        Spin.until(() -> hosts.host(1).group(7).status().snapshotIndex() > 0);
         assertThat(report().sizeBytes()).as("the table of the machine").isBetween(10_000L, 50_000L);
         hosts.stop(1);
         hosts.start(1);

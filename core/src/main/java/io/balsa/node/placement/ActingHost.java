@@ -78,10 +78,10 @@ final class ActingHost {
     }
 
     void look() {
-        if (!isSurveying && --looksLeft < 0) {
+        if (watch.hasMajority() && !isSurveying && --looksLeft < 0) {
             survey();
         }
-        if (marks.get().isSet(PlacementMarks.PAUSE)) {
+        if (!watch.hasMajority() || marks.get().isSet(PlacementMarks.PAUSE)) {
             moves.stop();
         }
         moves.begin();

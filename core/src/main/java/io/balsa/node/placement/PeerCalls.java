@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 
 /**
  * Sends calls to the placement of other hosts, or of this one, and passes their calls to a desk. A call is repeated until it ends, because
- * the message or its answer may be lost. It fails if the host stops answering, or reports no running change.
+ * the message or its answer may be lost. It may take long, as long as the host reports a running change.
  *
  * <p>Threading: the first loop. The futures complete there.
  */
@@ -102,12 +102,10 @@ final class PeerCalls implements PlacementMessages.Handler {
             return;
         }
         new LinkedHashMap<>(open).forEach((callId, call) -> {
-            if (!watch.hears(call.hostId)) {
-                fail(callId, call, "is silent");
-            } else if (++call.silentLooks == REPEAT_LOOKS) {
+            if (++call.silentLooks == REPEAT_LOOKS) {
                 send(call.hostId, callId, PlacementMessages.CALL, call.bytes);
             } else if (call.silentLooks == 2 * REPEAT_LOOKS) {
-                fail(callId, call, "does not answer; it needs this release, and placement=1");
+                fail(callId, call, watch.hears(call.hostId) ? "does not answer; it needs this release, and placement=1" : "is silent");
             }
         });
     }

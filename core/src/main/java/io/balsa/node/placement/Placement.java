@@ -89,12 +89,8 @@ public final class Placement {
         watch.look(countedMs, marks.get());
         calls.look(watch);
         host.forget(watch.silent().keySet().stream().filter(marks.get()::isSet).collect(Collectors.toSet()));
-        if (actingId != 0 && !watch.hears(actingId)) {
-            actingId = 0;
-            claimLeftMs = Math.min(claimLeftMs, 0);
-        }
         claimLeftMs = watch.hasMajority() ? claimLeftMs - countedMs : Math.max(claimLeftMs, 0);
-        if (acting != null && (!watch.hasMajority() || actingId != config.nodeId())) {
+        if (acting != null && actingId != config.nodeId()) {
             acting.stop();
             acting = null;
         } else if (acting == null && watch.hasMajority() && isNextToAct()) {

@@ -221,8 +221,8 @@ public final class FleetRun {
         SimViolation.require(left == 0, FORGETS, "host=%d, replicas=%d", id, left);
         cluster.cutPower(id);
         cluster.passMs(QUIET_MS);
-        SimViolation.require(
-                activity().startsWith("rests") && !activity().contains("host " + id + " "), FORGETS, "%s", activity());
+        awaitPlaced();
+        SimViolation.require(!activity().contains("host " + id + " "), FORGETS, "%s", activity());
     }
 
     private void mark(final int hostId, final int key, final boolean isSet) {
