@@ -220,9 +220,10 @@ public final class FleetRun {
         final int left = cluster.survey().hosts().get(id).replicas().size();
         SimViolation.require(left == 0, FORGETS, "host=%d, replicas=%d", id, left);
         cluster.cutPower(id);
-        cluster.passMs(QUIET_MS);
-        awaitPlaced();
-        SimViolation.require(!activity().contains("host " + id + " "), FORGETS, "%s", activity());
+        for (int ms = 0; !activity().startsWith("rests") || activity().contains("host " + id + " "); ms += LOOK_MS) {
+            SimViolation.require(ms < PATIENCE_MS, FORGETS, "%s", activity());
+            cluster.passMs(LOOK_MS);
+        }
     }
 
     private void mark(final int hostId, final int key, final boolean isSet) {
