@@ -270,11 +270,12 @@ public final class HostAdmin {
     /**
      * Lets a running host have replicas again: ends its drain, and joins each group that has a leader and lacks its replica on that host.
      *
+     * @param progress gets a line of text after each hundred replicas, on the calling thread
      * @return number of started replicas
      */
-    public int readmit(final int hostId) {
+    public int readmit(final int hostId, final Consumer<String> progress) {
         try (HostCalls calls = new HostCalls(config)) {
-            return new PlacementCalls(calls).readmit(hostId);
+            return new PlacementCalls(calls).readmit(hostId, progress);
         }
     }
 

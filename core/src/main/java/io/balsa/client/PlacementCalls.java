@@ -3,9 +3,12 @@ package io.balsa.client;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.PlacementMarks;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The calls with which {@link HostAdmin} steers placement. Threading: the calls block. */
 final class PlacementCalls {
+    private static final int JOINS_PER_LINE = 100;
+
     private final HostCalls calls;
     private final HostSurvey survey;
     private final List<Integer> placingIds;
@@ -44,7 +47,7 @@ final class PlacementCalls {
     }
 
     /** Returns the number of replicas that it has started. */
-    int readmit(final int hostId) {
+    int readmit(final int hostId, final Consumer<String> progress) {
         HostCalls.addressOf(survey, hostId);
         mark(hostId, false);
         // Only a leader proves that the group still exists, and knows its members.
@@ -54,7 +57,12 @@ final class PlacementCalls {
                 .filter(first -> first.isLeader() && first.hasMember(hostId))
                 .map(HostCall::join)
                 .toList();
-        joins.forEach(join -> calls.change(survey, hostId, join));
+        for (int count = 1; count <= joins.size(); count++) {
+            calls.change(survey, hostId, joins.get(count - 1));
+            if (count % JOINS_PER_LINE == 0) {
+                progress.accept("replicas started=" + count + " of " + joins.size());
+            }
+        }
         return joins.size();
     }
 }

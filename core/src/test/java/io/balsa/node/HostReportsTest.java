@@ -20,12 +20,18 @@ class HostReportsTest extends CountingHosts {
     @Test
     @Thorough
     void shouldReportTheFilesAndTheLogOfAStateOnDisk() {
-        hosts = new TestHosts(directory, 1, (hostId, groupId) -> new JournaledMachine<>(new CountingMachine(), new FileDisk()), settings -> settings);
+        hosts = new TestHosts(
+                directory,
+                1,
+                (hostId, groupId) -> new JournaledMachine<>(new CountingMachine(), new FileDisk()),
+                settings -> settings);
         hosts.create(IntStream.of(7), 1);
-        IntStream.range(0, 5).forEach(i -> TestHosts.await(hosts.host(1).group(7).submit(new byte[20_000])));
+        IntStream.range(0, 5)
+                .forEach(i -> TestHosts.await(hosts.host(1).group(7).submit(new byte[20_000])));
         assertThat(report().sizeBytes()).as("the log").isBetween(99_000L, 110_000L);
 
-        SnapshotRequest.send(ClientConfig.builder().members(hosts.clientAddresses()).group(7).build());
+        SnapshotRequest.send(
+                ClientConfig.builder().members(hosts.clientAddresses()).group(7).build());
         Spin.until(() -> hosts.host(1).group(7).status().snapshotIndex() > 0);
         assertThat(report().sizeBytes()).as("the table of the machine").isBetween(10_000L, 50_000L);
         hosts.stop(1);
@@ -37,14 +43,22 @@ class HostReportsTest extends CountingHosts {
     }
 
     private ReplicaReport report() {
-        return HostAdmin.of(ClientConfig.of(hosts.clientAddresses())).survey(7).groups().get(7).get(0);
+        return HostAdmin.of(ClientConfig.of(hosts.clientAddresses()))
+                .survey(7)
+                .groups()
+                .get(7)
+                .get(0);
     }
 
     @Test
     @Thorough
     void shouldShowTheCommandVersionsDuringAnUpgrade() {
         final Set<Integer> upgraded = ConcurrentHashMap.newKeySet();
-        hosts = new TestHosts(directory, 2, (hostId, groupId) -> new CountingMachine(upgraded.contains(hostId) ? 2 : 1), settings -> settings);
+        hosts = new TestHosts(
+                directory,
+                2,
+                (hostId, groupId) -> new CountingMachine(upgraded.contains(hostId) ? 2 : 1),
+                settings -> settings);
         hosts.create(IntStream.range(0, 3), 1, 2);
         addToAll(1);
         Spin.until(() -> !run(0, "status").contains("command version"));

@@ -105,7 +105,12 @@ final class PeerCalls implements PlacementMessages.Handler {
             if (++call.silentLooks == REPEAT_LOOKS) {
                 send(call.hostId, callId, PlacementMessages.CALL, call.bytes);
             } else if (call.silentLooks == 2 * REPEAT_LOOKS) {
-                fail(callId, call, watch.hears(call.hostId) ? "does not answer; it needs this release, and placement=1" : "is silent");
+                fail(
+                        callId,
+                        call,
+                        watch.hears(call.hostId)
+                                ? "does not answer; it needs this release, and placement=1"
+                                : "is silent");
             }
         });
     }

@@ -71,7 +71,9 @@ final class PlacementPolicy {
         if (!repairs.isEmpty()) {
             return decision(survey, repairs, true, "empties " + describe(leaving, marks), repair);
         }
-        final List<Integer> remembered = leaving.stream().filter(id -> !marks.isSet(id) || !silentMs.containsKey(id)).toList();
+        final List<Integer> remembered = leaving.stream()
+                .filter(id -> !marks.isSet(id) || !silentMs.containsKey(id))
+                .toList();
         final String emptied = remembered.isEmpty() ? "" : "; leaves out " + describe(remembered, marks);
         if (wait != null) {
             return decision(survey, List.of(), false, wait + emptied, repair);

@@ -145,9 +145,7 @@ public final class HostsCommand {
     @Command(description = "Let a running host have replicas again: end its drain, and join the groups that miss it.")
     void readmit(
             @Mixin final HostAddresses at, @Parameters(paramLabel = "I", description = "The host.") final int hostId) {
-        final HostAdmin admin = admin(at);
-        out.println("joining the groups that miss host " + hostId);
-        out.println("done: replicas started=" + admin.readmit(hostId));
+        out.println("done: replicas started=" + admin(at).readmit(hostId, out::println));
     }
 
     @Command(description = "Pause placement, also beyond restarts. Steps that have begun go on.")

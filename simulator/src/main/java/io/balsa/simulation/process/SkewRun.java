@@ -89,7 +89,8 @@ public final class SkewRun {
                 start(member, folder);
             }
             out.println("starting " + HOSTS + " hosts with " + GROUPS + " groups");
-            HostOperator.insist(() -> IntStream.rangeClosed(1, HOSTS).forEach(admin::readmit));
+            // This call fails until its host answers.
+            HostOperator.insist(() -> IntStream.rangeClosed(1, HOSTS).forEach(id -> admin.readmit(id, line -> {})));
             admin.pausePlacement(true);
             for (int i = 0; i < HOSTS; i++) {
                 admin.create(i * GROUPS / HOSTS, GROUPS / HOSTS, 1 + i, 1 + (i + 1) % HOSTS, 1 + (i + 2) % HOSTS);

@@ -217,7 +217,7 @@ public final class FleetRun {
         final int id = shuffledIds().get(0);
         mark(id, id, true);
         awaitPlaced();
-        final int left = cluster.survey().hosts().get(id).replicas().size();
+        final int left = cluster.host(id).agents().host().groups().length;
         SimViolation.require(left == 0, FORGETS, "host=%d, replicas=%d", id, left);
         cluster.cutPower(id);
         for (int ms = 0; !activity().startsWith("rests") || activity().contains("host " + id + " "); ms += LOOK_MS) {
@@ -242,7 +242,7 @@ public final class FleetRun {
                         "during %s: group=%d, before=%s, now=%s",
                         event,
                         id,
-                        before.get(id),
+                        before.getOrDefault(id, voters),
                         voters));
     }
 
@@ -277,7 +277,7 @@ public final class FleetRun {
             if (!survey.problemOf(id).isEmpty()) {
                 return "group " + id + ": " + survey.problemOf(id);
             }
-            final List<ReplicaReport> replicas = survey.groups().get(id);
+            final List<ReplicaReport> replicas = survey.groups().getOrDefault(id, List.of());
             final ReplicaReport leader = replicas.get(0);
             SimViolation.require(
                     leader.voters().size() == VOTERS, PLACES, "the number of voters has changed: %s", leader);
