@@ -77,7 +77,7 @@ public final class RangeStore implements AutoCloseable {
      * ran. After a conflict or a fault, the function runs again, so it must have no other effects. It commits at most once.
      *
      * <p>If the function throws an exception, nothing is written, and this method throws it. Even a run that does not commit reads a
-     * consistent state.
+     * consistent state. Other calls of this store inside the function are no part of the transaction, and are repeated with it.
      *
      * @return the result of the run that has committed
      * @throws IndeterminateOutcomeException if the transaction may or may not be committed. This happens only if the client closes, or cannot
@@ -89,12 +89,16 @@ public final class RangeStore implements AutoCloseable {
         return client.run(function);
     }
 
-    /** Like {@link #run}, but does not wait. The function runs on a thread of the client, so it may only use the reads that do not wait. */
+    /**
+     * Like {@link #run}, but does not wait. The function runs on a thread of the client, so it may only use the reads that do not wait. A few
+     * hundred transactions run at a time, and further ones wait for their turn. Cancelling the future does not stop the transaction.
+     */
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
             final Function<Transaction, CompletableFuture<T>> function) {
-        return restoreMark.isAbsent()
-                ? client.runAsync(function)
-                : restoreMark.look().thenCompose(none -> client.runAsync(function));
+        return client.guarded(
+                restoreMark.isAbsent()
+                        ? client.runAsync(function)
+                        : restoreMark.look().thenCompose(none -> client.runAsync(function)));
     }
 
     /** Returns the current value of a key, or null. This is a transaction of one read, and usually needs only one request. */
@@ -106,10 +110,10 @@ public final class RangeStore implements AutoCloseable {
     public CompletableFuture<byte @Nullable []> getAsync(final byte[] key) {
         // A key that is too long is refused at once.
         if (restoreMark.isAbsent() || key.length > MAX_KEY_BYTES) {
-            return client.getAsync(key);
+            return client.guarded(client.getAsync(key));
         }
         final byte[] copy = key.clone();
-        return restoreMark.look().thenCompose(none -> client.getAsync(copy));
+        return client.guarded(restoreMark.look().thenCompose(none -> client.getAsync(copy)));
     }
 
     /** Returns the store as it is now, for as long as the caller needs. */

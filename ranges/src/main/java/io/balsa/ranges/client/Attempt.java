@@ -21,7 +21,7 @@ final class Attempt extends SpanReader implements Transaction {
     /** More than the lengths and flags of an entry in a prepare. */
     private static final int ENTRY_BYTES = 8;
 
-    /** A read that takes this long has waited for the store, for example for an election. */
+    /** A page of a read that takes this long has waited for the store, for example for an election. */
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Id id;
@@ -92,10 +92,10 @@ final class Attempt extends SpanReader implements Transaction {
         // Each of the attempt's own deletes may hide a stored key.
         final int storedLimit =
                 (int) Math.min(Integer.MAX_VALUE, (long) limit + Collections.frequency(own.values(), null));
-        final long sentNs = client.groups.nanoTime();
+        final long[] sentNs = {client.groups.nanoTime()};
         return client.reader
-                .read(span, isBackward, storedLimit, id.version())
-                .whenComplete((stored, error) -> onAnswer(sentNs, error))
+                .read(span, isBackward, storedLimit, id.version(), () -> sentNs[0] = beforeNextPage(sentNs[0]))
+                .whenComplete((stored, error) -> onAnswer(sentNs[0], error))
                 .thenApply(stored -> {
                     final NavigableMap<Key, byte @Nullable []> found = first(limit, isBackward, stored, own);
                     onRead(
@@ -117,6 +117,13 @@ final class Attempt extends SpanReader implements Transaction {
             stored.remove(isBackward ? stored.firstKey() : stored.lastKey());
         }
         return stored;
+    }
+
+    /** Returns the time. */
+    private synchronized long beforeNextPage(final long sentNs) {
+        onAnswer(sentNs, null);
+        checkAge();
+        return client.groups.nanoTime();
     }
 
     private synchronized void onAnswer(final long sentNs, final @Nullable Throwable error) {

@@ -1,6 +1,7 @@
 package io.balsa.ranges.client;
 
 import io.balsa.client.ClientException;
+import io.balsa.client.NoLeaderException;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Transaction;
 import io.balsa.ranges.protocol.Footprint;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a caller's function until one attempt commits. An attempt begins only when the one before it can never commit.
  *
- * <p>After its first conflict, a call waits behind the client's other calls for that key. If it still loses, each further attempt leaves a
- * claim in its ranges, which refuse younger calls meanwhile. So even a slow function gets a hot key.
+ * <p>A call waits at the entrance while many others run. After its first conflict, it waits behind the client's other calls for that key
+ * instead. If it still loses, each further attempt leaves a claim in its ranges, which refuse younger calls meanwhile. So even a slow function
+ * gets a hot key.
  */
 final class Call<T extends @Nullable Object> {
     private static final int CONFLICTS_BEFORE_CLAIM = 3;
@@ -41,6 +43,7 @@ final class Call<T extends @Nullable Object> {
 
     private @Nullable Id name;
     private @Nullable T result;
+    private @Nullable Key lostKey;
     private Runnable leaveQueue = () -> {};
     private long startNs;
     private long progressNs;
@@ -51,18 +54,30 @@ final class Call<T extends @Nullable Object> {
     private Call(final StoreClient client, final Function<Transaction, CompletableFuture<T>> function) {
         this.client = client;
         this.function = function;
-        startNs = client.groups.nanoTime();
     }
 
     static <T extends @Nullable Object> CompletableFuture<T> run(
             final StoreClient client, final Function<Transaction, CompletableFuture<T>> function) {
         final Call<T> call = new Call<>(client, function);
-        return Futures.repeat(call::attempt)
-                .whenComplete((none, error) -> call.end())
+        return call.queueUp(client.entrance, Key.FIRST)
+                .thenCompose(none -> Futures.repeat(call::attempt))
+                .whenComplete((none, error) -> call.end(error))
                 .thenApply(none -> call.result);
     }
 
-    private void end() {
+    /** The time in a queue does not count against the patience of the call. */
+    private CompletableFuture<Void> queueUp(final KeyQueues queues, final Key key) {
+        leaveQueue.run();
+        final CompletableFuture<Void> turn = queues.join(key);
+        leaveQueue = () -> queues.leave(key, turn);
+        return turn.thenRun(() -> startNs = client.groups.nanoTime());
+    }
+
+    private void end(final @Nullable Throwable error) {
+        if (lostKey != null && error != null && Futures.causeOf(error) instanceof NoLeaderException) {
+            // Otherwise the calls in its queue would wait for their timeouts one after the other.
+            client.losers.dissolve(lostKey);
+        }
         claims.forEach((groupId, attempt) -> client.inBackground(client.groups.command(
                 groupId,
                 Out.of(RangeOperation.DROP_CLAIM)
@@ -75,7 +90,7 @@ final class Call<T extends @Nullable Object> {
     /** Returns whether another attempt follows. */
     private CompletableFuture<Boolean> attempt() {
         attempts++;
-        return client.register.version().thenCompose(version -> {
+        return begin().thenCompose(version -> {
             final Attempt attempt = new Attempt(client, version);
             final CompletableFuture<Committer.@Nullable Setback> ended = Futures.then(
                     Futures.call(() -> function.apply(attempt)),
@@ -87,6 +102,16 @@ final class Call<T extends @Nullable Object> {
                     error -> error instanceof TooOld && error.equals(attempt.end())
                             ? retry(attempt, Committer.Setback.of("it was too old"))
                             : CompletableFuture.failedFuture(error));
+        });
+    }
+
+    /** Without the register, no call can run. */
+    private CompletableFuture<Long> begin() {
+        return client.register.version().whenComplete((version, error) -> {
+            if (error != null) {
+                client.entrance.failAll(error);
+                client.losers.failAll(error);
+            }
         });
     }
 
@@ -127,12 +152,8 @@ final class Call<T extends @Nullable Object> {
                     + TimeUnit.NANOSECONDS.toMillis(elapsedNs) + "; see the status of the store, and run it again");
         }
         if (key != null && ++conflicts == 1) {
-            final CompletableFuture<Void> turn = client.queues.join(key);
-            leaveQueue = () -> client.queues.leave(key, turn);
-            return turn.thenApply(none -> {
-                startNs = client.groups.nanoTime();
-                return true;
-            });
+            lostKey = key;
+            return queueUp(client.losers, key).thenApply(none -> true);
         }
         if (setback.claimsAhead() != claimsAhead) {
             claimsAhead = setback.claimsAhead();

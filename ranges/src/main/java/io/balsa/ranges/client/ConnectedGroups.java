@@ -12,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The groups of a real cluster. It owns a {@link GroupClient}, and a thread for pauses. */
@@ -45,12 +46,22 @@ public final class ConnectedGroups implements Groups, AutoCloseable {
 
     @Override
     public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
-        return Futures.call(() -> client.group(groupId).commandAsync(command));
+        return send(() -> client.group(groupId).commandAsync(command));
     }
 
     @Override
     public CompletableFuture<byte[]> query(final int groupId, final byte[] query) {
-        return Futures.call(() -> client.group(groupId).queryAsync(query));
+        return send(() -> client.group(groupId).queryAsync(query));
+    }
+
+    /** A caller's thread also sends the requests of other calls, and those that clean up. Its interrupt must not fail them. */
+    private static CompletableFuture<byte[]> send(final Supplier<CompletableFuture<byte[]>> request) {
+        final boolean isInterrupted = Thread.interrupted();
+        final CompletableFuture<byte[]> response = Futures.call(request);
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return response;
     }
 
     @Override

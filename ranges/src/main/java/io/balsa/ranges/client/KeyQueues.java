@@ -4,94 +4,116 @@ import io.balsa.ranges.protocol.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the calls of one client that have lost a conflict on the same key try again one after the other. At most one of them could win each
- * round, and the others would only load the store.
+ * Lets only a few calls of a client run for each key. The others wait, in the order of their arrival.
  *
  * <p>Threading: any thread.
  */
 final class KeyQueues {
-    /** The next call goes ahead after this time, because the first one may be waiting for it. */
+    /** A call loses its place after this time, because it may be waiting for a later one, or for a range that the others do not need. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private record Queue(Set<CompletableFuture<Void>> running, Deque<CompletableFuture<Void>> waiting) {}
+
     private final Groups groups;
-
-    /** The first turn of each queue has begun. */
-    private final Map<Key, Deque<CompletableFuture<Void>>> queues = new HashMap<>();
-
+    private final int places;
+    private final Map<Key, Queue> queues = new TreeMap<>();
     private boolean isWatching;
 
-    KeyQueues(final Groups groups) {
+    KeyQueues(final Groups groups, final int places) {
         this.groups = groups;
+        this.places = places;
     }
 
     /** Returns a turn, which completes when it begins. The caller must {@link #leave} then. */
     CompletableFuture<Void> join(final Key key) {
         final CompletableFuture<Void> turn = new CompletableFuture<>();
-        final boolean startsWatch;
         synchronized (this) {
-            final Deque<CompletableFuture<Void>> queue = queues.computeIfAbsent(key, any -> new ArrayDeque<>());
-            queue.add(turn);
-            if (queue.size() == 1) {
+            final Queue queue =
+                    queues.computeIfAbsent(key, any -> new Queue(new LinkedHashSet<>(), new ArrayDeque<>()));
+            if (queue.running.size() < places) {
+                queue.running.add(turn);
                 turn.complete(null);
+                return turn;
             }
-            startsWatch = !isWatching;
+            queue.waiting.add(turn);
+            if (isWatching) {
+                return turn;
+            }
             isWatching = true;
         }
-        if (startsWatch) {
-            watch();
-        }
+        watch();
         return turn;
     }
 
     void leave(final Key key, final CompletableFuture<Void> turn) {
         final CompletableFuture<Void> next;
         synchronized (this) {
-            final Deque<CompletableFuture<Void>> queue = queues.get(key);
-            if (queue == null || !turn.equals(queue.peek())) {
+            final Queue queue = queues.get(key);
+            if (queue == null || !queue.running.remove(turn)) {
                 return;
             }
-            queue.poll();
-            next = queue.peek();
+            next = queue.waiting.poll();
             if (next == null) {
-                queues.remove(key);
+                if (queue.running.isEmpty()) {
+                    queues.remove(key);
+                }
                 return;
             }
+            queue.running.add(next);
         }
         next.complete(null);
     }
 
     private void watch() {
-        final Map<Key, CompletableFuture<Void>> running = new TreeMap<>();
+        final List<Runnable> evictions = new ArrayList<>();
         synchronized (this) {
-            queues.forEach((key, queue) -> running.put(key, queue.getFirst()));
-            isWatching = !running.isEmpty();
+            queues.forEach((key, queue) -> {
+                if (!queue.waiting.isEmpty()) {
+                    queue.running.forEach(turn -> evictions.add(() -> leave(key, turn)));
+                }
+            });
+            isWatching = !evictions.isEmpty();
         }
-        if (!running.isEmpty()) {
+        if (!evictions.isEmpty()) {
             Futures.ignore(groups.pause(PATIENCE_NS).whenComplete((none, closed) -> {
                 if (closed == null) {
-                    running.forEach(this::leave);
-                    watch();
+                    evictions.forEach(Runnable::run);
                 } else {
                     failAll(closed);
                 }
+                watch();
             }));
         }
     }
 
-    private void failAll(final Throwable error) {
+    /** Lets all calls that wait for a key begin now. */
+    void dissolve(final Key key) {
+        final Queue queue;
+        synchronized (this) {
+            queue = queues.remove(key);
+        }
+        if (queue != null) {
+            queue.waiting.forEach(turn -> turn.complete(null));
+        }
+    }
+
+    /** Fails all calls that wait. */
+    void failAll(final Throwable error) {
         final List<CompletableFuture<Void>> turns = new ArrayList<>();
         synchronized (this) {
-            queues.values().forEach(turns::addAll);
-            queues.clear();
-            isWatching = false;
+            for (final Queue queue : queues.values()) {
+                turns.addAll(queue.waiting);
+                queue.waiting.clear();
+            }
         }
         turns.forEach(turn -> turn.completeExceptionally(error));
     }

@@ -7,12 +7,14 @@ import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Span;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Reads at a version that the register keeps for it. It renews that pin until it is closed. Threading: any thread. */
+/** Reads at a version that the register keeps for it. It renews that pin until it is closed or forgotten. Threading: any thread. */
 final class PinnedSnapshot extends SpanReader implements Snapshot {
     /** A sixth of the time for which the register keeps a pin. */
     private static final long RENEWAL_NS = TimeUnit.SECONDS.toNanos(10);
@@ -35,10 +37,17 @@ final class PinnedSnapshot extends SpanReader implements Snapshot {
                                 "the store has too many open snapshots; close each snapshot after its use");
                     }
                     final PinnedSnapshot snapshot = new PinnedSnapshot(client, new Id(in.number(), nonce));
-                    Futures.ignore(Futures.repeat(
-                            () -> client.groups.pause(RENEWAL_NS).thenCompose(none -> snapshot.renew())));
+                    keepRenewing(client.groups, new WeakReference<>(snapshot));
                     return snapshot;
                 });
+    }
+
+    /** A snapshot that its caller has dropped without a close would keep all later versions on all hosts. */
+    private static void keepRenewing(final Groups groups, final WeakReference<PinnedSnapshot> used) {
+        Futures.ignore(Futures.repeat(() -> groups.pause(RENEWAL_NS).thenCompose(none -> {
+            final PinnedSnapshot snapshot = used.get();
+            return snapshot == null ? CompletableFuture.completedFuture(false) : snapshot.renew();
+        })));
     }
 
     private CompletableFuture<Boolean> renew() {
@@ -63,7 +72,9 @@ final class PinnedSnapshot extends SpanReader implements Snapshot {
         if (isClosed) {
             throw new IllegalStateException("the snapshot is closed");
         }
-        return client.reader.read(span, isBackward, limit, pin.version());
+        return client.reader
+                .read(span, isBackward, limit, pin.version())
+                .whenComplete((found, error) -> Reference.reachabilityFence(this));
     }
 
     @Override

@@ -25,19 +25,20 @@ abstract class SpanReader implements KeyReader {
     @Override
     public final CompletableFuture<byte @Nullable []> getAsync(final byte[] key) {
         final Key checked = Arguments.key(key);
-        return read(Span.of(checked), false, 1).thenApply(found -> found.get(checked));
+        return client.guarded(read(Span.of(checked), false, 1)).thenApply(found -> found.get(checked));
     }
 
     @Override
     public final CompletableFuture<List<Map.Entry<byte[], byte[]>>> scanAsync(
             final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
-        return read(Arguments.span(from, untilExclusive, limit), false, limit).thenApply(SpanReader::listOf);
+        return client.guarded(read(Arguments.span(from, untilExclusive, limit), false, limit))
+                .thenApply(SpanReader::listOf);
     }
 
     @Override
     public final CompletableFuture<List<Map.Entry<byte[], byte[]>>> scanBackwardAsync(
             final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
-        return read(Arguments.span(from, untilExclusive, limit), true, limit)
+        return client.guarded(read(Arguments.span(from, untilExclusive, limit), true, limit))
                 .thenApply(found -> listOf(found.descendingMap()));
     }
 

@@ -26,11 +26,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The inside of a {@link RangeStore}. Only {@link #await} and {@link #run} block. Threading: any thread. */
 public final class StoreClient {
+    /** With many more calls at once, each would spend its time in the queues of requests, and none would commit. */
+    private static final int RUNNING_CALLS = 512;
+
     final Groups groups;
     final RegisterClient register;
     final Router router;
     final VersionReader reader;
-    final KeyQueues queues;
+
+    /** All calls, under one key. */
+    final KeyQueues entrance;
+
+    /** The calls that have lost a conflict on a key. At most one of them could win each round, and the others would only load the store. */
+    final KeyQueues losers;
 
     private final BooleanSupplier mayBlock;
     private final Set<CompletableFuture<?>> background = ConcurrentHashMap.newKeySet();
@@ -42,7 +50,8 @@ public final class StoreClient {
         register = new RegisterClient(groups);
         router = new Router(groups, register);
         reader = new VersionReader(router, register);
-        queues = new KeyQueues(groups);
+        entrance = new KeyQueues(groups, RUNNING_CALLS);
+        losers = new KeyQueues(groups, 1);
     }
 
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
@@ -56,17 +65,17 @@ public final class StoreClient {
         final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
         final CompletableFuture<T> result = runAsync(transaction -> CompletableFuture.supplyAsync(
                 () -> {
-                    if (Thread.currentThread().isInterrupted()) {
-                        throw new ClientException("the transaction was not committed: the thread is interrupted");
-                    }
-                    return function.apply(transaction);
+                    checkNotInterrupted();
+                    final T value = function.apply(transaction);
+                    checkNotInterrupted();
+                    return value;
                 },
                 tasks::add));
         Futures.ignore(result.whenComplete((value, error) -> tasks.add(() -> {})));
         while (!result.isDone()) {
             take(tasks).run();
         }
-        return await(() -> result);
+        return resultOf(result);
     }
 
     private static Runnable take(final BlockingQueue<Runnable> tasks) {
@@ -144,8 +153,13 @@ public final class StoreClient {
     /** Sends a request and waits for its answer, which comes or fails within a few request timeouts. */
     public <T extends @Nullable Object> T await(final Supplier<CompletableFuture<T>> request) {
         checkMayBlock();
+        checkNotInterrupted();
+        return resultOf(request.get());
+    }
+
+    private static <T extends @Nullable Object> T resultOf(final CompletableFuture<T> future) {
         try {
-            return request.get().join();
+            return future.join();
         } catch (final CompletionException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;
@@ -154,7 +168,21 @@ public final class StoreClient {
         }
     }
 
-    private void checkMayBlock() {
+    /** Returns the same result as a future that a caller may get. */
+    public <T extends @Nullable Object> CompletableFuture<T> guarded(final CompletableFuture<T> future) {
+        final CompletableFuture<T> guarded = new GuardedFuture<>(this);
+        Futures.ignore(future.handle(
+                (result, error) -> error == null ? guarded.complete(result) : guarded.completeExceptionally(error)));
+        return guarded;
+    }
+
+    private static void checkNotInterrupted() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new ClientException("the thread is interrupted; nothing was written");
+        }
+    }
+
+    void checkMayBlock() {
         if (!mayBlock.getAsBoolean()) {
             throw new IllegalStateException(
                     "a blocking call is not allowed on a thread of the client or of a host; use the async method there");

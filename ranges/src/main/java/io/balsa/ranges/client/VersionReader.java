@@ -26,6 +26,16 @@ final class VersionReader {
     /** Returns the first entries of a span in the given direction, fewer than the limit only at the end of the span. */
     CompletableFuture<NavigableMap<Key, byte @Nullable []>> read(
             final Span span, final boolean isBackward, final int limit, final long version) {
+        return read(span, isBackward, limit, version, () -> {});
+    }
+
+    /** @param betweenPages may end the read with an exception */
+    CompletableFuture<NavigableMap<Key, byte @Nullable []>> read(
+            final Span span,
+            final boolean isBackward,
+            final int limit,
+            final long version,
+            final Runnable betweenPages) {
         final NavigableMap<Key, byte @Nullable []> found = new TreeMap<>();
         return router.walk(
                         span,
@@ -36,6 +46,11 @@ final class VersionReader {
                                         return null;
                                     }
                                     found.putAll(page.entries());
+                                    if (found.size() < limit
+                                            && !span.after(page.covered(), isBackward)
+                                                    .isEmpty()) {
+                                        betweenPages.run();
+                                    }
                                     return page.covered();
                                 }),
                         () -> found.size() >= limit)

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   StoreClient      the entry
- *   Call             runs a function until it commits; KeyQueues orders the calls that lose
+ *   Call             runs a function until it commits; KeyQueues limits how many calls run
  *   Attempt          one run: reads at a version with the VersionReader, and collects writes
  *   Committer        prepare, commit, finish
  *   Router           finds the range of a key

@@ -1,0 +1,295 @@
+package io.balsa.ranges;
+
+import static io.balsa.ranges.Texts.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.NoLeaderException;
+import io.balsa.ranges.client.ConnectedGroups;
+import io.balsa.ranges.client.Futures;
+import io.balsa.ranges.client.Groups;
+import io.balsa.ranges.client.StoreClient;
+import io.balsa.ranges.protocol.Route;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A client with too many calls, careless callers, or a store that fails. The host is real, and the test moves the client's time. */
+class ClientStrainTest {
+    private static final int PLACES = 512;
+
+    private static LocalStore hosts;
+    private static RangeStore other;
+
+    private final Steered groups = new Steered();
+    private final StoreClient client = new StoreClient(groups, groups.real::mayBlock);
+
+    @BeforeAll
+    static void start(@TempDir final Path folder) throws IOException {
+        hosts = new LocalStore(folder, 1, new RangeSettings(16 << 20, 32 << 20, 1_000_000, 30_000));
+        other = hosts.open();
+        put("first", 1);
+    }
+
+    @AfterAll
+    static void stop() {
+        CloseHelper.closeAll(other, hosts);
+    }
+
+    @AfterEach
+    void close() {
+        groups.real.close();
+    }
+
+    private static void put(final String key, final int length) {
+        other.run(tx -> {
+            tx.put(bytes(key), new byte[length]);
+            return null;
+        });
+    }
+
+    private List<CompletableFuture<Object>> startCalls(
+            final int count, final Function<Transaction, CompletableFuture<Object>> function) {
+        return Stream.generate(() -> client.runAsync(function)).limit(count).toList();
+    }
+
+    @Test
+    void shouldRunOnlySomeOfManyCallsAtATime() {
+        final CompletableFuture<Object> gate = new CompletableFuture<>();
+        final AtomicInteger runs = new AtomicInteger();
+        final List<CompletableFuture<Object>> calls = startCalls(3 * PLACES, tx -> {
+            runs.incrementAndGet();
+            return gate;
+        });
+
+        Patience.until(() -> runs.get() >= PLACES);
+        client.getAsync(bytes("first")).join();
+        assertThat(runs).hasValue(PLACES);
+
+        // The running calls may be waiting for the others.
+        groups.endPauses();
+        Patience.until(() -> runs.get() >= 2 * PLACES);
+        gate.complete("done");
+        assertThat(calls).allMatch(call -> call.join().equals("done"));
+    }
+
+    @Test
+    void shouldFailTheWaitingCallsWhenTheRegisterIsLost() {
+        final CompletableFuture<Object> gate = new CompletableFuture<>();
+        final AtomicInteger runs = new AtomicInteger();
+        final CompletableFuture<Object> first = new CompletableFuture<>();
+        final CompletableFuture<Object> ending = client.runAsync(tx -> first);
+        startCalls(PLACES - 1, tx -> {
+            runs.incrementAndGet();
+            return gate;
+        });
+        Patience.until(() -> runs.get() == PLACES - 1);
+        groups.lostGroupId = Route.REGISTER_GROUP;
+        final List<CompletableFuture<Object>> waiting = startCalls(20 * PLACES, tx -> gate);
+
+        first.complete("done");
+        ending.join();
+        Patience.until(groups::timeOut);
+
+        assertThat(waiting).allMatch(CompletableFuture::isCompletedExceptionally);
+    }
+
+    /** Starts calls that all lose on a key. When this returns, one is in its second run, and the others wait for it. */
+    private List<CompletableFuture<Object>> queueUp(
+            final String key, final int count, final CompletableFuture<Object> secondRun) {
+        final CompletableFuture<Object> firstRun = new CompletableFuture<>();
+        final AtomicInteger runs = new AtomicInteger();
+        final List<CompletableFuture<Object>> calls =
+                startCalls(count, tx -> tx.getAsync(bytes(key)).thenCompose(value -> {
+                    tx.put(bytes(key), bytes("x"));
+                    return runs.incrementAndGet() <= count ? firstRun : secondRun;
+                }));
+        Patience.until(() -> runs.get() == count);
+        put(key, 1);
+        firstRun.complete("lost");
+        Patience.until(() -> runs.get() > count && groups.unanswered.get() == 0);
+        return calls;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Route.REGISTER_GROUP, Route.FIRST_GROUP})
+    void shouldNotLetTheCallsOnAHotKeyTimeOutOneAfterTheOther(final int lostGroupId) {
+        final CompletableFuture<Object> secondRun = new CompletableFuture<>();
+        final List<CompletableFuture<Object>> calls = queueUp("a" + lostGroupId, 20, secondRun);
+        groups.lostGroupId = lostGroupId;
+
+        secondRun.complete("too late");
+        int timeouts = 0;
+        while (!calls.stream().allMatch(CompletableFuture::isDone)) {
+            Patience.until(() -> groups.unanswered.get() == 0);
+            timeouts += groups.timeOut() ? 1 : 0;
+        }
+
+        assertThat(timeouts).isLessThan(5);
+        assertThat(calls).allMatch(CompletableFuture::isCompletedExceptionally);
+    }
+
+    @Test
+    void shouldNotFailOtherCallsBecauseOneThreadIsInterrupted() {
+        final CompletableFuture<Object> secondRun = new CompletableFuture<>();
+        final List<CompletableFuture<Object>> calls = queueUp("b", 3, secondRun);
+
+        // The thread that ends a call starts the next one in its queue.
+        Thread.currentThread().interrupt();
+        secondRun.completeExceptionally(new IllegalStateException("gives up"));
+        assertThatThrownBy(() -> other.get(bytes("b"))).hasMessageContaining("interrupted");
+        assertThat(Thread.interrupted()).isTrue();
+
+        assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::join).hasRootCauseMessage("gives up"));
+    }
+
+    @Test
+    void shouldRefuseAScanThatIsTooLongForATransactionAtOnce() {
+        IntStream.range(0, 30).forEach(i -> put("c" + i, 128 << 10));
+        groups.queryNs = TimeUnit.MILLISECONDS.toNanos(200);
+        final AtomicInteger runs = new AtomicInteger();
+
+        assertThatThrownBy(() -> client.run(tx -> {
+                    runs.incrementAndGet();
+                    tx.put(
+                            bytes("count"),
+                            bytes(tx.scan(bytes("c"), bytes("d"), 99).size()));
+                    return null;
+                }))
+                .isInstanceOf(LimitExceededException.class)
+                .hasMessageContaining("takes too long");
+        assertThat(runs).hasValue(1);
+    }
+
+    @Test
+    void shouldRefuseToWaitOnTheThreadOfTheClient() {
+        try (RangeStore store = hosts.open()) {
+            final List<Function<Transaction, CompletableFuture<?>>> waits = List.of(
+                    tx -> tx.getAsync(bytes("d")).thenApply(value -> 1),
+                    tx -> tx.scanAsync(bytes("d"), null, 1),
+                    tx -> store.getAsync(bytes("d")),
+                    tx -> store.runAsync(inner -> inner.getAsync(bytes("d"))));
+            for (final Function<Transaction, CompletableFuture<?>> wait : waits) {
+                // The first answer may come before the callback is chained to it.
+                final Function<Transaction, CompletableFuture<Object>> careless = tx -> tx.getAsync(bytes("e"))
+                        .thenApply(value -> wait.apply(tx).join());
+                assertThatThrownBy(() -> {
+                            for (int i = 0; i < 100; i++) {
+                                store.runAsync(careless).join();
+                            }
+                        })
+                        .hasMessageContaining("a blocking call is not allowed");
+            }
+            assertThat(store.get(bytes("first"))).isNotNull();
+        }
+    }
+
+    @Test
+    void shouldStopToRenewASnapshotThatNoCodeCanClose() {
+        client.snapshotAsync().join();
+
+        Patience.until(() -> {
+            System.gc();
+            groups.endPauses();
+            return groups.unanswered.get() == 0 && groups.pauses.isEmpty();
+        });
+    }
+
+    /** Real groups, of which one may be lost. Pauses and timeouts end when the test says so. */
+    private static final class Steered implements Groups {
+        final ConnectedGroups real = new ConnectedGroups(ClientConfig.of(hosts.addresses()));
+        final Queue<CompletableFuture<Void>> pauses = new ConcurrentLinkedQueue<>();
+        final AtomicInteger unanswered = new AtomicInteger();
+        volatile int lostGroupId = -1;
+        volatile long queryNs;
+
+        private final Queue<CompletableFuture<byte[]>> lost = new ConcurrentLinkedQueue<>();
+        private final AtomicLong nowNs = new AtomicLong();
+
+        void endPauses() {
+            List.copyOf(pauses).forEach(pause -> pauses.remove().complete(null));
+        }
+
+        /** Fails the requests to the lost group. Returns whether there were any. */
+        boolean timeOut() {
+            final List<CompletableFuture<byte[]>> due = List.copyOf(lost);
+            due.forEach(request -> lost.remove().completeExceptionally(new NoLeaderException("lost")));
+            return !due.isEmpty();
+        }
+
+        private CompletableFuture<byte[]> send(
+                final int groupId, final Function<Integer, CompletableFuture<byte[]>> request) {
+            final CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            if (groupId == lostGroupId) {
+                lost.add(answer);
+                return answer;
+            }
+            unanswered.incrementAndGet();
+            Futures.ignore(request.apply(groupId)
+                    .handle((bytes, error) ->
+                            error == null ? answer.complete(bytes) : answer.completeExceptionally(error))
+                    .thenRun(unanswered::decrementAndGet));
+            return answer;
+        }
+
+        @Override
+        public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
+            return send(groupId, id -> real.command(id, command));
+        }
+
+        @Override
+        public CompletableFuture<byte[]> query(final int groupId, final byte[] query) {
+            nowNs.addAndGet(queryNs);
+            return send(groupId, id -> real.query(id, query));
+        }
+
+        @Override
+        public void forget(final int groupId) {
+            real.forget(groupId);
+        }
+
+        /** Short pauses only spread the attempts, and pass by themselves. */
+        @Override
+        public CompletableFuture<Void> pause(final long durationNs) {
+            if (durationNs < TimeUnit.SECONDS.toNanos(1)) {
+                return real.pause(durationNs);
+            }
+            final CompletableFuture<Void> pause = new CompletableFuture<>();
+            pauses.add(pause);
+            return pause;
+        }
+
+        @Override
+        public long timeoutNs() {
+            return real.timeoutNs();
+        }
+
+        @Override
+        public long nanoTime() {
+            return nowNs.get();
+        }
+
+        @Override
+        public long random() {
+            return real.random();
+        }
+    }
+}
