@@ -37,7 +37,8 @@ class AlertsTest {
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
                 "promtool is not installed");
 
-        final Process process = new ProcessBuilder("promtool", "test", "rules", "alerts-test.yml", "ranges-alerts-test.yml")
+        final Process process = new ProcessBuilder(
+                        "promtool", "test", "rules", "alerts-test.yml", "ranges-alerts-test.yml")
                 .directory(new File("../dist/src/monitoring"))
                 .redirectErrorStream(true)
                 .start();
