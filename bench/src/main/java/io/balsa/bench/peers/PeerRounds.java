@@ -18,13 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Measures all rounds of a plan. The clusters of a start warm up once, and then take turns under each load. If a start has only one round,
- * or clusters with many groups, its systems run one after another, and never rest. A system that fails takes part again in the next start.
+ * or clusters that cannot rest, its systems run one after another. A system that fails takes part again in the next start.
  *
  * <p>Threading: one thread. Ctrl-C kills all nodes and deletes their data.
  */
@@ -106,7 +107,7 @@ public final class PeerRounds implements AutoCloseable {
         for (int start = 0; start < plan.starts(); start++) {
             final List<Integer> rounds = plan.roundsOf(start);
             final List<String> all = order.next(List.copyOf(classPaths.keySet()));
-            final int together = rounds.size() == 1 || plan.hasRaftGroups() ? 1 : all.size();
+            final int together = rounds.size() == 1 || !plan.takesTurns() ? 1 : all.size();
             for (int from = 0; from < all.size(); from += together) {
                 final String first = all.get(from);
                 turns.start(
@@ -149,6 +150,7 @@ public final class PeerRounds implements AutoCloseable {
                 plan.nodes(),
                 plan.clients(),
                 plan.durable(),
+                plan.memoryMegabytes(),
                 plan.loads(),
                 plan.leadSeconds(),
                 plan.seconds(),
@@ -165,14 +167,17 @@ public final class PeerRounds implements AutoCloseable {
             return;
         }
         progress.phase("warm up until compiler and rate have settled", turns.size() * plan.warmupSeconds(group));
-        turns.settle(use -> plan.warmup(group, use), false, (arm, seconds) -> arm.warmUp(group, seconds))
+        // A slice of the warm-up ends with its last answer, which takes seconds under many conflicts.
+        final long endNs = System.nanoTime() + Math.round(turns.size() * plan.warmupLimitSeconds(group) * 1e9);
+        final BooleanSupplier isLate = () -> plan.hasRanges() && System.nanoTime() > endNs;
+        turns.settle(use -> plan.warmup(group, use).until(isLate), false, (arm, seconds) -> arm.warmUp(group, seconds))
                 .forEach((system, warmup) -> {
                     // Keep the first warm-up, which began with cold code, or a later one that did not settle.
                     if (latest(system).warmup == null || warmup.remark() != null) {
                         latest(system).warmup = warmup;
                     }
                     progress.result(system + ": "
-                            + warmup.describe().replace(BenchSetting.WARMUP_LIMIT_SECONDS.key(), "--warmup-limit"));
+                            + warmup.describe().replace(BenchSetting.WARMUP_LIMIT_SECONDS.key(), "--warmup-limit").replace("--minutes", "--warmup-limit"));
                 });
     }
 

@@ -2,6 +2,7 @@ package io.balsa.bench.peers;
 
 import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.Contender;
+import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.GroupCase;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.probe.ProcessUse;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
  * @param seconds measured duration of each load
  * @param starts how often each system is started; the rounds are divided among the starts
  * @param warmupLimitSeconds longest time of the first warm-up of a start; later warm-ups get half of it
+ * @param memoryMegabytes memory of a node, with its share of the page cache; 0 for no limit
  */
 public record PeersPlan(
         List<String> systems,
@@ -31,9 +33,13 @@ public record PeersPlan(
         List<PeerLoad> loads,
         double seconds,
         int starts,
-        double warmupLimitSeconds) {
+        double warmupLimitSeconds,
+        int memoryMegabytes) {
     /** Shortest length of the warm-up before the first measurement. On two cores, three JVMs need about three times as long. */
     private static final double FIRST_WARMUP_SECONDS = 20;
+
+    /** The loads of the transactional store share nearly all their code, so a long first warm-up need not be repeated. */
+    private static final double LATER_RANGES_WARMUP_SECONDS = 45;
 
     private static final double LEAD_SECONDS = 1.5;
 
@@ -60,6 +66,16 @@ public record PeersPlan(
     /** Returns whether the run compares numbers of Raft groups. */
     public boolean hasRaftGroups() {
         return systems.stream().anyMatch(system -> Contender.of(system).groups() > 0);
+    }
+
+    /** Returns whether the run measures the transactional store. */
+    public boolean hasRanges() {
+        return balsa().equals(PeerModules.RANGES);
+    }
+
+    /** Returns whether clusters may rest while others have their turn. Ignite's leases last two minutes at most, so it would lose them. */
+    boolean takesTurns() {
+        return !hasRaftGroups() && !systems.contains(PeerModules.IGNITE);
     }
 
     /**
@@ -107,7 +123,15 @@ public record PeersPlan(
     /** Starts the warm-up of a group. After the first group, most code is already compiled. */
     Warmup warmup(final List<PeerLoad> group, final ProcessUse before) {
         final double share = group.contains(loads.get(0)) ? 1 : 0.5;
-        return new Warmup(share * FIRST_WARMUP_SECONDS, share * warmupLimitSeconds, before);
+        return new Warmup(share * FIRST_WARMUP_SECONDS, warmupLimitSeconds(group), before);
+    }
+
+    /** Returns the longest warm-up of a group. */
+    double warmupLimitSeconds(final List<PeerLoad> group) {
+        if (group.contains(loads.get(0))) {
+            return warmupLimitSeconds;
+        }
+        return hasRanges() ? Math.min(LATER_RANGES_WARMUP_SECONDS, warmupLimitSeconds / 2) : warmupLimitSeconds / 2;
     }
 
     /** Returns the expected length of one system's warm-up; 0 for a recovery, which measures new processes. */
@@ -130,7 +154,8 @@ public record PeersPlan(
         if (load.groupCase() != null && !load.hasRate()) {
             return GROUP_CASE_SECONDS;
         }
-        final int keys = load.store() != null && load.kills() ? load.store().keys() : 0;
+        final StoreLoad store = load.store();
+        final int keys = store != null && store.kind() == StoreLoad.Kind.RECOVERY ? store.keys() : 0;
         return load.logMegabytes() / MEGABYTES_PER_SECOND + keys / KEYS_PER_SECOND + leadSeconds() + seconds;
     }
 
