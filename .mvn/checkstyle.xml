@@ -29,7 +29,7 @@
   </module>
   <module name="SuppressionSingleFilter">
     <property name="id" value="print"/>
-    <property name="files" value="[\\/]((bench|compare|examples|simulator)[\\/]src|io[\\/]balsa[\\/](kv|etcd[\\/]flags)|src[\\/](test|fixtures))[\\/]"/>
+    <property name="files" value="[\\/]((bench|compare|examples|simulator)[\\/]src|io[\\/]balsa[\\/](kv|etcd[\\/]flags|ranges[\\/]tools)|src[\\/](test|fixtures))[\\/]"/>
   </module>
 
   <!-- A test waits for a condition, never for a time; the one that counts sleeps has some, of no length. -->

@@ -2,6 +2,7 @@ package io.balsa.tools;
 
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -50,14 +51,15 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
     /** Returns the exit code after a fault. After a signal, it ends the process instead. */
     public int serve(final CommandLine command) throws InterruptedException {
         final AtomicBoolean asked = new AtomicBoolean();
-        final Thread hook = new Thread(() -> closeOnRequest(asked), "balsa-shutdown");
+        final Thread hook = new Thread(() -> closeOnRequest(asked, command.getOut()), "balsa-shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         endWithParent();
         final Member self = config.self();
-        System.out.println(servesLine(self)
-                + ", peers=" + self.host() + ":" + self.peerPort() + ", data="
-                + config.dataDirectory().toAbsolutePath() + ", pid="
-                + ProcessHandle.current().pid());
+        command.getOut()
+                .println(servesLine(self)
+                        + ", peers=" + self.host() + ":" + self.peerPort() + ", data="
+                        + config.dataDirectory().toAbsolutePath() + ", pid="
+                        + ProcessHandle.current().pid());
         stop.await();
         if (asked.get()) {
             // The server was stopped by a signal. Wait for the shutdown hook, which ends the process.
@@ -90,12 +92,12 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
      * Stops the server and ends the process with exit code 0. By default, a JVM that received a signal exits with 128 plus the number of the
      * signal. That exit code would look like a failure.
      */
-    private void closeOnRequest(final AtomicBoolean asked) {
+    private void closeOnRequest(final AtomicBoolean asked, final PrintWriter out) {
         asked.set(true);
         close.run();
         // The logger may not work here, because Java closes its handlers during a shutdown.
-        System.out.println("node " + config.nodeId() + " stopped on request");
-        System.out.flush();
+        out.println("node " + config.nodeId() + " stopped on request");
+        out.flush();
         Runtime.getRuntime().halt(failure.get() == null ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE);
     }
 }

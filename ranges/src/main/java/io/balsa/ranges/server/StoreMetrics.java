@@ -48,7 +48,9 @@ public final class StoreMetrics {
 
     public void tick() {
         if (asking.isDone() && groups.nanoTime() - sample.timeNs >= ASKING_NS && host.leads(Route.REGISTER_GROUP)) {
-            asking = register.query(Out.of(RegisterOperation.WORK).number(sample.version).integer(0))
+            asking = register.query(Out.of(RegisterOperation.WORK)
+                            .number(sample.version)
+                            .integer(0))
                     .thenAccept(this::onAnswer);
         }
     }
