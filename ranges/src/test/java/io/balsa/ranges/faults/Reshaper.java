@@ -95,7 +95,7 @@ final class Reshaper {
             drainedId = hostId;
             admin.drain(hostId, line -> {});
         } else {
-            admin.readmit(drainedId);
+            admin.readmit(drainedId, line -> {});
             drainedId = 0;
         }
     }
