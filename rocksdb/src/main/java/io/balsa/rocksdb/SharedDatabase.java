@@ -41,6 +41,7 @@ public final class SharedDatabase implements AutoCloseable {
     final Reclaimer reclaimer;
 
     private final Engine engine;
+    private final CopyRoom copyRoom;
     private final Set<KeySpace> inUse = new HashSet<>();
     /** The stored groups without a state machine. If a crash has interrupted a removal, the host deletes the token after its start. */
     private final Set<KeySpace> unused = ConcurrentHashMap.newKeySet();
@@ -53,6 +54,7 @@ public final class SharedDatabase implements AutoCloseable {
     SharedDatabase(final Engine engine, final LongSupplier freeBytes) throws IOException {
         this.engine = engine;
         reclaimer = new Reclaimer(engine, freeBytes, threads);
+        copyRoom = new CopyRoom(freeBytes, DiskReserve.bytesOf(engine.folder.toFile()), System.nanoTime());
         try {
             findGroups();
             deleteAbandoned();
@@ -79,6 +81,16 @@ public final class SharedDatabase implements AutoCloseable {
         DatabaseOptions.checkMemory(memoryBytes);
         final Path real = Files.createDirectories(folder).toRealPath();
         return new SharedDatabase(new Engine(real, memoryBytes, true, changes), real.toFile()::getUsableSpace);
+    }
+
+    /**
+     * Returns whether the disk has room for a short command that writes much, for example because it copies values. If so, that room counts
+     * as taken for some seconds. Call this in {@link RocksStateMachine#canTake}. It also grants a part of the reserve of a nearly full disk.
+     *
+     * @param bytes returns what the command will write. It is called only if the disk has little room
+     */
+    public boolean tryTakeRoom(final LongSupplier bytes) {
+        return copyRoom.tryTake(bytes, System.nanoTime());
     }
 
     private void findGroups() throws RocksDBException {

@@ -215,6 +215,22 @@ public final class Range {
         return read.version() < head.horizon() ? Out.of(Status.TOO_OLD) : PageReader.answer(read, state, locks);
     }
 
+    /** Returns the length of the values that the commit of a prepare copies into old rows. */
+    static long copiedBytes(final In command, final StateReader state) {
+        long bytes = 0;
+        try {
+            if (RangeOperation.read(command) == RangeOperation.PREPARE) {
+                for (final Key key : Lock.read(command).footprint().writes().keySet()) {
+                    final byte[] stamped = state.get(Layout.topRow(key));
+                    bytes += stamped == null || Layout.isDeleted(stamped) ? 0 : key.bytes().length + stamped.length;
+                }
+            }
+        } catch (final CommandRejectedException malformed) {
+            // Its sender learns the reason when it is applied.
+        }
+        return bytes;
+    }
+
     /** Returns whether a command needs room on the disk: for new values, or for the copy of a split. */
     boolean addsData(final In command) {
         return switch (RangeOperation.read(command)) {

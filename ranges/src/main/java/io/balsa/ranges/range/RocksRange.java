@@ -12,11 +12,13 @@ import org.agrona.DirectBuffer;
 
 /** The state machine that keeps a {@link Range} in the database of its host. */
 public final class RocksRange extends RocksStateMachine {
+    private final SharedDatabase database;
     private final Range range;
     private final Consumer<Range> onClosed;
 
     public RocksRange(final SharedDatabase database, final int groupId, final Consumer<Range> onClosed) {
         super(database, groupId);
+        this.database = database;
         this.onClosed = onClosed;
         range = new Range(groupId, this::reclaimSpace);
     }
@@ -45,7 +47,7 @@ public final class RocksRange extends RocksStateMachine {
         range.query(In.copyOf(query, offset, length), state, response, answer -> later(response, answer));
     }
 
-    /** On a full disk, deletions and the steps that end a transaction still pass. */
+    /** On a full disk, the steps that end a transaction still pass. So do deletions, while there is room for their old versions. */
     @Override
     protected boolean canTake(
             final DirectBuffer command,
@@ -53,7 +55,8 @@ public final class RocksRange extends RocksStateMachine {
             final int length,
             final long pendingBytes,
             final StateReader state) {
-        return !isDiskFull() || !range.addsData(In.copyOf(command, offset, length));
+        return (!isDiskFull() || !range.addsData(In.copyOf(command, offset, length)))
+                && database.tryTakeRoom(() -> Range.copiedBytes(In.copyOf(command, offset, length), state));
     }
 
     @Override

@@ -7,10 +7,12 @@ import io.balsa.ranges.client.Router;
 import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.Id;
+import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.Page;
+import io.balsa.ranges.protocol.RangeOperation;
 import io.balsa.ranges.protocol.Read;
 import io.balsa.ranges.protocol.Span;
 import java.nio.ByteBuffer;
@@ -73,6 +75,21 @@ class RowsTest {
         assertThat(steps).isEqualTo(5);
         assertThat(head.oldBytes()).isZero();
         assertThat(rows.dataBytes()).isEqualTo(head.liveBytes());
+    }
+
+    @Test
+    void shouldKnowHowMuchADeletionWillCopy() {
+        final Footprint footprint = Footprint.empty();
+        for (int i = 0; i < 3; i++) {
+            footprint.writes().put(key(i), null);
+        }
+        head = Versions.write(rows, head, key(0), new byte[100_000], 1);
+        head = Versions.write(rows, head, key(1), new byte[100_000], 1);
+        head = Versions.write(rows, head, key(1), null, 2);
+        final Out prepare = new Lock(new Id(2, 5), new Id(2, 5), 0, footprint).writeTo(Out.of(RangeOperation.PREPARE));
+
+        assertThat(Range.copiedBytes(new In(prepare.toBytes()), rows)).isEqualTo(100_000 + Integer.BYTES + Long.BYTES);
+        assertThat(Range.copiedBytes(new In(new byte[] {'?'}), rows)).isZero();
     }
 
     /** A change of these bytes needs a new format version. */
