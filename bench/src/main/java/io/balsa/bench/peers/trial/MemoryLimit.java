@@ -72,7 +72,7 @@ public final class MemoryLimit {
         }
     }
 
-    private synchronized void look() {
+    synchronized void look() {
         final List<Long> pids = nodes.pids();
         for (int node = 0; node < pids.size(); node++) {
             final long pid = pids.get(node);

@@ -1,0 +1,70 @@
+package io.balsa.bench.peers.trial;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.balsa.bench.peers.system.PeerClient;
+import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.bench.peers.system.PeerSystem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemoryLimitTest {
+    private static final int WRITTEN_MEGABYTES = 24;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldEvictTheFilesOfANodeOnlyWhenTheyExceedItsMemory() throws IOException {
+        assumeThat(MemoryLimit.isAvailable()).isTrue();
+        assumeThat(Files.getFileStore(folder).type()).isNotEqualTo("tmpfs");
+        final PeerSetup setup = new PeerSetup(1, 1, true, false, false, folder, folder, 0, 0, 0, 0, 0);
+        final Path done = folder.resolve("done");
+        new ProcessBuilder("mkfifo", done.toString()).start().onExit().join();
+        try (NodeProcesses nodes = new NodeProcesses()) {
+            nodes.start(new Writer(), setup, folder, "writer");
+            assertThat(Files.readAllBytes(done)).isEmpty();
+
+            new MemoryLimit(setup.withSizes(2 * WRITTEN_MEGABYTES, 0), nodes).look();
+            assertThat(residence(setup.data(0))).doesNotContain("Resident Pages: 0/");
+
+            new MemoryLimit(setup.withSizes(WRITTEN_MEGABYTES, 0), nodes).look();
+            assertThat(residence(setup.data(0))).contains("Resident Pages: 0/");
+        }
+    }
+
+    private static String residence(final Path data) throws IOException {
+        return new String(new ProcessBuilder("vmtouch", data.toString()).start().getInputStream().readAllBytes(), UTF_8);
+    }
+
+    /** Its node writes a file, reports that through a pipe, and stays. */
+    private static final class Writer implements PeerSystem {
+        @Override
+        public String name() {
+            return "writer";
+        }
+
+        @Override
+        public String title() {
+            return name();
+        }
+
+        @Override
+        public List<String> nodeCommand(final PeerSetup setup, final int node) {
+            return List.of("sh", "-c",
+                    "dd if=/dev/zero of=\"$0\"/file bs=1M count=$1 conv=fsync; : > \"$0\"/../done; exec sleep 600",
+                    setup.data(node).toString(), Integer.toString(WRITTEN_MEGABYTES));
+        }
+
+        @Override
+        public PeerClient connect(final PeerSetup setup, final int commandBytes) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}
