@@ -177,7 +177,9 @@ public final class PeerRounds implements AutoCloseable {
                         latest(system).warmup = warmup;
                     }
                     progress.result(system + ": "
-                            + warmup.describe().replace(BenchSetting.WARMUP_LIMIT_SECONDS.key(), "--warmup-limit").replace("--minutes", "--warmup-limit"));
+                            + warmup.describe()
+                                    .replace(BenchSetting.WARMUP_LIMIT_SECONDS.key(), "--warmup-limit")
+                                    .replace("--minutes", "--warmup-limit"));
                 });
     }
 

@@ -40,7 +40,12 @@ class MemoryLimitTest {
     }
 
     private static String residence(final Path data) throws IOException {
-        return new String(new ProcessBuilder("vmtouch", data.toString()).start().getInputStream().readAllBytes(), UTF_8);
+        return new String(
+                new ProcessBuilder("vmtouch", data.toString())
+                        .start()
+                        .getInputStream()
+                        .readAllBytes(),
+                UTF_8);
     }
 
     /** Its node writes a file, reports that through a pipe, and stays. */
@@ -57,9 +62,12 @@ class MemoryLimitTest {
 
         @Override
         public List<String> nodeCommand(final PeerSetup setup, final int node) {
-            return List.of("sh", "-c",
+            return List.of(
+                    "sh",
+                    "-c",
                     "dd if=/dev/zero of=\"$0\"/file bs=1M count=$1 conv=fsync; : > \"$0\"/../done; exec sleep 600",
-                    setup.data(node).toString(), Integer.toString(WRITTEN_MEGABYTES));
+                    setup.data(node).toString(),
+                    Integer.toString(WRITTEN_MEGABYTES));
         }
 
         @Override

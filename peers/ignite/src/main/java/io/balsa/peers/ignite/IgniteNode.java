@@ -3,6 +3,7 @@ package io.balsa.peers.ignite;
 import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.bench.peers.system.PeerSetup;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -13,6 +14,8 @@ import org.apache.ignite.InitParameters;
 
 /** Main class of the process of one node. It refuses to start outside a network namespace. */
 final class IgniteNode {
+    private static final System.Logger LOG = System.getLogger(IgniteNode.class.getName());
+
     static final int CLIENT_PORT = 0;
     static final int TRANSFER_PORT = 1;
     private static final int PEER_PORT = 2;
@@ -34,7 +37,7 @@ final class IgniteNode {
     public static void main(final String[] arguments) throws IOException {
         NetworkNamespace.checkIsolated();
         Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
-            error.printStackTrace(System.err);
+            LOG.log(Level.ERROR, "the node has stopped", error);
             Runtime.getRuntime().halt(1);
         });
         final int node = Integer.parseInt(arguments[0]);

@@ -7,6 +7,7 @@ import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -23,6 +24,8 @@ import org.apache.ignite.table.Tuple;
 
 /** Apache Ignite 3, with one table of accounts. */
 public final class IgniteSystem implements StoreSystem {
+    private static final System.Logger LOG = System.getLogger(IgniteSystem.class.getName());
+
     /** Ignite's code is large, so its nodes start slowly on few cores. */
     private static final long START_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
 
@@ -125,7 +128,7 @@ public final class IgniteSystem implements StoreSystem {
                 if (System.nanoTime() - startNs > START_TIMEOUT_NS) {
                     throw new IllegalStateException("timed out waiting for Ignite to start: cause=" + e, e);
                 }
-                System.err.println("not started yet: " + e.getMessage());
+                LOG.log(Level.INFO, "not started yet: " + e.getMessage());
                 LockSupport.parkNanos(RETRY_NS);
             }
         }

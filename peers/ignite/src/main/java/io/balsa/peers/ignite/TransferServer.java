@@ -5,6 +5,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class TransferServer {
+    private static final System.Logger LOG = System.getLogger(TransferServer.class.getName());
+
     private static final int MOST_RETRIES = 100;
     private static final long FIRST_PAUSE_US = 8_000;
     private static final int MOST_DOUBLINGS = 8;
@@ -54,7 +57,7 @@ final class TransferServer {
                         run(tx -> transfer(tx, from, to, amount), 0).whenComplete((done, error) -> answer(id, error));
             }
         } catch (final IOException e) {
-            System.err.println("the client has left: " + e);
+            LOG.log(Level.INFO, "the client has left: " + e);
         }
     }
 
@@ -92,7 +95,7 @@ final class TransferServer {
             out.writeUTF(error == null ? "" : "%.1000s".formatted(error));
             out.flush();
         } catch (final IOException e) {
-            System.err.println("the client has left: " + e);
+            LOG.log(Level.INFO, "the client has left: " + e);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.balsa.bench.peers.system.Bank;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.Transaction;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The accounts in the range store. */
 final class RangeAccounts implements Bank.Accounts {
+    private static final System.Logger LOG = System.getLogger(RangeAccounts.class.getName());
+
     private static final int PAGE = 10_000;
 
     private final Table table = Table.accounts();
@@ -57,7 +60,7 @@ final class RangeAccounts implements Bank.Accounts {
 
     @Override
     public Account sum() {
-        System.err.println("retries=" + retries + ", " + RangesSystem.describe(store));
+        LOG.log(Level.INFO, "retries=" + retries + ", " + RangesSystem.describe(store));
         Account sum = new Account(0, 0);
         try (Snapshot snapshot = store.snapshot()) {
             List<Map.Entry<byte[], byte[]>> page = snapshot.scan(table.first(), table.end(), PAGE);

@@ -5,9 +5,12 @@ import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.ranges.RangeServer;
 import io.balsa.ranges.RangeSettings;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 
 /** Main class of the process of one host. It has the store's default settings, except those that follow from the sizes of the run. */
 final class RangesNode {
+    private static final System.Logger LOG = System.getLogger(RangesNode.class.getName());
+
     /** With the default size, all accounts would be in one range. This size gives about eight ranges, and more under load. */
     private static final long SPLIT_BYTES_PER_ACCOUNT = 10;
 
@@ -20,7 +23,7 @@ final class RangesNode {
         final RangeServer server = RangeServer.launch(
                 BalsaNode.member(setup, Integer.parseInt(arguments[0])).build(), settings(setup));
         server.host().awaitStop();
-        System.err.println("stopped: " + server.host().failure());
+        LOG.log(Level.ERROR, "stopped: " + server.host().failure());
         System.exit(1);
     }
 

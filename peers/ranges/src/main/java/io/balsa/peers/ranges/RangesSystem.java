@@ -9,6 +9,7 @@ import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.client.ClientException;
 import io.balsa.ranges.RangeStatus;
 import io.balsa.ranges.RangeStore;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -16,6 +17,8 @@ import java.util.function.BooleanSupplier;
 
 /** Balsa's transactional store. */
 public final class RangesSystem implements StoreSystem {
+    private static final System.Logger LOG = System.getLogger(RangesSystem.class.getName());
+
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
 
@@ -57,8 +60,10 @@ public final class RangesSystem implements StoreSystem {
             final long splitBytes = RangesNode.settings(setup).splitBytes();
             await("the ranges to split", () -> store.ranges().stream()
                     .allMatch(range -> range.problem().isEmpty() && range.liveBytes() <= splitBytes));
-            System.err.println("filled: seconds=" + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + ", "
-                    + describe(store));
+            LOG.log(
+                    Level.INFO,
+                    "filled: seconds=" + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + ", "
+                            + describe(store));
         }
     }
 
@@ -66,7 +71,7 @@ public final class RangesSystem implements StoreSystem {
         try {
             return !store.ranges().isEmpty();
         } catch (final ClientException e) {
-            System.err.println("no answer yet: " + e.getMessage());
+            LOG.log(Level.INFO, "no answer yet: " + e.getMessage());
             return false;
         }
     }

@@ -5,6 +5,7 @@ import io.balsa.bench.peers.system.CallbackClient;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Transaction;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends a workload of YCSB. A read is a plain get, and every other operation is a transaction. */
 final class YcsbClient extends CallbackClient {
+    private static final System.Logger LOG = System.getLogger(YcsbClient.class.getName());
+
     private final RangeStore store;
     private final Table table;
     private final YcsbMix mix;
@@ -69,7 +72,7 @@ final class YcsbClient extends CallbackClient {
 
     @Override
     public void close() {
-        System.err.println(RangesSystem.describe(store));
+        LOG.log(Level.INFO, RangesSystem.describe(store));
         store.close();
     }
 }
