@@ -31,6 +31,7 @@ public final class Futures {
     }
 
     /** Continues a future with its result, or with its cause of failure. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The last step unwraps the inner future.
     public static <T extends @Nullable Object, R extends @Nullable Object> CompletableFuture<R> then(
             final CompletableFuture<T> future,
             final Function<T, CompletableFuture<R>> onResult,

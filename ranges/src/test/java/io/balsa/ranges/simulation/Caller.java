@@ -65,7 +65,7 @@ final class Caller {
     /** Starts one call. */
     void call() {
         final int kind = random.below(100);
-        track(kind < 20 ? plainGet() : kind < 21 ? readSnapshot(random.between(0, 800) * MILLI_NS) : transact());
+        Futures.ignore(track(kind < 20 ? plainGet() : kind < 21 ? readSnapshot(random.between(0, 800) * MILLI_NS) : transact()));
     }
 
     CompletableFuture<?> track(final CompletableFuture<?> call) {
@@ -181,7 +181,7 @@ final class Caller {
                     onRead(attempt, scan(tx, span, kind % 2 == 0, limit, new TreeMap<>(attempt.writes)));
         }
         if (kind == 50) {
-            final long pauseNs = random.exponential(random.happens(0.1) ? 3_000 * MILLI_NS : 30 * MILLI_NS);
+            final long pauseNs = random.exponential(random.happens(0.1) ? 3e9 : 30e6);
             return (tx, attempt) -> groups.pause(pauseNs);
         }
         final int length = kind < 70 ? -1 : Integer.BYTES + random.below(valueBytes);

@@ -123,7 +123,7 @@ final class ModelRun {
         final int number = random.below(programs.length);
         switch (random.below(6)) {
             case 0, 1 -> start(number);
-            case 2 -> programs[number].pausedUntilNs = scheduler.nowNs() + random.exponential(1_500 * MILLI_NS);
+            case 2 -> programs[number].pausedUntilNs = scheduler.nowNs() + random.exponential(1.5e9);
             case 3 -> clockOffsetMs += random.happens(0.5) ? 0 : 1L << random.below(28);
             case 4 -> leaderTurn += random.happens(0.2) ? 1 : 0;
             default ->
@@ -246,7 +246,7 @@ final class ModelRun {
         private long pausedUntilNs;
 
         private long delayNs() {
-            return random.exponential(random.happens(faultShare) ? 700 * MILLI_NS : MILLI_NS);
+            return random.exponential(random.happens(faultShare) ? 700e6 : 1e6);
         }
 
         private void deliver(final long delayNs, final Runnable event) {
@@ -289,7 +289,7 @@ final class ModelRun {
             }
             // The command may be applied long after its sender has given up.
             scheduler.after(
-                    random.happens(0.5) ? 0 : random.exponential(random.happens(0.5) ? 5 * MILLI_NS : 1_500 * MILLI_NS),
+                    random.happens(0.5) ? 0 : random.exponential(random.happens(0.5) ? 5e6 : 1.5e9),
                     () -> Futures.ignore(send(groupId, request)));
             return pause(delayNs()).thenApply(none -> {
                 throw new IndeterminateOutcomeException("no answer");
