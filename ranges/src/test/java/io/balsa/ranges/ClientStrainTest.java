@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
 import io.balsa.client.NoLeaderException;
 import io.balsa.ranges.client.ConnectedGroups;
 import io.balsa.ranges.client.Futures;
@@ -213,15 +214,26 @@ class ClientStrainTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\0", "\1\1another service"})
+    void shouldSayThatAClusterIsNoRangeStore(final String answer) {
+        groups.lostGroupId = Route.REGISTER_GROUP;
+        final CompletableFuture<byte[]> get = client.getAsync(bytes("first"));
+
+        groups.lost.remove().complete(bytes(answer));
+
+        assertThatThrownBy(get::join).hasCauseInstanceOf(ClientException.class).hasMessageContaining("no range store");
+    }
+
     /** Real groups, of which one may be lost. Pauses and timeouts end when the test says so. */
     private static final class Steered implements Groups {
         final ConnectedGroups real = new ConnectedGroups(ClientConfig.of(hosts.addresses()));
         final Queue<CompletableFuture<Void>> pauses = new ConcurrentLinkedQueue<>();
         final AtomicInteger unanswered = new AtomicInteger();
+        final Queue<CompletableFuture<byte[]>> lost = new ConcurrentLinkedQueue<>();
         volatile int lostGroupId = -1;
         volatile long queryNs;
 
-        private final Queue<CompletableFuture<byte[]>> lost = new ConcurrentLinkedQueue<>();
         private final AtomicLong nowNs = new AtomicLong();
 
         void endPauses() {

@@ -1,5 +1,6 @@
 package io.balsa.ranges.client;
 
+import io.balsa.client.ClientException;
 import io.balsa.client.NoLeaderException;
 import io.balsa.client.UnknownGroupException;
 import io.balsa.ranges.protocol.Id;
@@ -9,6 +10,7 @@ import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.statemachine.CommandRejectedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -103,8 +105,19 @@ public final class RegisterClient {
                 .thenApply(in -> in.list(In::id));
     }
 
+    /** This is the first request of a client, so it also finds out if the cluster runs another service. */
     CompletableFuture<List<Route>> routesAround(final Key key) {
-        return query(Out.of(RegisterOperation.ROUTES).key(key)).thenApply(in -> in.list(Route::read));
+        return query(Out.of(RegisterOperation.ROUTES).key(key)).thenApply(in -> {
+            try {
+                final List<Route> routes = in.list(Route::read);
+                in.require(
+                        routes.stream().anyMatch(route -> !route.span().until().isBelow(key)));
+                return routes;
+            } catch (final CommandRejectedException e) {
+                throw new ClientException(
+                        "the cluster is no range store: its answer is no list of ranges; check the addresses", e);
+            }
+        });
     }
 
     CompletableFuture<Long> commit(final Id id, final List<Span> spans) {

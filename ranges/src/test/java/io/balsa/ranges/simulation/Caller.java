@@ -65,7 +65,8 @@ final class Caller {
     /** Starts one call. */
     void call() {
         final int kind = random.below(100);
-        Futures.ignore(track(kind < 20 ? plainGet() : kind < 21 ? readSnapshot(random.between(0, 800) * MILLI_NS) : transact()));
+        Futures.ignore(track(
+                kind < 20 ? plainGet() : kind < 21 ? readSnapshot(random.between(0, 800) * MILLI_NS) : transact()));
     }
 
     CompletableFuture<?> track(final CompletableFuture<?> call) {
