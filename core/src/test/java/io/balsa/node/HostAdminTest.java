@@ -7,13 +7,18 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.ClusterChange;
 import io.balsa.client.GroupClient;
 import io.balsa.client.HostAdmin;
+import io.balsa.client.HostStatus;
+import io.balsa.client.HostSurvey;
 import io.balsa.client.RawHostCalls;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.client.SnapshotRequest;
+import io.balsa.client.hosts.BalanceStep;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostCall.Operation;
+import io.balsa.client.hosts.Leftovers;
 import io.balsa.codec.sbe.client.ClusterOperation;
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.testing.Background;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -137,6 +142,34 @@ class HostAdminTest extends CountingHosts {
 
         assertThat(hosts.leader(7).status().membership().members()).containsExactly(1);
         assertThat(add(1, 7)).isEqualTo(2);
+    }
+
+    @Test
+    @Thorough
+    void shouldKeepASoleVoterThatASurveyHasMistakenForALeftover() {
+        start(2, settings -> settings.adminUsers("*"));
+        admin().create(7, 1, 1);
+        add(1, 7);
+        final HostSurvey before = admin().survey();
+        final Leftovers leftovers = new Leftovers();
+        leftovers.onStep(
+                before, new BalanceStep(2, HostCall.join(before.groups().get(7).get(0))));
+        admin().join(7, 2);
+        TestHosts.await(
+                hosts.leader(7).changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2)));
+        Spin.until(() -> hosts.host(2).group(7).status().commitIndex() > 0);
+
+        // Another run completes the move between two answers to one survey.
+        final HostStatus early = admin().survey().hosts().get(2);
+        admin().drain(1, System.out::println);
+        final HostStatus late = admin().survey().hosts().get(1);
+        final BalanceStep step = leftovers
+                .find(new HostSurvey(List.of(early, late), List.of()), groupId -> false)
+                .get(0);
+
+        assertThatThrownBy(() -> RawHostCalls.send(config(), step.hostId(), step.call()))
+                .hasMessageContaining("may be in use");
+        assertThat(add(2, 7)).isEqualTo(2);
     }
 
     @Test

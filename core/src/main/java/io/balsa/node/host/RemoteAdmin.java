@@ -198,13 +198,17 @@ final class RemoteAdmin implements HostDesk {
      * Checks that a replica has not become a voter since the caller's survey. For that, it must have stored a later entry. Also waits for the
      * entries that the replica can still apply, because one of them may hand this host the state of a child.
      */
-    private static void checkUnused(final HostedGroup group, final HostCall call) {
+    private void checkUnused(final HostedGroup group, final HostCall call) {
         final Replica replica = group.replica();
         if (replica == null) {
             throw new IllegalStateException("the replica could not start, so it is kept; remove it explicitly");
         }
         final Raft raft = replica.raft();
-        if (raft.lastIndex() > call.index()
+        // Without an index, the caller has seen no leader, only that this replica was no voter.
+        final boolean hasBecomeVoter =
+                call.index() == Long.MAX_VALUE && raft.membership().isVoter(config.nodeId());
+        if (hasBecomeVoter
+                || raft.lastIndex() > call.index()
                 || (group.isRunning() && group.published.get(Figure.APPLIED_INDEX) < raft.commitIndex())) {
             throw new IllegalStateException("the replica may be in use: lastIndex=" + raft.lastIndex()
                     + ", no member at index=" + call.index() + "; if it stays no member, remove it explicitly");
