@@ -256,13 +256,14 @@
         <field name="question" id="5" type="int32" description="1 asks for the receiver's stage; 0 is the answer"/>
     </sbe:message>
 
-    <sbe:message name="Invitation" id="33" sinceVersion="9" blockLength="456"
+    <sbe:message name="Invitation" id="33" sinceVersion="9" blockLength="464"
                  description="Repeated while the receiver is a member of a group, but lacks its state. Needs no link">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="leads" id="2" type="int32" description="1 if the sender leads the group"/>
         <field name="parentIds" id="3" type="AncestorIds" description="The ancestors of the child of a split, as far as the sender's host knows them; none for another group"/>
         <field name="indexes" id="4" type="AncestorIndexes" description="Index of the command that has split each of them"/>
         <field name="firstMembers" id="5" type="MemberIds" description="Members of the parent at the split, or those that have created the group"/>
+        <field name="origin" id="6" type="int64" description="Origin of the group's log; tells a restored group from an earlier one with its id"/>
     </sbe:message>
 
     <sbe:message name="Dissolved" id="34" sinceVersion="9" blockLength="16"

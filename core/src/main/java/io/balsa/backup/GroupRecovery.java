@@ -44,6 +44,10 @@ record GroupRecovery(Disk disk, RestoreCalls hosts, Consumer<String> notes) {
             throw new ClientException("the group has a leader, so it needs no recovery: groupId=" + hosts.groupId
                     + "; make an ordinary backup");
         }
+        if (canElect(survivors)) {
+            throw new ClientException("a majority of the voters runs, so the group needs no recovery: groupId="
+                    + hosts.groupId + "; wait for its election, and check that its hosts reach each other");
+        }
         if (!accepts.test(warning(survivors))) {
             throw new ClientException("not confirmed, so nothing was changed; type yes, or add --yes in a script");
         }
@@ -54,6 +58,16 @@ record GroupRecovery(Disk disk, RestoreCalls hosts, Consumer<String> notes) {
         }
         final DiskFile file = new RemoteFile(Path.of("recovered-by-host-" + hostId), at -> read(hostId, at), () -> {});
         return SnapshotCopy.copy(disk, file, to, new ReadingProgress(notes));
+    }
+
+    /** Such a group would go on beside the recovery, and acknowledge writes that the backup lacks. */
+    private boolean canElect(final List<ReplicaReport> survivors) {
+        final ReplicaReport best = survivors.get(0);
+        final long fitCount = survivors.stream()
+                .filter(each -> best.voters().contains(each.hostId()))
+                .filter(each -> each.problem().isEmpty() && !markOf(each).hasLoss())
+                .count();
+        return !best.isJoint() && 2 * fitCount > best.voters().size();
     }
 
     private RestoreMark markOf(final ReplicaReport replica) {

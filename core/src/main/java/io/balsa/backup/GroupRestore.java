@@ -106,7 +106,17 @@ final class GroupRestore {
         old.stream()
                 .filter(each -> !lacking.contains(each.hostId()))
                 .forEach(each -> send(each.hostId(), Step.RETIRE, target, true));
+        if (replaces) {
+            retireMoved(target);
+        }
         awaitLeader(target);
+    }
+
+    /** The old group has served during the upload, so it may have moved to further hosts. There, it could keep a majority. */
+    private void retireMoved(final Target target) {
+        hosts.survey().groups().getOrDefault(hosts.groupId, List.of()).stream()
+                .filter(each -> hosts.answers(each.hostId()) && Origin.replaces(target.origin, each.logOrigin()))
+                .forEach(each -> send(each.hostId(), Step.RETIRE, target, true));
     }
 
     private void send(final int hostId, final Step step, final Target target, final boolean replaces) {

@@ -213,6 +213,62 @@ class GroupRestoreTest extends SplittingHosts {
 
     @Thorough
     @Test
+    void shouldDeleteAnOldReplicaThatHasMovedDuringTheRestore() {
+        start(1, false);
+        final Path file = save();
+        IntStream.of(2, 3).forEach(hosts::start);
+        Spin.until(() -> admin().survey().hosts().size() == 3);
+        hosts.stop(3);
+        // The warning about the silent host comes after the survey.
+        onNote = note -> {
+            if (note.contains("a silent host")) {
+                admin().drain(1, line -> {});
+            }
+        };
+
+        backups().replace(file, 0, 1);
+
+        assertThat(hosts.host(2).groups()).isEmpty();
+        assertThat(admin().survey().problemOf(0)).isEmpty();
+    }
+
+    @Thorough
+    @Test
+    void shouldGiveAnEmptiedHostAGroupThatAnotherHostKnowsAsRemoved() {
+        start(3, false);
+        final Path file = save();
+        hosts.start(4);
+        Spin.until(() -> admin().survey().hosts().size() == 4);
+        admin().remove(0, 1);
+        backups().restore(file, 0, 1, 2, 3);
+
+        wipe(3);
+        hosts.start(3);
+
+        catchUp(3, 0);
+        Spin.until(() -> admin().survey().problemOf(0).isEmpty());
+    }
+
+    @Thorough
+    @Test
+    void shouldNotRecoverAGroupWhoseMajorityRuns() {
+        start(3, false);
+        IntStream.rangeClosed(1, 3).forEach(id -> catchUp(id, 0));
+        IntStream.rangeClosed(1, 3).forEach(hosts::kill);
+        IntStream.of(1, 2)
+                .forEach(id -> hosts.start(hosts.config(id)
+                        .set(NodeSetting.ELECTION_TICKS, 1_000)
+                        .set(NodeSetting.TICK_MS, 1_000)
+                        .build()));
+
+        assertThatThrownBy(() -> backups().recover(0, directory.resolve("x"), lines -> true))
+                .hasMessageContaining("a majority of the voters runs");
+
+        assertThat(IntStream.of(1, 2)).allMatch(id -> hosts.host(id).group(0).failure() == null);
+    }
+
+    @Thorough
+    @Test
     void shouldEndARunThatALaterOneHasOvertaken() {
         start(3, false);
         final Path file = save();

@@ -1,6 +1,7 @@
 package io.balsa.node.host;
 
 import io.balsa.log.shared.SharedLog;
+import io.balsa.log.state.Origin;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
@@ -20,12 +21,19 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
         } else if (isOpenToOthers()
                 && groups.find(groupId) == null
                 && !groups.isChanging(groupId)
-                && !groups.loopOf(groupId).log().isRemoved(groupId)
+                && !hasRemoved(invitation)
                 && groups.takesGroups()) {
             // The sender repeats the invitation if this fails.
             final CompletableFuture<Void> unused =
-                    groups.join(groupId, invitation.firstMembers().voters());
+                    groups.join(groupId, invitation.firstMembers().voters(), invitation.origin());
         }
+    }
+
+    /** The tombstone of a group says nothing about one that was restored in its place. */
+    private boolean hasRemoved(final Invitation invitation) {
+        final SharedLog log = groups.loopOf(invitation.groupId()).log();
+        return log.isRemoved(invitation.groupId())
+                && !Origin.replaces(invitation.origin(), log.originOf(invitation.groupId()));
     }
 
     /** Without these settings, only the host's own process and its splits may add a replica. */

@@ -89,10 +89,10 @@ final class ChildStart implements Part {
         }
         final Descent descent = Descent.of(origin.get());
         if (descent != null) {
-            return new Invitation(groupId, List.of(descent), firstMembers, raft.isLeader());
+            return new Invitation(groupId, origin.get().number(), List.of(descent), firstMembers, raft.isLeader());
         }
         return raft.isLeader() && !links.isLinked(peerId)
-                ? new Invitation(groupId, List.of(), firstMembers, true)
+                ? new Invitation(groupId, origin.get().number(), List.of(), firstMembers, true)
                 : null;
     }
 }

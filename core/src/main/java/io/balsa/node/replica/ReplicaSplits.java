@@ -105,8 +105,9 @@ public final class ReplicaSplits implements SplitHandler, Part {
                     && child.index() > state.readOrigin().origin().index()) {
                 final Membership members = Membership.ofVoters(
                         child.memberIds().stream().mapToInt(id -> id).toArray());
+                final Descent descent = new Descent(groupId, child.index());
                 host.onInvitation(
-                        new Invitation(child.groupId(), List.of(new Descent(groupId, child.index())), members, true));
+                        new Invitation(child.groupId(), descent.origin().number(), List.of(descent), members, true));
             }
         }
     }

@@ -109,7 +109,8 @@ public final class GroupNotices {
                         sender.begin(
                                 invitation.groupId(), InvitationEncoder.TEMPLATE_ID, InvitationEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
-                .leads(invitation.isFromLeader() ? 1 : 0);
+                .leads(invitation.isFromLeader() ? 1 : 0)
+                .origin(invitation.origin());
         for (int i = 0; i < Invitation.MAX_LINEAGE; i++) {
             final Descent split =
                     i < invitation.lineage().size() ? invitation.lineage().get(i) : new Descent(0, 0);
@@ -165,8 +166,8 @@ public final class GroupNotices {
             return "number out of range";
         }
         if (handler != null) {
-            handler.onInvitation(
-                    new Invitation(message.groupId(), lineage, Membership.ofVoters(ids), message.leads() != 0));
+            handler.onInvitation(new Invitation(
+                    message.groupId(), message.origin(), lineage, Membership.ofVoters(ids), message.leads() != 0));
         }
         return null;
     }

@@ -8,11 +8,13 @@ import java.util.stream.Stream;
 /**
  * Asks a member to create an empty replica. So a group reaches the members that have missed its creation or its split, or have lost their disks.
  *
+ * @param origin number of the origin of the group's log
  * @param lineage the split that has created the group, then the one that has created its parent, and so on. The receiver may have missed
  *     several of them. Empty for a group without a parent
  * @param isFromLeader false if the sender may be an outdated replica of a group that no longer exists
  */
-public record Invitation(int groupId, List<Descent> lineage, Membership firstMembers, boolean isFromLeader) {
+public record Invitation(
+        int groupId, long origin, List<Descent> lineage, Membership firstMembers, boolean isFromLeader) {
     public static final int MAX_LINEAGE = InvitationEncoder.parentIdsLength();
 
     public Descent descent() {
@@ -21,6 +23,10 @@ public record Invitation(int groupId, List<Descent> lineage, Membership firstMem
 
     public Invitation withEarlier(final Descent earlier) {
         return new Invitation(
-                groupId, Stream.concat(lineage.stream(), Stream.of(earlier)).toList(), firstMembers, isFromLeader);
+                groupId,
+                origin,
+                Stream.concat(lineage.stream(), Stream.of(earlier)).toList(),
+                firstMembers,
+                isFromLeader);
     }
 }

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class MessageSender {
     private static final ByteBuffer NO_BODY = ByteBuffer.allocateDirect(0);
 
-    /** Has room for the longest block. */
+    /** Has room for the longest block, which is that of an invitation. */
     private final UnsafeBuffer message =
             new UnsafeBuffer(ByteBuffer.allocateDirect(PeerMessage.BLOCK_OFFSET + InvitationEncoder.BLOCK_LENGTH));
 
