@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ignite.client.IgniteClient;
 import org.apache.ignite.internal.properties.IgniteProductVersion;
-import org.apache.ignite.lang.IgniteException;
 import org.apache.ignite.sql.ResultSet;
 import org.apache.ignite.sql.SqlRow;
 import org.apache.ignite.table.RecordView;
@@ -118,13 +117,13 @@ public final class IgniteSystem implements StoreSystem {
         });
     }
 
-    /** Repeats a step until the cluster has started far enough. */
+    /** Repeats a step until the cluster has started far enough. Ignite also throws checked exceptions that it does not declare. */
     static <T> T retry(final Supplier<T> step) {
         final long startNs = System.nanoTime();
         while (true) {
             try {
                 return step.get();
-            } catch (final IgniteException | IllegalStateException e) {
+            } catch (final Exception e) {
                 if (System.nanoTime() - startNs > START_TIMEOUT_NS) {
                     throw new IllegalStateException("timed out waiting for Ignite to start: cause=" + e, e);
                 }
