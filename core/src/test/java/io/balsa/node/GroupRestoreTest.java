@@ -194,7 +194,7 @@ class GroupRestoreTest extends SplittingHosts {
         final CompletableFuture<Void> moves = Background.run(() -> {
             for (int round = 0; !isOver.get(); round++) {
                 final int hostId = round % 4 + 1;
-                catchThrowable(() -> admin().drain(hostId, line -> {}));
+                final Throwable unused = catchThrowable(() -> admin().drain(hostId, line -> {}));
             }
         });
 

@@ -64,7 +64,7 @@ public final class GroupWeights {
             next.put(
                     id,
                     new Weight(
-                            Math.max(replicas.get(0).sizeBytes(), old.bytes * KEPT_BYTES),
+                            Math.max((double) replicas.get(0).sizeBytes(), old.bytes * KEPT_BYTES),
                             old.load < 0 ? rate : old.load + NEW_LOAD * (rate - old.load)));
         });
         weights = next;

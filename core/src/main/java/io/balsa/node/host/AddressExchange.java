@@ -98,7 +98,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         this.config = config;
         this.file = file;
         this.hasGroups = hasGroups;
-        groups = new Roster.Counts(config.nodeId());
+        groups = new Roster.Counts(config.nodeId(), hasGroups);
         guestTicks = GUEST_MS / config.getInt(NodeSetting.TICK_MS);
         rivalTicks = RIVAL_MS / config.getInt(NodeSetting.TICK_MS);
         ticksSinceRival = rivalTicks;
@@ -126,6 +126,11 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     /** Returns the sorted ids of all nodes whose address is known, including those that are no peers now. Any thread may call this. */
     int[] addressedIds() {
         return addressedIds;
+    }
+
+    /** Called when a host has opened all its stored groups. Any thread may call this. */
+    void onGroupsOpened() {
+        groups.onOpened();
     }
 
     /** Hides hosts from the clients, once they are members of no group. */

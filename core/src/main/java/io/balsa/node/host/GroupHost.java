@@ -142,6 +142,7 @@ public final class GroupHost {
         final StoredGroups waiting = Objects.requireNonNull(stored);
         stored = null;
         waiting.open(loop -> host.config().threadingMode() == ThreadingMode.INVOKER ? loop::runNow : loop);
+        host.addresses().onGroupsOpened();
     }
 
     private void wakeWorker() {

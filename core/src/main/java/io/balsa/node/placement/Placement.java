@@ -76,7 +76,7 @@ public final class Placement {
         lookMs = Math.max(1, ActingHost.electionMs(config) / LOOKS_PER_ELECTION);
         lookedAtNs = environment.clock().nanoTime();
         // Time to connect, and to get the claim of a host that already acts.
-        claimLeftMs = 2 * ActingHost.surveyElections(config) * ActingHost.electionMs(config);
+        claimLeftMs = 2L * ActingHost.surveyElections(config) * ActingHost.electionMs(config);
     }
 
     public void tick(final long nowNs) {
