@@ -22,7 +22,10 @@ final class RangeWatch {
     /** Any other lock is settled when its attempt can no longer commit. */
     private static final long ABANDONED_NS = TimeUnit.SECONDS.toNanos(6);
 
-    /** Least time between two sweeps, and between two tries to split or merge a range that has not changed. */
+    /** Least time between two sweeps. An earlier one would find most old rows still above the horizon. */
+    private static final long SWEEP_AGAIN_NS = TimeUnit.SECONDS.toNanos(8);
+
+    /** Least time between two tries to split or merge a range that has not changed. */
     private static final long AGAIN_NS = TimeUnit.SECONDS.toNanos(3);
 
     /** A sweep reads the whole range. So it is due when the old rows are a quarter of the live ones. Before that, it needs the budget. */
@@ -135,7 +138,7 @@ final class RangeWatch {
         final Head head = range.head();
         if (head.oldBytes() == 0
                 || head.isFrozen()
-                || nowNs - sweptNs < AGAIN_NS
+                || nowNs - sweptNs < SWEEP_AGAIN_NS
                 || (head.oldBytes() * OLD_SHARE < head.liveBytes() && !budget.tryTake(head.bytes(), nowNs))) {
             return null;
         }

@@ -2,9 +2,9 @@ package io.balsa.ranges.keeper;
 
 import java.util.concurrent.TimeUnit;
 
-/** Lets a host sweep the ranges with few old versions, too, at a speed that costs about a hundredth of a core. Threading: the keeper. */
+/** Lets a host sweep the ranges with few old versions, too, at 250 KB a second. Threading: the keeper. */
 final class SweepBudget {
-    private static final long NS_PER_BYTE = 1_000;
+    private static final long NS_PER_BYTE = 4_000;
 
     /** Unused time adds up to this, so that several small ranges fit into one tick. */
     private static final long MOST_SAVED_NS = TimeUnit.SECONDS.toNanos(1);
