@@ -33,6 +33,11 @@ class PlacementTest extends CountingHosts {
         hosts.create(IntStream.range(0, 2), 1);
 
         Spin.until(() -> replicaCounts(admin()).equals(List.of(1, 1)));
+        Spin.until(() -> sumOf("balsa_placement_moves_total") > 0 && sumOf("balsa_placement_groups_left") == 0);
+    }
+
+    private double sumOf(final String metric) {
+        return hosts.metric(1, metric) + hosts.metric(2, metric);
     }
 
     @Test

@@ -83,9 +83,9 @@ public final class GroupHost {
             final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));
             restores = resources.add(new RestoreDesk(host, groups.restores()));
             desk = new RemoteAdmin(config, groups, restores, process, environment.clock());
-            PlacementSurroundings.connect(host, loops.get(0), tasks, desk);
             host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);
+            NodeMetrics.addTo(metrics, PlacementSurroundings.connect(host, loops.get(0), tasks, desk));
             resources.add(environment.openMonitoringPort(config, new GroupPages(host, groups, metrics).all()));
         } catch (final Throwable e) {
             resources.abandon();

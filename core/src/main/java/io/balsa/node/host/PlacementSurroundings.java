@@ -2,16 +2,18 @@ package io.balsa.node.host;
 
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
+import io.balsa.monitoring.Metric;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.placement.Placement;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Connects the {@link Placement} of a host with its other parts. Threading: the first loop. */
 record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin) implements Placement.Surroundings {
-    /** Starts placement, if the settings ask for it. */
-    static void connect(final Host host, final GroupLoop first, final Executor worker, final RemoteAdmin admin) {
+    /** Starts placement, if the settings ask for it. Returns its metrics. */
+    static List<Metric> connect(final Host host, final GroupLoop first, final Executor worker, final RemoteAdmin admin) {
         if (host.config().isOn(NodeSetting.PLACEMENT)) {
             final Placement placement = new Placement(
                     host.config(),
@@ -22,7 +24,9 @@ record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin) imple
                     worker);
             admin.use(placement);
             first.tickAlso(placement::tick);
+            return placement.metrics();
         }
+        return List.of();
     }
 
     @Override

@@ -64,6 +64,15 @@ final class Moves {
         waiting.clear();
     }
 
+    /** Returns the number of groups that change, or wait for their turn. */
+    int groupsLeft() {
+        return running.size() + waiting.size();
+    }
+
+    long count() {
+        return movedVoters + movedLeaders;
+    }
+
     boolean isDone() {
         return waiting.isEmpty();
     }

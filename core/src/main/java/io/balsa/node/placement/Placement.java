@@ -5,11 +5,13 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
 import io.balsa.client.hosts.PlacementMarks;
+import io.balsa.monitoring.Metric;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.replica.peers.PeerRouter;
 import io.balsa.node.replica.peers.PlacementMessages;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -58,6 +60,12 @@ public final class Placement {
     /** Negative when that claim has run out. */
     private long claimLeftMs;
 
+    /** The moves of the times in which this host has acted before. */
+    private long earlierMoves;
+
+    private volatile long moveCount;
+    private volatile int groupsLeft;
+
     /** @param worker runs the tasks that may take long */
     public Placement(
             final NodeConfig config,
@@ -92,6 +100,8 @@ public final class Placement {
         claimLeftMs = watch.hasMajority() ? claimLeftMs - countedMs : Math.max(claimLeftMs, 0);
         if (acting != null && actingId != config.nodeId()) {
             acting.stop();
+            earlierMoves = moveCount;
+            groupsLeft = 0;
             acting = null;
         } else if (acting == null && watch.hasMajority() && isNextToAct()) {
             actingId = config.nodeId();
@@ -100,7 +110,16 @@ public final class Placement {
         if (acting != null) {
             acting.look();
             log(acting.activity());
+            moveCount = earlierMoves + acting.moves().count();
+            groupsLeft = acting.moves().groupsLeft();
         }
+    }
+
+    /** Any thread may read these metrics. */
+    public List<Metric> metrics() {
+        return List.of(
+                new Metric.Counter("balsa_placement_moves_total", "Voters and leaders that this host has moved.", () -> moveCount),
+                new Metric.Gauge("balsa_placement_groups_left", "Groups that this host's plan has still to change.", () -> groupsLeft));
     }
 
     /** The hosts try one after the other, so that the first claim reaches the others before they begin. */

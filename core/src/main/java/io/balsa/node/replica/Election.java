@@ -50,7 +50,7 @@ final class Election implements VoteRequests {
         leaderlessSinceTick = schedule.ticks();
     }
 
-    /** Chooses nobody until the group has had a leader. */
+    /** Chooses no candidate until the group has had a leader. */
     void leaveToCaller() {
         calmTerm = NONE;
     }

@@ -192,7 +192,7 @@ public final class ReplicaLinks implements Peers {
         return links.length == 0 || awaitsElection;
     }
 
-    /** The choice depends on the group, so each host gets its share. Without a majority, nobody is chosen. */
+    /** The choice depends on the group, so each host gets its share. Without a majority, no candidate is chosen. */
     @Override
     public int chosenCandidate(final Membership members, final int nodeId) {
         final int ownSlot = members.slotOf(nodeId);
