@@ -146,6 +146,23 @@ class HostAdminTest extends CountingHosts {
 
     @Test
     @Thorough
+    void shouldDeleteAnEmptyReplicaOfAnotherLog() {
+        start(2, settings -> settings.adminUsers("*"));
+        admin().create(7, 1, 1);
+        add(1, 7);
+        final ReplicaReport leader = admin().survey().groups().get(7).get(0);
+        RawHostCalls.send(config(), 2, HostCall.join(leader).with(List.of(leader.logOrigin() ^ 2)));
+        assertThat(admin().survey().problemOf(7)).contains("another group with this id");
+
+        new Leftovers()
+                .find(admin().survey(), groupId -> false)
+                .forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
+
+        assertThat(admin().survey().problemOf(7)).isEmpty();
+    }
+
+    @Test
+    @Thorough
     void shouldKeepASoleVoterThatASurveyHasMistakenForALeftover() {
         start(2, settings -> settings.adminUsers("*"));
         admin().create(7, 1, 1);

@@ -43,6 +43,9 @@ public final class Leftovers {
      */
     public synchronized List<BalanceStep> find(final HostSurvey survey, final IntPredicate isMoving) {
         final List<BalanceStep> steps = new ArrayList<>();
+        survey.groups().values().forEach(replicas -> replicas.stream()
+                .filter(replica -> isEmptyOfOtherLog(replica, replicas.get(0)) && !isMoving.test(replica.groupId()))
+                .forEach(replica -> steps.add(BalanceStep.discard(replica.groupId(), replica.hostId(), 0))));
         moved.entrySet().removeIf(group -> {
             if (isMoving.test(group.getKey())) {
                 return false;
@@ -62,6 +65,15 @@ public final class Leftovers {
             return left.get(0).isLeader() && left.size() == left.get(0).voters().size();
         });
         return steps;
+    }
+
+    /** A late join of a group that a restore has replaced leaves such a replica. It would keep the new group from moving. */
+    private static boolean isEmptyOfOtherLog(final ReplicaReport replica, final ReplicaReport leader) {
+        return leader.isLeader()
+                && leader.logOrigin() != 0
+                && replica.logOrigin() != 0
+                && replica.logOrigin() != leader.logOrigin()
+                && replica.commitIndex() == 0;
     }
 
     private static boolean haveKeptRunning(final HostSurvey survey, final Map<Integer, Long> uptimes) {
