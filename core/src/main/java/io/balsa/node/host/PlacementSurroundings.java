@@ -13,7 +13,8 @@ import java.util.concurrent.Executor;
 /** Connects the {@link Placement} of a host with its other parts. Threading: the first loop. */
 record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin) implements Placement.Surroundings {
     /** Starts placement, if the settings ask for it. Returns its metrics. */
-    static List<Metric> connect(final Host host, final GroupLoop first, final Executor worker, final RemoteAdmin admin) {
+    static List<Metric> connect(
+            final Host host, final GroupLoop first, final Executor worker, final RemoteAdmin admin) {
         if (host.config().isOn(NodeSetting.PLACEMENT)) {
             final Placement placement = new Placement(
                     host.config(),

@@ -118,8 +118,12 @@ public final class Placement {
     /** Any thread may read these metrics. */
     public List<Metric> metrics() {
         return List.of(
-                new Metric.Counter("balsa_placement_moves_total", "Voters and leaders that this host has moved.", () -> moveCount),
-                new Metric.Gauge("balsa_placement_groups_left", "Groups that this host's plan has still to change.", () -> groupsLeft));
+                new Metric.Counter(
+                        "balsa_placement_moves_total", "Voters and leaders that this host has moved.", () -> moveCount),
+                new Metric.Gauge(
+                        "balsa_placement_groups_left",
+                        "Groups that this host's plan has still to change.",
+                        () -> groupsLeft));
     }
 
     /** The hosts try one after the other, so that the first claim reaches the others before they begin. */
