@@ -73,6 +73,7 @@ final class TransferServer {
     }
 
     /** Ignite's own {@code runInTransactionAsync} retries without a pause, so new read locks can starve a writer for ever. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The last step unwraps the inner future.
     private CompletableFuture<Void> run(final Function<Transaction, CompletableFuture<Void>> work, final int retries) {
         return ignite.transactions().beginAsync().thenCompose(tx -> work.apply(tx)
                 .handle((done, error) -> error == null
