@@ -148,10 +148,13 @@ class HostAdminTest extends CountingHosts {
     @Thorough
     void shouldDeleteAnEmptyReplicaOfAnotherLog() {
         start(2, settings -> settings.adminUsers("*"));
+        admin().create(7, 1, 2);
+        add(2, 7);
+        final HostCall lateJoin = HostCall.join(admin().survey().groups().get(7).get(0));
+        admin().remove(7, 1, 2);
         admin().create(7, 1, 1);
         add(1, 7);
-        final ReplicaReport leader = admin().survey().groups().get(7).get(0);
-        RawHostCalls.send(config(), 2, HostCall.join(leader).with(List.of(leader.logOrigin() ^ 2)));
+        RawHostCalls.send(config(), 2, lateJoin);
         assertThat(admin().survey().problemOf(7)).contains("another group with this id");
 
         new Leftovers()
