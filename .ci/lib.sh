@@ -110,6 +110,7 @@ install_missing() {
   fi
   command -v promtool >/dev/null || unpack prometheus || echo "no promtool: the alerts are not tested"
   command -v jq >/dev/null || install jq || echo "no jq: the comments of the GitHub action are not tested"
+  command -v vmtouch >/dev/null || install vmtouch || echo "no vmtouch: the limit of a node's memory is not tested"
   command -v gradle >/dev/null || from_conda gradle || echo "no Gradle: comparisons of Gradle projects are not tested"
   find_jdk
   find_maven

@@ -30,7 +30,6 @@ public final class RangeServer implements AutoCloseable {
     private final RaftHost host;
     private final ConnectedGroups groups;
     private final Keeper keeper;
-    private final StoreMetrics metrics;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = new Thread(this::keep, "balsa-ranges-keeper");
 
@@ -46,8 +45,7 @@ public final class RangeServer implements AutoCloseable {
                         settings.splitBytes(),
                         settings.splitRate(),
                         TimeUnit.MILLISECONDS.toNanos(settings.quietMs())));
-        metrics = new StoreMetrics(groups, machines.on(host));
-        host.addMetrics(metrics.all(keeper, settings.splitBytes()));
+        host.addMetrics(new StoreMetrics(keeper, machines.on(host)).all(settings.splitBytes()));
     }
 
     /**
@@ -83,7 +81,6 @@ public final class RangeServer implements AutoCloseable {
             do {
                 try {
                     founding.advance();
-                    metrics.tick();
                     keeper.tick();
                 } catch (final RuntimeException e) {
                     LOG.log(Level.WARNING, "the keeper tries again after an error", e);

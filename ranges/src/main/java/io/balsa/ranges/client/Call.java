@@ -8,8 +8,6 @@ import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
-import io.balsa.ranges.protocol.Out;
-import io.balsa.ranges.protocol.RangeOperation;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -78,12 +76,8 @@ final class Call<T extends @Nullable Object> {
             // Otherwise the calls in its queue would wait for their timeouts one after the other.
             client.losers.dissolve(lostKey);
         }
-        claims.forEach((groupId, attempt) -> client.inBackground(client.groups.command(
-                groupId,
-                Out.of(RangeOperation.DROP_CLAIM)
-                        .id(Objects.requireNonNull(name))
-                        .id(attempt)
-                        .toBytes())));
+        claims.forEach((groupId, attempt) ->
+                client.inBackground(client.router.dropClaim(groupId, Objects.requireNonNull(name), attempt)));
         leaveQueue.run();
     }
 

@@ -149,6 +149,12 @@ public final class Router {
                 () -> false);
     }
 
+    /** Removes the claim of a call from a range, unless a later attempt has renewed it. */
+    public CompletableFuture<?> dropClaim(final int groupId, final Id call, final Id attempt) {
+        return groups.command(
+                groupId, Out.of(RangeOperation.DROP_CLAIM).id(call).id(attempt).toBytes());
+    }
+
     private final class Walk {
         private final boolean isBackward;
         private final Step step;

@@ -124,8 +124,8 @@ final class Chores {
                 .thenRun(() -> onDone.accept(Chore.SETTLE));
     }
 
-    CompletableFuture<Router.Reply> dropClaim(final int groupId, final Lock claim) {
-        return send(groupId, Out.of(RangeOperation.DROP_CLAIM).id(claim.call()).id(claim.id()));
+    CompletableFuture<?> dropClaim(final int groupId, final Lock claim) {
+        return router.dropClaim(groupId, claim.call(), claim.id());
     }
 
     CompletableFuture<Void> finish(final Commit commit) {

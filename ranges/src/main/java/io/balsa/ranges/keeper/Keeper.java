@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The keeper of one host. It looks after the ranges that the host leads, and after the register if the host leads that. No safety depends on
  * that leadership: two keepers that do the same chore only waste work.
  *
- * <p>Threading: one thread calls {@link #tick}. Any thread may call {@link #count}.
+ * <p>Threading: one thread calls {@link #tick}. Any thread may call {@link #count} and {@link #registerWork}.
  */
 public final class Keeper {
     public static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -69,7 +69,8 @@ public final class Keeper {
     private final Overdue<Commit> commits = new Overdue<>();
     private final Overdue<Change> changes = new Overdue<>();
     private Map<Integer, RangeWatch> watches = Map.of();
-    private CompletableFuture<In> registerWork = CompletableFuture.failedFuture(new IllegalStateException());
+    private CompletableFuture<RegisterWork> asking = CompletableFuture.failedFuture(new IllegalStateException());
+    private volatile @Nullable RegisterWork registerWork;
     private CompletableFuture<?> removal = Futures.done();
     private long removalNs;
 
@@ -87,6 +88,11 @@ public final class Keeper {
         return counts.get(chore.ordinal());
     }
 
+    /** Returns the last answer of the register, or null. The keeper asks only while its host leads the register. */
+    public @Nullable RegisterWork registerWork() {
+        return registerWork;
+    }
+
     /** Starts the chores that are due. Call it every {@link #TICK_NS}. */
     public void tick() {
         final long nowNs = groups.nanoTime();
@@ -98,7 +104,7 @@ public final class Keeper {
         }
         start(watch -> watch.reshape(chores, nowNs));
         start(watch -> watch.sweep(chores, budget, nowNs));
-        if (registerWork.isDone() && host.leads(Route.REGISTER_GROUP)) {
+        if (asking.isDone() && host.leads(Route.REGISTER_GROUP)) {
             watchRegister(nowNs);
         }
         if (removal.isDone() && groupIds.length > 0 && nowNs - removalNs >= REMOVAL_INTERVAL_NS) {
@@ -138,13 +144,14 @@ public final class Keeper {
 
     private void watchRegister(final long nowNs) {
         long lastVersion = 0;
-        if (!registerWork.isCompletedExceptionally()) {
-            final In work = registerWork.join();
-            lastVersion = work.number();
-            for (final Commit commit : work.list(Commit::read)) {
+        if (!asking.isCompletedExceptionally()) {
+            final RegisterWork work = asking.join();
+            registerWork = work;
+            lastVersion = work.version();
+            for (final Commit commit : work.commits()) {
                 commits.see(commit, nowNs, PATIENCE_NS, () -> reported(chores.finish(commit)));
             }
-            for (final Change change : work.list(Change::read)) {
+            for (final Change change : work.changes()) {
                 changes.see(change, nowNs, PATIENCE_NS, () -> reported(chores.complete(change)));
             }
             commits.endRound();
@@ -152,8 +159,9 @@ public final class Keeper {
         }
         // The same part of a long list must be seen for long enough to become overdue.
         final int offset = Long.hashCode(nowNs / (3 * PATIENCE_NS) * OFFSET_STRIDE) & Integer.MAX_VALUE;
-        registerWork = chores.register()
-                .query(Out.of(RegisterOperation.WORK).number(lastVersion).integer(offset));
+        asking = chores.register()
+                .query(Out.of(RegisterOperation.WORK).number(lastVersion).integer(offset))
+                .thenApply(in -> RegisterWork.read(in, groups.nanoTime()));
     }
 
     /** Each host removes its own replicas of merged ranges, so this needs no rights on other hosts, and covers a host that was down. */

@@ -19,6 +19,7 @@ import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.cluster.ClientProcess;
 import io.balsa.simulation.cluster.Ending;
+import io.balsa.simulation.cluster.GroupClientProcess;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimHosts;
 import io.balsa.simulation.cluster.SimMachine;
@@ -61,7 +62,7 @@ final class HostsRun implements SimHosts {
     private final long seed;
     private final SimCluster cluster;
     private final SimRandom random;
-    private final List<SimulatedProgram> programs = new ArrayList<>();
+    private final List<GroupClientProcess> programs = new ArrayList<>();
     private final Caller[] callers = new Caller[CALLERS];
     private final Map<Integer, Map<Integer, Range>> rangesOfHosts = new HashMap<>();
     private final Set<SteppedHost> awaitingRestart = new HashSet<>();
@@ -104,7 +105,7 @@ final class HostsRun implements SimHosts {
         injector.plan(plan().draw(seed, cluster.machines().size()));
         while (scheduler.nowNs() < STORM_SECONDS * SECOND_NS) {
             final int number = random.below(CALLERS);
-            if (callers[number].running() < 4 && !programs.get(number).isPaused()) {
+            if (callers[number].running() < 4 && !programs.get(number).life().isPaused()) {
                 callers[number].call();
             }
             if (random.happens(0.002)) {
@@ -130,11 +131,11 @@ final class HostsRun implements SimHosts {
     private void startPrograms() {
         for (int i = 0; i < CALLERS; i++) {
             final int number = i;
-            programs.add(new SimulatedProgram(
+            programs.add(SimulatedGroups.start(
                     cluster, i + 1, groups -> callers[number] = new Caller(groups, overseer, random, 40)));
         }
         for (final SimMachine machine : cluster.machines()) {
-            programs.add(new SimulatedProgram(cluster, programs.size() + 1, groups -> {
+            programs.add(SimulatedGroups.start(cluster, programs.size() + 1, groups -> {
                 final Keeper keeper =
                         new Keeper(groups, new KeeperHost(machine.nodeId()), new KeeperRules(2 << 10, 80, SECOND_NS));
                 Futures.ignore(Futures.repeat(
@@ -265,28 +266,8 @@ final class HostsRun implements SimHosts {
     }
 
     @Override
-    public void onStart(final SimMachine machine, final SteppedAgents started, final Runnable look) {
-        look.run();
-    }
-
-    @Override
-    public boolean checksEachCycle(final SimMachine machine) {
-        return false;
-    }
-
-    @Override
-    public Ending onDied(final SimMachine machine, final SteppedAgents agents, final Throwable reason) {
-        return new Ending(reason, agents != null, agents == null);
-    }
-
-    @Override
     public Checkers checkersOf(final int groupId) {
         return cluster.checkers(groupId);
-    }
-
-    @Override
-    public boolean mend(final SimMachine machine, final Throwable complaint) {
-        return false;
     }
 
     @Override

@@ -18,21 +18,29 @@ public interface SimHosts {
     Program program(SimMachine machine, Environment environment, NodeConfig config, FatalErrorPolicy policy);
 
     /** @param look calls {@link #look}, and ends the process if that throws */
-    void onStart(SimMachine machine, SteppedAgents started, Runnable look);
+    default void onStart(final SimMachine machine, final SteppedAgents started, final Runnable look) {
+        look.run();
+    }
 
     /** Returns false if one {@link #look} after several cycles is enough. */
-    boolean checksEachCycle(SimMachine machine);
+    default boolean checksEachCycle(final SimMachine machine) {
+        return false;
+    }
 
     /** Checks the replicas on a machine. */
     void look(SimMachine machine, SteppedAgents running);
 
     /** A process has ended within a cycle, or without agents during its start. */
-    Ending onDied(SimMachine machine, @Nullable SteppedAgents agents, Throwable reason);
+    default Ending onDied(final SimMachine machine, final @Nullable SteppedAgents agents, final Throwable reason) {
+        return new Ending(reason, agents != null, agents == null);
+    }
 
     Checkers checkersOf(int groupId);
 
     /** Repairs the damage that a host complains about. Returns false if there is no such damage. */
-    boolean mend(SimMachine machine, Throwable complaint);
+    default boolean mend(final SimMachine machine, final Throwable complaint) {
+        return false;
+    }
 
     /** Starts a fault that needs a choice among groups. Returns false for other faults. */
     boolean strike(Fault fault);

@@ -6,17 +6,15 @@ import io.balsa.client.ClientException;
 import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ResponseLostException;
-import io.balsa.client.SteppedClients;
-import io.balsa.client.SteppedClients.SteppedGroups;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.ClientProcess;
+import io.balsa.simulation.cluster.GroupClientProcess;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.safety.History;
 import io.balsa.simulation.safety.Operation;
 import io.balsa.simulation.safety.Operation.Kind;
 import io.balsa.simulation.settings.SimSettings;
-import io.balsa.simulation.tcp.SimProgram;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -34,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread.
  */
-final class GroupCaller implements ClientProcess {
+final class GroupCaller {
     private static final double THINK_NS = 8_000_000;
     private static final long BUSY_PERIOD_NS = 1_500_000_000L;
     private static final double OTHER_GROUPS = 0.005;
@@ -49,8 +47,7 @@ final class GroupCaller implements ClientProcess {
     private final int[] owners = new int[RangeMachine.REGISTERS];
     private final Set<Operation> outstanding = new HashSet<>();
     private final Set<Integer> unread = new TreeSet<>();
-    private SimProgram program;
-    private SteppedGroups calls;
+    private final GroupClientProcess process;
     private boolean isStopped;
     private String lastProblem = "none";
 
@@ -60,12 +57,18 @@ final class GroupCaller implements ClientProcess {
         this.cluster = cluster;
         random = cluster.random("group caller", id);
         Arrays.setAll(owners, register -> register / RangeMachine.REGISTERS_PER_GROUP);
-        program = new SimProgram(cluster.scheduler(), this::work);
-        calls = open();
+        process = new GroupClientProcess(cluster, id, this::config, life -> {
+            outstanding.clear();
+            cluster.scheduler().after(0, life::run);
+        });
     }
 
-    private SteppedGroups open() {
-        final ClientConfig config = ClientConfig.builder()
+    ClientProcess process() {
+        return process;
+    }
+
+    private ClientConfig config() {
+        return ClientConfig.builder()
                 .members(cluster.settings()
                         .clientAddresses(random.below(cluster.machines().size())))
                 .requestTimeout(Duration.ofSeconds(id))
@@ -73,22 +76,6 @@ final class GroupCaller implements ClientProcess {
                 .pingInterval(Duration.ofMillis(100L * id))
                 .silenceTimeout(Duration.ofMillis(300L * id))
                 .build();
-        cluster.scheduler().after(0, program::run);
-        return SteppedClients.groups(
-                config, cluster.scheduler()::nowNs, cluster.clientNetwork().join(host(), program));
-    }
-
-    private void work() {
-        if (!calls.work().getAsBoolean()) {
-            startAfresh();
-        }
-    }
-
-    private void startAfresh() {
-        program.end();
-        outstanding.clear();
-        program = new SimProgram(cluster.scheduler(), this::work);
-        calls = open();
     }
 
     /** Sends requests, now and until {@link #stop}. */
@@ -97,7 +84,7 @@ final class GroupCaller implements ClientProcess {
             return;
         }
         cluster.scheduler().after(random.exponential(THINK_NS), this::run);
-        if (!program.isPaused() && outstanding.size() < MOST_OUTSTANDING) {
+        if (!process.life().isPaused() && outstanding.size() < MOST_OUTSTANDING) {
             ask(random.happens(READS) ? Kind.READ : Kind.WRITE, nextRegister());
         }
     }
@@ -119,8 +106,8 @@ final class GroupCaller implements ClientProcess {
         final int register = nextRegister();
         final int childId = number * RangeMachine.FIRST_GROUPS + register / RangeMachine.REGISTERS_PER_GROUP;
         final CompletableFuture<byte[]> unused =
-                calls.client().group(owners[register]).commandAsync(RangeMachine.split(register, childId));
-        program.run();
+                process.life().client().group(owners[register]).commandAsync(RangeMachine.split(register, childId));
+        process.life().run();
     }
 
     /** Reads each register, so that the history shows a lost write. */
@@ -151,7 +138,7 @@ final class GroupCaller implements ClientProcess {
         final Operation operation = history.begin(id, kind, register, 0, SimSettings.mostAgeNs(mode));
         final int groupId = owners[register];
         final byte[] request = RangeMachine.request(register, operation.id(), random.below(MOST_PADDING_BYTES));
-        final BalsaClient client = calls.client().group(groupId);
+        final BalsaClient client = process.life().client().group(groupId);
         outstanding.add(operation);
         // A future would swallow the violation that a checker throws.
         final CompletableFuture<byte[]> unused = (kind == Kind.READ
@@ -165,7 +152,7 @@ final class GroupCaller implements ClientProcess {
                         onProblem(operation, problem);
                     }
                 }));
-        program.run();
+        process.life().run();
     }
 
     private void onAnswer(final Operation operation, final int groupId, final UnsafeBuffer response) {
@@ -191,32 +178,5 @@ final class GroupCaller implements ClientProcess {
         } else {
             cluster.history().refuse(operation);
         }
-    }
-
-    @Override
-    public int id() {
-        return id;
-    }
-
-    @Override
-    public String host() {
-        return "10.0.1." + id;
-    }
-
-    @Override
-    public void pause(final boolean on) {
-        program.pause(on);
-    }
-
-    @Override
-    public void kill() {
-        program.end();
-        cluster.clientNetwork().leave(host());
-        startAfresh();
-    }
-
-    @Override
-    public void restart() {
-        calls.client().close();
     }
 }

@@ -89,11 +89,6 @@ public final class GroupCluster implements SimHosts {
     }
 
     @Override
-    public void onStart(final SimMachine machine, final SteppedAgents started, final Runnable look) {
-        look.run();
-    }
-
-    @Override
     public boolean checksEachCycle(final SimMachine machine) {
         return true;
     }
@@ -157,7 +152,7 @@ public final class GroupCluster implements SimHosts {
     @Override
     public Ending onDied(final SimMachine machine, final @Nullable SteppedAgents agents, final Throwable reason) {
         groups.all().forEach(group -> group.on(machine.nodeId()).onDied());
-        return new Ending(reason, agents != null, agents == null);
+        return SimHosts.super.onDied(machine, agents, reason);
     }
 
     @Override
@@ -186,6 +181,6 @@ public final class GroupCluster implements SimHosts {
 
     @Override
     public List<? extends ClientProcess> clients() {
-        return callers;
+        return callers.stream().map(GroupCaller::process).toList();
     }
 }

@@ -14,7 +14,6 @@ import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.ClientProcess;
-import io.balsa.simulation.cluster.Ending;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimHosts;
 import io.balsa.simulation.cluster.SimMachine;
@@ -85,7 +84,7 @@ final class ServiceHosts implements SimHosts {
     }
 
     private void visitAll() {
-        client.kill();
+        client.process().kill();
         await(operator::unsettled);
         final CompletableFuture<?> visit = client.send(service::visitAll);
         await(() -> visit.isDone() ? operator.unsettled() : "a command has no answer");
@@ -121,16 +120,6 @@ final class ServiceHosts implements SimHosts {
     }
 
     @Override
-    public void onStart(final SimMachine machine, final SteppedAgents started, final Runnable look) {
-        look.run();
-    }
-
-    @Override
-    public boolean checksEachCycle(final SimMachine machine) {
-        return false;
-    }
-
-    @Override
     public void look(final SimMachine machine, final SteppedAgents running) {
         final SteppedHost host = (SteppedHost) running;
         for (final int groupId : host.host().groups()) {
@@ -147,18 +136,8 @@ final class ServiceHosts implements SimHosts {
     }
 
     @Override
-    public Ending onDied(final SimMachine machine, final @Nullable SteppedAgents agents, final Throwable reason) {
-        return new Ending(reason, agents != null, agents == null);
-    }
-
-    @Override
     public Checkers checkersOf(final int groupId) {
         return cluster.checkers(groupId);
-    }
-
-    @Override
-    public boolean mend(final SimMachine machine, final Throwable complaint) {
-        return false;
     }
 
     @Override
@@ -178,6 +157,6 @@ final class ServiceHosts implements SimHosts {
 
     @Override
     public List<? extends ClientProcess> clients() {
-        return List.of(client);
+        return List.of(client.process());
     }
 }

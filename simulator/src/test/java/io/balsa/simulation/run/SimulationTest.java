@@ -74,7 +74,8 @@ class SimulationTest {
         "1001, storm, 3",
         "101, overload, 3",
         "1276287990, loss, 3",
-        "46, salvage, 4"
+        "46, salvage, 4",
+        "230738791, placement, 5"
     })
     void shouldFindNoViolationWithSeedsThatOnceShowedABug(final long seed, final String plan, final int nodeCount) {
         assertThat(check(RunSpec.of(seed, FaultPlan.of(plan), nodeCount)).committedIndex())
