@@ -23,9 +23,11 @@ import io.balsa.simulation.cluster.GroupClientProcess;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimHosts;
 import io.balsa.simulation.cluster.SimMachine;
+import io.balsa.disk.SimDisk.Survival;
 import io.balsa.simulation.fault.Fault;
 import io.balsa.simulation.fault.FaultKind;
 import io.balsa.simulation.fault.FaultPlan;
+import io.balsa.simulation.groups.HostDamage;
 import io.balsa.simulation.run.FaultInjector;
 import io.balsa.simulation.safety.Checkers;
 import io.balsa.simulation.settings.SimLoad;
@@ -67,7 +69,8 @@ final class HostsRun implements SimHosts {
     private final Map<Integer, Map<Integer, Range>> rangesOfHosts = new HashMap<>();
     private final Set<SteppedHost> awaitingRestart = new HashSet<>();
     private final long[] clockOffsetsMs;
-    private int wipedId;
+    private final HostDamage damage;
+    private boolean hasLostData;
 
     HostsRun(final long seed) {
         this.seed = seed;
@@ -77,6 +80,7 @@ final class HostsRun implements SimHosts {
             cluster.useApplyThreads();
         }
         random = cluster.random("store", 0);
+        damage = new HostDamage(cluster);
         overseer = new Overseer(cluster.scheduler());
         clockOffsetsMs = new long[hosts + 1];
     }
@@ -84,8 +88,9 @@ final class HostsRun implements SimHosts {
     private static FaultPlan plan() {
         final FaultPlan plan = new FaultPlan("ranges", STORM_SECONDS);
         final Set<FaultKind> kinds = EnumSet.range(FaultKind.DROP, FaultKind.GUEST);
-        kinds.add(FaultKind.ROLLING_RESTART);
-        kinds.add(FaultKind.WIPE);
+        kinds.addAll(List.of(FaultKind.ROLLING_RESTART, FaultKind.WORN_PAGE, FaultKind.LOST_FILE, FaultKind.WIPE));
+        // Placement changes the members all the time.
+        kinds.remove(FaultKind.MEMBERSHIP);
         kinds.forEach(kind -> plan.with(kind, 0.04));
         return plan.with(FaultKind.CLIENT_KILL, 0.5).with(FaultKind.CLIENT_PAUSE, 0.3);
     }
@@ -222,16 +227,14 @@ final class HostsRun implements SimHosts {
                             .forEach(id -> Futures.ignore(host.group(id).transferLeadership(fault.other())));
                 }
             }
-            case WIPE -> {
-                // One disk may be lost, once the groups have their first entries.
-                if (wipedId == 0 && overseer.store.version() > 0) {
-                    wipedId = fault.node();
-                    overseer.count("lost disks");
-                    cluster.machine(wipedId).startEmpty();
+            case BIT_ROT, WORN_PAGE, LOST_FILE, WIPE -> {
+                // One disk may lose data, once the groups have their first entries.
+                if (!hasLostData && host != null && overseer.store.version() > 0) {
+                    hasLostData = true;
+                    overseer.count(fault.kind() == FaultKind.WIPE ? "lost disks" : "damaged disks");
+                    cluster.machine(fault.node()).cutPower(Survival.ALL, 0);
+                    damage.strike(cluster.machine(fault.node()), fault.kind());
                 }
-            }
-            case MEMBERSHIP, BIT_ROT -> {
-                // Placement makes the moves. The plans for hosts test the repair of a damaged log.
             }
             default -> {
                 return false;
@@ -251,6 +254,11 @@ final class HostsRun implements SimHosts {
             if (cause instanceof SimDisk.PowerCut cut) {
                 throw cut;
             }
+            if (cause != null && damage.hasStruck(machine)) {
+                // The advice for a replica with damaged files.
+                Futures.ignore(host.host().remove(groupId));
+                continue;
+            }
             overseer.judge.require(
                     cause == null || cause instanceof SimDisk.Refused,
                     Invariant.SOUND,
@@ -263,6 +271,11 @@ final class HostsRun implements SimHosts {
                 });
             }
         }
+    }
+
+    @Override
+    public boolean mend(final SimMachine machine, final Throwable complaint) {
+        return damage.mend(machine, complaint);
     }
 
     @Override

@@ -3,15 +3,18 @@ package io.balsa.ranges.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Runs the {@link HostsRun}. {@code -Dbalsa.seed=N} repeats one run, and {@code -Dbalsa.runs=N} tries more. */
 class HostsTest {
     private static final Logger EVENTS = Logger.getLogger("io.balsa");
 
     @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void shouldKeepAllInvariantsOnHostsUnderFaults() {
         final Level before = EVENTS.getLevel();
         EVENTS.setLevel(Long.getLong("balsa.seed") == null ? Level.OFF : before);

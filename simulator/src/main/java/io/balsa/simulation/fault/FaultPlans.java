@@ -475,6 +475,8 @@ public final class FaultPlans {
                     .with(BALANCE, 0.2)
                     .with(REMOVE_GROUP, 0.05)
                     .with(WIPE, 0.1)
+                    .with(BIT_ROT, 0.03)
+                    .with(LOST_FILE, 0.03)
                     .withPlacement(),
             new FaultPlan("fleet", 0).withPlacement().withNodes(6),
             new FaultPlan("beyond", 0).withLostMajorities(),
