@@ -133,7 +133,7 @@ public final class PeerRounds implements AutoCloseable {
 
     private TrialProcess start(final String system, final List<Integer> rounds, final String classPath)
             throws IOException, InterruptedException {
-        progress.phase("start " + system, PeersPlan.START_SECONDS);
+        progress.phase("start " + system, plan.startSeconds());
         starts.add(new Start(system, rounds));
         final TrialProcess process = launch(system, rounds.get(0), classPath);
         latest(system).title = process.awaitStart();

@@ -38,13 +38,10 @@ public record PeersPlan(
     /** Shortest length of the warm-up before the first measurement. On two cores, three JVMs need about three times as long. */
     private static final double FIRST_WARMUP_SECONDS = 20;
 
-    /** The loads of the transactional store share nearly all their code, so a long first warm-up need not be repeated. */
-    private static final double LATER_RANGES_WARMUP_SECONDS = 45;
-
     private static final double LEAD_SECONDS = 1.5;
 
     /** Seconds to start a cluster, elect a leader and end a trial. */
-    static final double START_SECONDS = 6;
+    private static final double START_SECONDS = 6;
 
     /** Seconds to measure an idle cluster with many groups, a kill or a restart. */
     private static final double GROUP_CASE_SECONDS = 13;
@@ -57,6 +54,9 @@ public record PeersPlan(
 
     /** Approximate speed at which a system fills a key-value store. */
     private static final double KEYS_PER_SECOND = 50_000;
+
+    /** Approximate speed at which the transactional store is filled. */
+    private static final double FILLED_BYTES_PER_SECOND = 8e6;
 
     /** Returns the name that Balsa has in {@code systems}. */
     public String balsa() {
@@ -128,10 +128,7 @@ public record PeersPlan(
 
     /** Returns the longest warm-up of a group. */
     double warmupLimitSeconds(final List<PeerLoad> group) {
-        if (group.contains(loads.get(0))) {
-            return warmupLimitSeconds;
-        }
-        return hasRanges() ? Math.min(LATER_RANGES_WARMUP_SECONDS, warmupLimitSeconds / 2) : warmupLimitSeconds / 2;
+        return group.contains(loads.get(0)) ? warmupLimitSeconds : warmupLimitSeconds / 2;
     }
 
     /** Returns the expected length of one system's warm-up; 0 for a recovery, which measures new processes. */
@@ -159,9 +156,19 @@ public record PeersPlan(
         return load.logMegabytes() / MEGABYTES_PER_SECOND + keys / KEYS_PER_SECOND + leadSeconds() + seconds;
     }
 
+    /** Returns approximately how long it takes to start a system, and to fill its store. */
+    double startSeconds() {
+        final PeerLoad first = loads.get(0);
+        final StoreLoad store = first.store();
+        return START_SECONDS
+                + (hasRanges() && store != null
+                        ? (double) store.keys() * first.commandBytes() / FILLED_BYTES_PER_SECOND
+                        : 0);
+    }
+
     /** Returns the approximate duration of the run. */
     public double plannedSeconds() {
-        final double startSeconds = START_SECONDS
+        final double startSeconds = startSeconds()
                 + groups().stream().mapToDouble(this::warmupSeconds).sum();
         final double loadSeconds = loads.stream()
                 .mapToDouble(load -> turnSeconds(load)

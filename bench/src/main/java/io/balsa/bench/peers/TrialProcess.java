@@ -125,9 +125,12 @@ final class TrialProcess implements TurnEngine.Participant {
         return plan.system();
     }
 
+    /** The hosts of the transactional store only idle. After a stop, they would elect all their leaders again in each turn. */
     @Override
     public synchronized void pause(final boolean isPaused) throws IOException {
-        pause.set(isPaused, Stream.concat(Stream.of(process.toHandle()), process.descendants()));
+        if (!plan.system().equals(PeerModules.RANGES)) {
+            pause.set(isPaused, Stream.concat(Stream.of(process.toHandle()), process.descendants()));
+        }
     }
 
     @Override
