@@ -34,6 +34,7 @@ class PlacementTest extends CountingHosts {
 
         Spin.until(() -> replicaCounts(admin()).equals(List.of(1, 1)));
         Spin.until(() -> sumOf("balsa_placement_moves_total") > 0 && sumOf("balsa_placement_groups_left") == 0);
+        Spin.until(() -> sumOf("balsa_placement_at_rest") == 1);
     }
 
     private double sumOf(final String metric) {
@@ -87,6 +88,7 @@ class PlacementTest extends CountingHosts {
         IntStream.rangeClosed(1, 3).forEach(hosts::start);
         Spin.until(() -> run(0, "status").matches("(?s).*placement on host . is paused.*"));
         assertThat(replicaCounts(admin())).containsExactly(6, 0, 0);
+        Spin.until(() -> sumOf("balsa_placement_paused") == 2 && sumOf("balsa_placement_at_rest") == 0);
 
         run(0, "hosts resume");
         Spin.until(() -> replicaCounts(admin()).equals(List.of(2, 2, 2)));

@@ -12,6 +12,7 @@ import io.balsa.node.placement.PlacementPolicy.Decision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The work of the host that acts: it surveys all hosts again and again, and passes each decision to its {@link Moves}.
+ *
+ * <p>The time between surveys grows with the cluster, but a claim does not, so that another host takes over quickly. So this host also
+ * renews its claim between surveys. It stops that while its worker hangs.
  *
  * <p>Threading: the first loop. The worker makes the plans, because that can take long.
  */
@@ -30,8 +34,13 @@ final class ActingHost {
     /** For this number of replicas, the time between surveys grows by one election timeout. So their cost per second has a limit. */
     private static final int REPLICAS_PER_ELECTION = 1_000;
 
-    /** A claim lasts for this number of times between surveys, and for one call that gets no answer. */
+    /** A claim lasts for this number of the shortest times between surveys, and for one call that gets no answer. */
     private static final int CLAIM_SURVEYS = 3;
+
+    /** A plan that takes this number of times between surveys counts as hanging. */
+    private static final int PLAN_SURVEYS = 3;
+
+    private static final String SURVEYS = "surveys the hosts";
 
     private final PeerCalls calls;
     private final HostWatch watch;
@@ -42,10 +51,19 @@ final class ActingHost {
     private final Moves moves;
     private final long electionMs;
     private final int leastElections;
-    private String activity = "surveys the hosts";
+    private String activity = SURVEYS;
+    private Set<Integer> seenSilentIds = Set.of();
+    private PlacementMarks seenMarks = PlacementMarks.NONE;
     private int surveyElections;
     private int looksLeft;
+    private int claimLooksLeft;
+    private int planLooksLeft;
     private boolean isSurveying;
+    private boolean isPlanning;
+    private boolean hasFoundNoWork;
+
+    /** Whether the silent hosts or the marks have changed since the last survey began. */
+    private boolean hasNews;
 
     ActingHost(
             final NodeConfig config,
@@ -78,13 +96,34 @@ final class ActingHost {
     }
 
     void look() {
+        noteNews();
         if (watch.hasMajority() && !isSurveying && --looksLeft < 0) {
             survey();
+        }
+        planLooksLeft = Math.max(0, planLooksLeft - 1);
+        if (watch.hasMajority() && !hangs() && --claimLooksLeft < 0) {
+            final HostCall claim = nextClaim();
+            for (final int hostId : watch.heardIds()) {
+                // The next survey reports a host that refuses.
+                final CompletableFuture<Void> unused = claim(hostId, claim);
+            }
         }
         if (!watch.hasMajority() || marks.get().isSet(PlacementMarks.PAUSE)) {
             moves.stop();
         }
         moves.begin();
+    }
+
+    /** In a large cluster, the next survey may be far off. Until then, an outdated plan would spread groups during a rolling restart. */
+    private void noteNews() {
+        final Set<Integer> silentIds = watch.silent().keySet();
+        hasNews |= !silentIds.equals(seenSilentIds) || !marks.get().equals(seenMarks);
+        seenSilentIds = silentIds;
+        seenMarks = marks.get();
+        if (hasNews) {
+            moves.stopSpreading();
+            looksLeft = Math.min(looksLeft, leastElections * Placement.LOOKS_PER_ELECTION);
+        }
     }
 
     /** Ends the work for good. */
@@ -95,27 +134,40 @@ final class ActingHost {
 
     private void survey() {
         isSurveying = true;
+        hasNews = false;
         moves.onSurveyBegun();
         final SortedMap<Integer, Long> silentMs = watch.silent();
-        final HostCall claim =
-                marks.get().call((CLAIM_SURVEYS * surveyElections + PeerCalls.TIMEOUT_ELECTIONS) * electionMs);
+        final HostCall claim = nextClaim();
         final List<HostStatus> hosts = new ArrayList<>();
         final CompletableFuture<Decision> unused = CompletableFuture.allOf(IntStream.of(watch.heardIds())
-                        .mapToObj(hostId -> ask(hostId, claim).thenAccept(hosts::add))
+                        .mapToObj(hostId -> claim(hostId, claim)
+                                .thenCompose(none -> list(hostId, 0, new ArrayList<>()))
+                                .thenAccept(hosts::add))
                         .toArray(CompletableFuture<?>[]::new))
-                .thenCompose(none -> {
-                    final PlacementMarks merged = marks.get();
-                    final boolean isDone = moves.isDone();
-                    return CompletableFuture.supplyAsync(
-                            () -> policy.decide(new HostSurvey(hosts, List.of()), silentMs, merged, isDone), worker);
-                })
+                .thenCompose(none -> plan(hosts, silentMs))
                 .whenCompleteAsync(this::onDecided, loop);
     }
 
-    private CompletableFuture<HostStatus> ask(final int hostId, final HostCall claim) {
-        return calls.call(hostId, claim).thenCompose(body -> {
+    private CompletableFuture<Decision> plan(final List<HostStatus> hosts, final SortedMap<Integer, Long> silentMs) {
+        surveyElections = leastElections
+                + hosts.stream().mapToInt(host -> host.replicas().size()).sum() / REPLICAS_PER_ELECTION;
+        isPlanning = true;
+        planLooksLeft = PLAN_SURVEYS * surveyElections * Placement.LOOKS_PER_ELECTION;
+        final PlacementMarks merged = marks.get();
+        final boolean isDone = moves.isDone();
+        return CompletableFuture.supplyAsync(
+                () -> policy.decide(new HostSurvey(hosts, List.of()), silentMs, merged, isDone), worker);
+    }
+
+    /** The renewal comes after the next survey of a small cluster, and before a host that has just started tries to act. */
+    private HostCall nextClaim() {
+        claimLooksLeft = leastElections * Placement.LOOKS_PER_ELECTION * 3 / 2;
+        return marks.get().call((CLAIM_SURVEYS * leastElections + PeerCalls.TIMEOUT_ELECTIONS) * electionMs);
+    }
+
+    private CompletableFuture<Void> claim(final int hostId, final HostCall claim) {
+        return calls.call(hostId, claim).thenAccept(body -> {
             final CompletableFuture<Void> unused = marks.merge(PlacementMarks.decode(body), watch::knows);
-            return list(hostId, 0, new ArrayList<>());
         });
     }
 
@@ -139,23 +191,28 @@ final class ActingHost {
             return;
         }
         isSurveying = false;
+        isPlanning = false;
+        hasFoundNoWork = decision != null && decision.isAtRest();
         if (decision == null) {
             activity = "waits, because " + PeerCalls.reasonOf(Objects.requireNonNull(error));
             moves.stop();
         } else {
             activity = decision.activity();
             moves.replace(decision);
-            surveyElections = leastElections
-                    + decision.survey().hosts().values().stream()
-                                    .mapToInt(host -> host.replicas().size())
-                                    .sum()
-                            / REPLICAS_PER_ELECTION;
         }
         looksLeft = surveyElections * Placement.LOOKS_PER_ELECTION;
     }
 
     String activity() {
-        return activity;
+        return activity.equals(PlacementPolicy.PAUSED) && !marks.get().isSet(PlacementMarks.PAUSE) ? SURVEYS : activity;
+    }
+
+    boolean isAtRest() {
+        return hasFoundNoWork && watch.hasMajority() && !hangs();
+    }
+
+    private boolean hangs() {
+        return isPlanning && planLooksLeft == 0;
     }
 
     Moves moves() {

@@ -64,6 +64,13 @@ final class Moves {
         waiting.clear();
     }
 
+    /** Begins no further move before the next decision, unless it empties a host. */
+    void stopSpreading() {
+        if (decision != null && !decision.isUrgent()) {
+            waiting.removeIf(steps -> steps.stream().anyMatch(BalanceStep::isMove));
+        }
+    }
+
     /** Returns the number of groups that change, or wait for their turn. */
     int groupsLeft() {
         return running.size() + waiting.size();

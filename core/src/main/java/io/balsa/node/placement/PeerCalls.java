@@ -24,6 +24,11 @@ final class PeerCalls implements PlacementMessages.Handler {
         CompletableFuture<Answer> answer(int callerId, byte[] call);
     }
 
+    /** Sends a message to another host, or drops it. */
+    interface Sender {
+        void send(int hostId, long callId, int status, byte[] body);
+    }
+
     /** Time after which a call without any answer fails, in election timeouts. It is repeated after half of that. */
     static final int TIMEOUT_ELECTIONS = 10;
 
@@ -43,18 +48,13 @@ final class PeerCalls implements PlacementMessages.Handler {
 
     private final Map<Long, OpenCall> open = new LinkedHashMap<>();
     private final int nodeId;
-    private final PlacementMessages messages;
+    private final Sender messages;
     private final Executor loop;
     private final Desk desk;
     private long lastId;
 
     /** @param random makes the ids differ from those before a restart */
-    PeerCalls(
-            final int nodeId,
-            final PlacementMessages messages,
-            final Executor loop,
-            final Desk desk,
-            final long random) {
+    PeerCalls(final int nodeId, final Sender messages, final Executor loop, final Desk desk, final long random) {
         this.nodeId = nodeId;
         this.messages = messages;
         this.loop = loop;

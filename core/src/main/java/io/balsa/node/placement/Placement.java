@@ -65,6 +65,8 @@ public final class Placement {
 
     private volatile long moveCount;
     private volatile int groupsLeft;
+    private volatile boolean isPaused;
+    private volatile boolean isAtRest;
 
     /** @param worker runs the tasks that may take long */
     public Placement(
@@ -78,7 +80,7 @@ public final class Placement {
         this.host = host;
         watch = new HostWatch(config.nodeId(), host::knownIds, router::hears);
         marks = new MarkFile(environment.disk(), config.dataDirectory(), worker);
-        calls = new PeerCalls(config.nodeId(), router.placement(), loop, this::answer, environment.nextRandom());
+        calls = new PeerCalls(config.nodeId(), router.placement()::send, loop, this::answer, environment.nextRandom());
         router.placement().connect(calls);
         newActing = () -> new ActingHost(config, calls, watch, marks, loop, worker);
         lookMs = Math.max(1, ActingHost.electionMs(config) / LOOKS_PER_ELECTION);
@@ -113,6 +115,8 @@ public final class Placement {
             moveCount = earlierMoves + acting.moves().count();
             groupsLeft = acting.moves().groupsLeft();
         }
+        isPaused = marks.get().isSet(PlacementMarks.PAUSE);
+        isAtRest = acting != null && acting.isAtRest();
     }
 
     /** Any thread may read these metrics. */
@@ -123,7 +127,12 @@ public final class Placement {
                 new Metric.Gauge(
                         "balsa_placement_groups_left",
                         "Groups that this host's plan has still to change.",
-                        () -> groupsLeft));
+                        () -> groupsLeft),
+                new Metric.Gauge("balsa_placement_paused", "1 while placement is paused.", () -> isPaused ? 1 : 0),
+                new Metric.Gauge(
+                        "balsa_placement_at_rest",
+                        "1 if this host acts, and its last survey has found every group in its place.",
+                        () -> isAtRest ? 1 : 0));
     }
 
     /** The hosts try one after the other, so that the first claim reaches the others before they begin. */

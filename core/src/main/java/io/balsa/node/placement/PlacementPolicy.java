@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class PlacementPolicy {
     static final String PAUSED = "is paused; to go on, run: cluster hosts resume";
 
+    private static final String RESTS = "rests, because the hosts are even";
     private static final int UNEVEN_SURVEYS = 3;
 
     /** A host may be part of a rolling restart until it has run for the time of a replacement, divided by this. */
@@ -35,9 +36,11 @@ final class PlacementPolicy {
     /**
      * @param groups the steps of each group
      * @param isUrgent whether they empty a host
+     * @param isAtRest whether every group is in its place
      * @param activity what an operator sees
      */
-    record Decision(HostSurvey survey, List<List<BalanceStep>> groups, boolean isUrgent, String activity) {}
+    record Decision(
+            HostSurvey survey, List<List<BalanceStep>> groups, boolean isUrgent, boolean isAtRest, String activity) {}
 
     private final GroupWeights weights = new GroupWeights();
     private final long replaceMs;
@@ -60,7 +63,7 @@ final class PlacementPolicy {
         final int unevenBefore = isDone && unevenSurveys >= UNEVEN_SURVEYS ? 0 : unevenSurveys;
         unevenSurveys = 0;
         if (marks.isSet(PlacementMarks.PAUSE)) {
-            return new Decision(survey, List.of(), false, PAUSED);
+            return new Decision(survey, List.of(), false, false, PAUSED);
         }
         final Set<Integer> leaving = Stream.concat(survey.hosts().keySet().stream(), silentMs.keySet().stream())
                 .filter(id -> marks.isSet(id) || silentMs.getOrDefault(id, -1L) >= replaceMs)
@@ -84,9 +87,7 @@ final class PlacementPolicy {
                     .collect(Collectors.partitioningBy(steps -> steps.stream().anyMatch(BalanceStep::isMove)));
             unevenSurveys = byMove.getOrDefault(true, List.of()).isEmpty() ? 0 : unevenBefore + 1;
             if (unevenSurveys < UNEVEN_SURVEYS) {
-                final String state = unevenSurveys == 0
-                        ? "rests, because the hosts are even"
-                        : "watches, because the hosts have become uneven";
+                final String state = unevenSurveys == 0 ? RESTS : "watches, because the hosts have become uneven";
                 return decision(survey, byMove.getOrDefault(false, List.of()), false, state + emptied, wide);
             }
         }
@@ -138,6 +139,7 @@ final class PlacementPolicy {
                 survey,
                 groups,
                 isUrgent,
+                state.startsWith(RESTS) && groups.isEmpty() && problems.isEmpty(),
                 state
                         + (groups.isEmpty() ? "" : "; groups left=" + groups.size())
                         + (problems.isEmpty()

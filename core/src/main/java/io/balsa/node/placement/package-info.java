@@ -1,7 +1,7 @@
 /**
  * Placement: the hosts of a cluster run {@code balance} and {@code drain} by themselves, over their peer connections.
  *
- * <p>One host <em>acts</em>. It surveys the others, asks {@code PlacementPolicy} what to do, and takes the steps. With each survey it renews its
+ * <p>One host <em>acts</em>. It surveys the others, asks {@code PlacementPolicy} what to do, and takes the steps. It keeps renewing its
  * <em>claim</em> on the other hosts. If the claim runs out, another host acts; of two that try at once, the lower id wins. No safety depends on
  * claims, because the host that gets a step checks it against the current state of the group.
  *
