@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Spin;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,20 @@ class GroupListenerTest extends SplittingHosts {
 
         Spin.until(() -> calls.size() == 5);
         assertThat(calls).containsExactly("+0", "+5", "+1", "-5", "+5");
+    }
+
+    @Test
+    void shouldNameAListenerThatBlocks() {
+        start(1, false);
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+
+        hosts.host(1).addGroupListener(group -> await(released));
+        Spin.until(() -> hosts.metric(1, "balsa_blocked_seconds") > 0
+                && hosts.metric(1, "balsa_blocked_group_listener_seconds_total") > 0);
+        released.complete(null);
+
+        Spin.until(() -> !events.linesWith("call=a group listener").isEmpty());
+        assertThat(events.linesWith("call=a group listener")).allMatch(line -> line.contains("cannot split"));
     }
 
     @Test

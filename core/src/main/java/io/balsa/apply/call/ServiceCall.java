@@ -10,7 +10,10 @@ public enum ServiceCall {
     ADMISSION("canTake or checkAdministrator"),
     SNAPSHOT("beginSnapshot or save"),
     HASH("quickHash, stateHash or save"),
-    LISTENER("a leadership listener");
+    LISTENER("a leadership listener"),
+
+    /** The worker of a host makes this call, so only changes of its groups wait. */
+    GROUP_LISTENER("a group listener");
 
     private final String methods;
 

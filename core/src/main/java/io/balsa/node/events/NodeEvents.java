@@ -160,21 +160,15 @@ public final class NodeEvents {
     }
 
     public static void blocked(
-            final int nodeId,
-            final String verb,
-            final String call,
-            final long lengthMs,
-            final boolean isOnApplyThread) {
+            final int nodeId, final String verb, final String call, final long lengthMs, final String effect) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} {1} blocked by its service: call={2}, ms={3}; "
-                        + (isOnApplyThread
-                                ? "its clients wait during such a call"
-                                : "a node does nothing else during such a call, so keep it below 100 ms"),
+                "node {0} {1} blocked by its service: call={2}, ms={3}; {4}",
                 nodeId,
                 verb,
                 call,
-                lengthMs);
+                lengthMs,
+                effect);
     }
 
     public static void statesEqualAgain(final int nodeId, final int peerId, final long index) {

@@ -114,11 +114,19 @@ public final class BlockedCalls implements Agent {
 
     private void log(final String verb, final long lengthNs) {
         try {
-            final boolean isBeside = hasApplyThread() && kind != ServiceCall.ADMISSION && kind != ServiceCall.LISTENER;
-            NodeEvents.blocked(nodeId, verb, kind.methods(), TimeUnit.NANOSECONDS.toMillis(lengthNs), isBeside);
+            NodeEvents.blocked(nodeId, verb, kind.methods(), TimeUnit.NANOSECONDS.toMillis(lengthNs), effect());
         } catch (final OutOfMemoryError e) {
             // The slow call may have filled the heap. That does not stop a node, and the metrics still show the call.
         }
+    }
+
+    private String effect() {
+        if (kind == ServiceCall.GROUP_LISTENER) {
+            return "a host cannot split, add or remove a replica during such a call, so keep it below 100 ms";
+        }
+        return hasApplyThread() && kind != ServiceCall.ADMISSION && kind != ServiceCall.LISTENER
+                ? "its clients wait during such a call"
+                : "a node does nothing else during such a call, so keep it below 100 ms";
     }
 
     boolean hasApplyThread() {

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
  * removal from a load balancer, would harm all the others.
  *
  * <pre>
- *   /livez     status 200 while the host runs, no loop hangs in a state machine, and not all apply threads do
- *   /readyz    status 200 if also no loop is blocked, and at least half of the groups run and know a leader
+ *   /livez     status 200 while the host runs, no loop or listener hangs, and not all apply threads do
+ *   /readyz    status 200 if also no loop or listener is blocked, and at least half of the groups run and know a leader
  * </pre>
  *
  * <p>Threading: the thread of the port.

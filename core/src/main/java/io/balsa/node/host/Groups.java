@@ -1,5 +1,7 @@
 package io.balsa.node.host;
 
+import io.balsa.apply.call.RunningCall;
+import io.balsa.apply.call.ServiceCall;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
@@ -82,6 +84,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     /** Only the worker uses this. */
     private final List<IntConsumer> watchers = new ArrayList<>();
 
+    private final RunningCall watcherCall = new RunningCall();
+
     Groups(
             final Host host,
             final List<GroupLoop> loops,
@@ -94,6 +98,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         this.view = view;
         final NodeConfig config = host.config();
         nodeId = config.nodeId();
+        host.watch(watcherCall, connectionId -> {});
         operations = new GroupOperations(nodeId);
         folders = new GroupFolders(host.environment().disk(), loops.get(0).log()::directoryOf, worker);
         children = new Children(this, folders, nodeId);
@@ -301,12 +306,18 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     public void watch(final IntConsumer watcher) {
         worker.execute(() -> {
             watchers.add(watcher);
-            listed.keySet().forEach(watcher::accept);
+            listed.keySet().forEach(groupId -> tell(watcher, groupId));
         });
     }
 
     private void tellWatchers(final int groupId) {
-        watchers.forEach(watcher -> watcher.accept(groupId));
+        watchers.forEach(watcher -> tell(watcher, groupId));
+    }
+
+    private void tell(final IntConsumer watcher, final int groupId) {
+        watcherCall.begin(ServiceCall.GROUP_LISTENER);
+        watcher.accept(groupId);
+        watcherCall.end();
     }
 
     /** Ends an addition that has failed. If the log already has the group, it stays as a failed group. */
