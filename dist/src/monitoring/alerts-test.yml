@@ -256,7 +256,7 @@ tests:
           - exp_labels: { severity: critical, job: "balsa", node_id: "1" }
             exp_annotations:
               summary: "Host 1 of balsa knows no leader for 2 groups"
-              description: "These groups lack a majority, or the host is cut off. `balsa cluster hosts groups --unhealthy --at HOST:PORT` lists them."
+              description: "These groups lack a majority, their replicas have all stopped, or the host is cut off. `balsa cluster hosts groups --unhealthy --at HOST:PORT` lists them."
       - { eval_time: 4m, alertname: BalsaGroupsRejectWrites }
       - eval_time: 40m
         alertname: BalsaGroupsRejectWrites
@@ -297,3 +297,71 @@ tests:
             exp_annotations:
               summary: "The groups of balsa had 1.5k elections in 15 minutes"
               description: "That is more than three for each group. The usual causes are slow disks, long pauses of a process, and a network that loses packets."
+
+  - name: groups that lack a voter
+    interval: 1m
+    input_series:
+      - series: 'balsa_groups_lacking_voter{job="balsa", node_id="1"}'
+        values: 0x4 2x40
+      - series: 'balsa_groups_lacking_voter{job="balsa", node_id="2"}'
+        values: 0x4 3x40
+    alert_rule_test:
+      - { eval_time: 15m, alertname: BalsaGroupsLackVoters }
+      - eval_time: 25m
+        alertname: BalsaGroupsLackVoters
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa" }
+            exp_annotations:
+              summary: "5 groups of balsa lack a voter"
+              description: "A further failure may stop them. `balsa cluster hosts groups --unhealthy --at HOST:PORT` names the voters."
+
+  - name: placement that is stuck, rests, moves or is paused
+    interval: 1m
+    input_series:
+      - series: 'balsa_placement_at_rest{job="stuck", node_id="1"}'
+        values: 0x300
+      - series: 'balsa_placement_paused{job="stuck", node_id="1"}'
+        values: 0x300
+      - series: 'balsa_placement_moves_total{job="stuck", node_id="1"}'
+        values: 7x300
+      - series: 'balsa_placement_at_rest{job="rests", node_id="1"}'
+        values: 1x300
+      - series: 'balsa_placement_paused{job="rests", node_id="1"}'
+        values: 0x300
+      - series: 'balsa_placement_moves_total{job="rests", node_id="1"}'
+        values: 7x300
+      - series: 'balsa_placement_at_rest{job="rests", node_id="2"}'
+        values: 0x300
+      - series: 'balsa_placement_paused{job="rests", node_id="2"}'
+        values: 0x300
+      - series: 'balsa_placement_moves_total{job="rests", node_id="2"}'
+        values: 0x300
+      - series: 'balsa_placement_at_rest{job="moves", node_id="1"}'
+        values: 0x300
+      - series: 'balsa_placement_paused{job="moves", node_id="1"}'
+        values: 0x300
+      - series: 'balsa_placement_moves_total{job="moves", node_id="1"}'
+        values: 0+1x300
+      - series: 'balsa_placement_at_rest{job="paused", node_id="1"}'
+        values: 0x300
+      - series: 'balsa_placement_paused{job="paused", node_id="1"}'
+        values: 1x300
+      - series: 'balsa_placement_moves_total{job="paused", node_id="1"}'
+        values: 7x300
+    alert_rule_test:
+      - { eval_time: 25m, alertname: BalsaPlacementStuck }
+      - eval_time: 40m
+        alertname: BalsaPlacementStuck
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "stuck" }
+            exp_annotations:
+              summary: "The placement of stuck makes no progress"
+              description: "It has neither come to rest nor moved anything. `balsa cluster status --at HOST:PORT` says why."
+      - { eval_time: 3h, alertname: BalsaPlacementPaused }
+      - eval_time: 250m
+        alertname: BalsaPlacementPaused
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "paused" }
+            exp_annotations:
+              summary: "The placement of paused has been paused for hours"
+              description: "It replaces no lost host. To go on, run `balsa cluster hosts resume --at HOST:PORT`."

@@ -141,7 +141,7 @@ groups:
           severity: critical
         annotations:
           summary: "Host {{ $labels.node_id }} of {{ $labels.job }} knows no leader for {{ $value }} groups"
-          description: "These groups lack a majority, or the host is cut off. `balsa cluster hosts groups --unhealthy --at HOST:PORT` lists them."
+          description: "These groups lack a majority, their replicas have all stopped, or the host is cut off. `balsa cluster hosts groups --unhealthy --at HOST:PORT` lists them."
 
       - alert: BalsaGroupsRejectWrites
         expr: balsa_groups_rejecting_writes > 0
@@ -185,3 +185,31 @@ groups:
         annotations:
           summary: "The groups of {{ $labels.job }} had {{ $value | humanize }} elections in 15 minutes"
           description: "That is more than three for each group. The usual causes are slow disks, long pauses of a process, and a network that loses packets."
+
+      - alert: BalsaGroupsLackVoters
+        expr: sum by (job) (balsa_groups_lacking_voter) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} groups of {{ $labels.job }} lack a voter"
+          description: "A further failure may stop them. `balsa cluster hosts groups --unhealthy --at HOST:PORT` names the voters."
+
+      # Only hosts with placement=1 have the metrics of these alerts.
+      - alert: BalsaPlacementStuck
+        expr: max by (job) (balsa_placement_at_rest + balsa_placement_paused + increase(balsa_placement_moves_total[5m])) == 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The placement of {{ $labels.job }} makes no progress"
+          description: "It has neither come to rest nor moved anything. `balsa cluster status --at HOST:PORT` says why."
+
+      - alert: BalsaPlacementPaused
+        expr: max by (job) (balsa_placement_paused) == 1
+        for: 4h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The placement of {{ $labels.job }} has been paused for hours"
+          description: "It replaces no lost host. To go on, run `balsa cluster hosts resume --at HOST:PORT`."

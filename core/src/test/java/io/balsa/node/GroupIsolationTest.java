@@ -279,6 +279,34 @@ class GroupIsolationTest extends CountingHosts {
         Spin.until(() -> machine(1, BAD).count == 1);
     }
 
+    @Thorough
+    @Test
+    void shouldCountAGroupThatLacksAVoterAndOneWhoseReplicasHaveAllStopped() {
+        start(3, config -> config);
+        hosts.create(IntStream.of(GOOD, BAD), 1, 2, 3);
+        await(hosts.leader(BAD).transferLeadership(1));
+        await(hosts.leader(GOOD).transferLeadership(1));
+        final Runnable fail = () -> {
+            throw new AssertionError("planted");
+        };
+        Spin.until(() -> hosts.metric(1, "balsa_groups_lacking_voter") == 0);
+
+        machine(3, BAD).beforeApply = fail;
+        add(1, BAD);
+        Spin.until(() -> hosts.metric(1, "balsa_groups_lacking_voter") == 1);
+        assertThat(hosts.metric(3, "balsa_groups_without_leader")).isZero();
+
+        machine(1, BAD).beforeApply = fail;
+        final CompletableFuture<byte[]> unused = hosts.host(1).group(BAD).submit(ADD);
+        Spin.until(() -> hosts.host(1).group(BAD).failure() != null);
+        hosts.stop(2);
+
+        Spin.until(() -> hosts.metric(1, "balsa_groups_without_leader") == 1
+                && hosts.metric(3, "balsa_groups_without_leader") == 1);
+        Spin.until(() ->
+                hosts.metric(1, "balsa_groups_lacking_voter") + hosts.metric(3, "balsa_groups_lacking_voter") == 1);
+    }
+
     @Test
     void shouldStartWithoutAGroupWhoseStateMachineCannotBeCreated() {
         startAlone(config -> config);

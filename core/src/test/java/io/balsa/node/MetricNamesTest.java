@@ -27,7 +27,10 @@ class MetricNamesTest {
     static void readMetrics(@TempDir final Path directory) {
         try (LocalCluster cluster = new LocalCluster(directory, 1, ThreadingMode.INVOKER);
                 TestHosts hosts = new TestHosts(
-                        directory.resolve("hosts"), 1, (hostId, groupId) -> new CountingMachine(), config -> config)) {
+                        directory.resolve("hosts"),
+                        1,
+                        (hostId, groupId) -> new CountingMachine(),
+                        config -> config.set(NodeSetting.PLACEMENT, 1))) {
             OF_NODE.addAll(namesIn(MetricsText.of(1, cluster.node(1).metrics())));
             OF_HOST.addAll(namesIn(MetricsText.of(1, hosts.host(1).metrics())));
         }
@@ -40,6 +43,7 @@ class MetricNamesTest {
                 "dist/src/monitoring/dashboard.json",
                 "docs/operate/backups.md",
                 "docs/operate/failures.md",
+                "docs/operate/hosts.md",
                 "docs/operate/monitoring.md"
             })
     void shouldHaveEachMetricThatAFileNames(final String file) throws IOException {

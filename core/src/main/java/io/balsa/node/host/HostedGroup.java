@@ -15,6 +15,7 @@ import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,20 @@ public final class HostedGroup {
                 && (running == null
                         || (running.status().get(Figure.LEADER_ID) == 0
                                 && running.status().membership().contains(running.nodeId())));
+    }
+
+    /** Returns whether this replica has stopped, and no other one runs that could report the lack of a leader. */
+    boolean hasStoppedEverywhere() {
+        return failure() != null && !loop.router().peerGroups().runsElsewhere(id);
+    }
+
+    /** Returns whether a voter other than this replica is stopped, missing or silent. */
+    boolean lacksVoter(final int ownId) {
+        final Membership members = published.membership();
+        return IntStream.of(members.members())
+                .anyMatch(hostId -> hostId != ownId
+                        && members.isVoter(hostId)
+                        && !loop.router().peerGroups().runsOn(hostId, id));
     }
 
     public Membership firstMembers() {

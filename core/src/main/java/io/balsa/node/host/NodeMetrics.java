@@ -116,8 +116,18 @@ public final class NodeMetrics {
         count("balsa_groups_led", "Groups that this host leads.", groups, HostedGroup::leads);
         gauge(
                 "balsa_groups_without_leader",
-                "Groups of which this host is a member, but knows no leader.",
-                () -> groups.all().filter(HostedGroup::lacksLeader).count());
+                "Groups of which this host is a member, but knows no leader. Includes those whose replicas have all stopped.",
+                () -> groups.all()
+                        .filter(group -> group.lacksLeader() || group.hasStoppedEverywhere())
+                        .count());
+        gauge(
+                "balsa_groups_lacking_voter",
+                "Groups that this host leads, and of which a voter is stopped, missing or silent.",
+                () -> groups.all()
+                        .filter(group -> group.status().role() == Role.LEADER
+                                && group.failure() == null
+                                && group.lacksVoter(host.config().nodeId()))
+                        .count());
         count(
                 "balsa_groups_rejecting_writes",
                 "Groups that this host leads, and that reject writes because disks are full or broken.",

@@ -15,26 +15,55 @@ public final class PeerGroups {
     /** The hosts that have named all their groups, and are not silent. */
     private final IntHashSet complete = new IntHashSet();
 
-    synchronized void set(final int hostId, final int groupId, final boolean isPresent) {
-        final IntHashSet groupIds = byHost.computeIfAbsent(hostId, (int id) -> new IntHashSet());
-        if (isPresent) {
-            groupIds.add(groupId);
+    /** Like {@link #byHost}, but without the replicas that have stopped. */
+    private final Int2ObjectHashMap<IntHashSet> runningByHost = new Int2ObjectHashMap<>();
+
+    private final IntHashSet silent = new IntHashSet();
+
+    synchronized void set(final int hostId, final int groupId, final boolean isPresent, final boolean isRunning) {
+        set(byHost, hostId, groupId, isPresent);
+        set(runningByHost, hostId, groupId, isRunning);
+    }
+
+    private static void set(
+            final Int2ObjectHashMap<IntHashSet> sets, final int hostId, final int groupId, final boolean isPresent) {
+        set(sets.computeIfAbsent(hostId, (int id) -> new IntHashSet()), groupId, isPresent);
+    }
+
+    private static void set(final IntHashSet ids, final int id, final boolean isMember) {
+        if (isMember) {
+            ids.add(id);
         } else {
-            groupIds.remove(groupId);
+            ids.remove(id);
         }
     }
 
-    synchronized void setComplete(final int hostId, final boolean isComplete) {
-        if (isComplete) {
-            complete.add(hostId);
-        } else {
-            complete.remove(hostId);
-        }
+    synchronized void update(final PeerHost host) {
+        set(complete, host.id, host.hasNamedAll());
+        set(silent, host.id, host.hasSilentLoop());
     }
 
     synchronized void forget(final int hostId) {
         byHost.remove(hostId);
+        runningByHost.remove(hostId);
         complete.remove(hostId);
+        silent.remove(hostId);
+    }
+
+    /** Returns whether another host runs a replica of a group, and is not silent. */
+    public synchronized boolean runsOn(final int hostId, final int groupId) {
+        final IntHashSet groupIds = runningByHost.get(hostId);
+        return groupIds != null && groupIds.contains(groupId) && !silent.contains(hostId);
+    }
+
+    /** Returns whether {@link #runsOn} holds for any host. */
+    public synchronized boolean runsElsewhere(final int groupId) {
+        for (final int hostId : runningByHost.keySet()) {
+            if (runsOn(hostId, groupId)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public synchronized Presence presence(final int hostId, final int groupId) {

@@ -396,17 +396,17 @@ public final class PeerRouter implements FrameHandler, Transport {
         if (message.groupId() < 0) {
             host.pulse(message.loop()).hasNamedAll = true;
         } else {
-            peerGroups.set(
-                    host.id, message.groupId(), message.senderToken() != 0 || message.receiverToken() == STOPPED);
+            final boolean isRunning = message.senderToken() != 0;
+            peerGroups.set(host.id, message.groupId(), isRunning || message.receiverToken() == STOPPED, isRunning);
         }
-        peerGroups.setComplete(host.id, host.hasNamedAll());
+        peerGroups.update(host);
     }
 
     /**
      * Links group 0 with a {@code RaftNode}, so that a cluster can turn into hosts node by node. Such a peer sends its origin and report only
      * at the start of a connection. If the replica has missed them, the result is false, and the peer connects again.
      */
-    private static boolean onNodeMessage(
+    private boolean onNodeMessage(
             final PeerHost host,
             final @Nullable ReplicaLinks replica,
             final DirectBuffer buffer,
@@ -417,6 +417,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         if (replica == null || !isFirst) {
             return replica == null;
         }
+        peerGroups.set(host.id, replica.groupId, false, true);
         replica.onLink(host, null, 0, replica.token);
         return replica.listener().onFrame(host.id, buffer, offset, length);
     }
@@ -473,7 +474,7 @@ public final class PeerRouter implements FrameHandler, Transport {
                 codecs.sender.send(this, host.id);
             }
             if (host.age(elapsedNs, silenceNs)) {
-                peerGroups.setComplete(host.id, host.hasNamedAll());
+                peerGroups.update(host);
                 wakeLinked(host);
             }
             for (long left = LINKS_PER_TICK * (elapsedNs / tickNs);
