@@ -66,6 +66,7 @@ public final class NodeMetrics {
                         host.applyThreads().stream().map(ApplyThread::scratch))
                 .toList();
         metrics.addGroups(groups);
+        metrics.addGroupProblems(groups);
         metrics.addRequests(sum(threads, CallScratch::commandCount), sum(threads, CallScratch::queryCount));
         metrics.addService(() -> groups.total(Groups.Total.EXCEPTIONS));
         metrics.addStorage();
@@ -114,6 +115,25 @@ public final class NodeMetrics {
                 "Messages and syncs that only the consensus core of a replica has handled, without a turn.",
                 sum(groups.loops(), loop -> loop.replicas().drainCount()));
         count("balsa_groups_led", "Groups that this host leads.", groups, HostedGroup::leads);
+        counter(
+                "balsa_group_elections_won_total",
+                "How often this host has become the leader of a group.",
+                () -> groups.total(Groups.Total.ELECTIONS));
+        counter(
+                "balsa_channels_shed_total",
+                "How often a client had to send its requests again, because too many were waiting for one group.",
+                sum(groups.loops(), GroupLoop::shedCount));
+        gauge(
+                "balsa_log_collecting",
+                "Shared logs whose older part is being freed.",
+                sum(groups.loops(), loop -> loop.log().isCollecting() ? 1 : 0));
+        counter(
+                "balsa_log_collections_total",
+                "How often the older part of a shared log was freed.",
+                sum(groups.loops(), loop -> loop.log().collections()));
+    }
+
+    private void addGroupProblems(final Groups groups) {
         gauge(
                 "balsa_groups_without_leader",
                 "Groups of which this host is a member, but knows no leader. Includes those whose replicas have all stopped.",
@@ -151,22 +171,6 @@ public final class NodeMetrics {
                 groups,
                 replica -> replica.status().get(Figure.FAILED_SNAPSHOT_INDEX)
                         > replica.status().get(Figure.SNAPSHOT_INDEX));
-        counter(
-                "balsa_group_elections_won_total",
-                "How often this host has become the leader of a group.",
-                () -> groups.total(Groups.Total.ELECTIONS));
-        counter(
-                "balsa_channels_shed_total",
-                "How often a client had to send its requests again, because too many were waiting for one group.",
-                sum(groups.loops(), GroupLoop::shedCount));
-        gauge(
-                "balsa_log_collecting",
-                "Shared logs whose older part is being freed.",
-                sum(groups.loops(), loop -> loop.log().isCollecting() ? 1 : 0));
-        counter(
-                "balsa_log_collections_total",
-                "How often the older part of a shared log was freed.",
-                sum(groups.loops(), loop -> loop.log().collections()));
     }
 
     private void count(final String name, final String help, final Groups groups, final Predicate<Replica> test) {
