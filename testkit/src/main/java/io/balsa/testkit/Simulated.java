@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -279,12 +280,17 @@ public final class Simulated<C, Q, R> {
      */
     public void check(final long seed) {
         final ServiceRun run = runOf(seed);
-        quietly(() -> {
-            final AssertionError problem = execute(run, false);
-            if (problem != null) {
+        final AtomicReference<@Nullable AssertionError> found = new AtomicReference<>();
+        quietly(() -> found.set(execute(run, false)));
+        final AssertionError problem = found.get();
+        if (problem != null) {
+            // The search can outlast the timeout of the caller's test, which would then hide the problem.
+            NODE_EVENTS.warning("a run has failed, and the test kit now looks for the faults that cause it: seed="
+                    + seed + ", problem=" + problem.getMessage());
+            quietly(() -> {
                 throw report(run.shrink(smaller -> isSame(problem, execute(smaller, false))), problem);
-            }
-        });
+            });
+        }
     }
 
     /**

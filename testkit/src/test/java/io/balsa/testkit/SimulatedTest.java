@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,9 @@ class SimulatedTest {
 
     @Test
     void shouldNameTheCommandWhenItsResultIsRandom() {
+        final List<String> logged = new ArrayList<>();
+        final Logger events = Logger.getLogger("io.balsa");
+        events.setFilter(line -> logged.add(line.getMessage()));
         final String report = reportAbout(Simulated.cluster(() -> new Counters() {
                     @Override
                     long step(final String name) {
@@ -74,6 +78,9 @@ class SimulatedTest {
                 })
                 .commands(SimulatedTest::name));
 
+        events.setFilter(null);
+
+        assertThat(logged).singleElement().asString().contains("a run has failed", "seed=1", "replicas differ");
         assertThat(report).startsWith("replicas differ after this command: c, index=");
         assertThat(report).contains("\n  node ", ", state hash ", "\nfaults: none needed\n", "replay(1)");
     }
