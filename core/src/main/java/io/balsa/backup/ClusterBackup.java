@@ -20,8 +20,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -30,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Backs up a running cluster. The backup contains every write that was acknowledged before the backup started. This class is internal.
  *
- * <p>One node writes a snapshot. Nodes on this machine are preferred, and followers are preferred to the leader. The file is copied from
- * the node's data directory, or over its client port if the node is on another machine. The cluster keeps serving its clients.
+ * <p>One node writes a snapshot; if it fails, the next one does. The file is copied from the node's data directory, or over its client port if
+ * the node is on another machine. The cluster keeps serving its clients.
  *
  * <p>Threading: one owner; blocks.
  */
@@ -40,6 +43,18 @@ public final class ClusterBackup {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     private static final long TELL_INTERVAL_NS = 2_000_000_000L;
+
+    /** A node whose state differs from most others comes last. A snapshot on a follower does not slow down clients. */
+    private static final Comparator<Source> BEST_FIRST = Comparator.comparingInt(Source::differingCount)
+            .thenComparing(source -> !source.isLocal())
+            .thenComparing(source -> source.status().role() == NodeRole.LEADER);
+
+    /** A node that answers and has the state. */
+    private record Source(String address, StatusReport status, boolean isLocal) {
+        int differingCount() {
+            return status.stateDifference().members();
+        }
+    }
 
     private final Disk disk;
     private final Function<String, StatusProbe> probes;
@@ -71,14 +86,54 @@ public final class ClusterBackup {
      * @param addresses client addresses of the nodes, as {@code host:port,host:port}
      * @param to the backup file to create; must not exist
      * @param timeout time limit for each of two steps: the node gets the commit index from the leader, and then it writes its snapshot
-     * @throws ClientException when no node answers, or the node cannot write a snapshot in time
+     * @throws ClientException when no node gives a snapshot, or one does not complete it in time
      */
     public SnapshotFile create(
             final String addresses,
             final Path to,
             final UnaryOperator<SnapshotHead> headOfCopy,
             final Duration timeout) {
-        final SnapshotPromise promise = askForSnapshot(nodes(addresses.split(",", -1)), timeout);
+        final List<Source> sources = sources(addresses.split(",", -1));
+        final Deque<Source> left = new ArrayDeque<>(sources);
+        final long leaderDeadlineNs = System.nanoTime() + leaderTimeout.toNanos();
+        while (true) {
+            final long startNs = System.nanoTime();
+            try {
+                final SnapshotPromise promise = askForSnapshot(left, timeout, leaderDeadlineNs);
+                final SnapshotFile copy = copy(promise, to, headOfCopy, timeout);
+                warnOfDifferences(sources, promise.nodeId());
+                return copy;
+            } catch (final ClientException | StorageException e) {
+                final Source failed = left.removeFirst();
+                if (left.isEmpty()
+                        || (e instanceof StorageException storage && !storage.isDamage())
+                        || System.nanoTime() - startNs >= timeout.toNanos()
+                        || Thread.currentThread().isInterrupted()
+                        || disk.exists(to)) {
+                    throw e;
+                }
+                notes.accept("warning: node " + failed.status().nodeId()
+                        + " gives no snapshot, so another node is asked: " + e.getMessage());
+            }
+        }
+    }
+
+    private void warnOfDifferences(final List<Source> sources, final int writerId) {
+        if (sources.stream().anyMatch(source -> source.differingCount() > 0)) {
+            final Map<Integer, Integer> counts = new TreeMap<>();
+            sources.forEach(source -> counts.put(source.status().nodeId(), source.differingCount()));
+            notes.accept("warning: the states of the replicas differ, and the backup has that of node " + writerId
+                    + ": "
+                    + (groupId == null ? "" : "groupId=" + groupId + ", ") + "members that differ from each node="
+                    + counts + "; replace the replica that differs from most others");
+        }
+    }
+
+    private SnapshotFile copy(
+            final SnapshotPromise promise,
+            final Path to,
+            final UnaryOperator<SnapshotHead> headOfCopy,
+            final Duration timeout) {
         final StatusReport status;
         try (StatusProbe probe = probe(promise.address())) {
             status = await(probe, promise, timeout);
@@ -120,7 +175,7 @@ public final class ClusterBackup {
             }
             if (status.failedSnapshotIndex() >= promise.index()) {
                 throw new ClientException("the node could not write its snapshot: node=" + promise.nodeId()
-                        + ", address=" + promise.address() + ", index=" + status.failedSnapshotIndex()
+                        + ", address=" + promise.address()
                         + "; the node's log shows the cause, such as a full disk; fix the cause and try again");
             }
             final long nowNs = System.nanoTime();
@@ -139,26 +194,18 @@ public final class ClusterBackup {
         }
     }
 
-    /**
-     * Returns the nodes to ask, best first. If there are nodes on this machine, returns only those. Followers come before the leader,
-     * because a snapshot on a follower does not slow down clients.
-     */
-    private Deque<SnapshotPromise> nodes(final String[] addresses) {
-        final Deque<SnapshotPromise> here = new ArrayDeque<>();
-        final Deque<SnapshotPromise> elsewhere = new ArrayDeque<>();
+    /** Returns the nodes to ask, best first. */
+    private List<Source> sources(final String[] addresses) {
+        final List<Source> sources = new ArrayList<>();
         final List<String> problems = new ArrayList<>();
         for (final String address : addresses) {
             final StatusProbe probe = probe(address);
             try (probe) {
                 final StatusReport status = probe.ask(PROBE_TIMEOUT);
-                final SnapshotPromise node = new SnapshotPromise(address, status.nodeId(), 0);
-                final Deque<SnapshotPromise> nodes = localDirectory(status) != null ? here : elsewhere;
                 if (status.isWitness()) {
                     problems.add("the node is a witness, which stores no data: address=" + address);
-                } else if (status.role() == NodeRole.LEADER) {
-                    nodes.addLast(node);
                 } else {
-                    nodes.addFirst(node);
+                    sources.add(0, new Source(address, status, localDirectory(status) != null));
                 }
             } catch (final ClientException e) {
                 problems.add(e.getMessage());
@@ -168,11 +215,12 @@ public final class ClusterBackup {
                         "the host has many groups: address=" + address + "; add --group ID or --all-groups");
             }
         }
-        if (here.isEmpty() && elsewhere.isEmpty()) {
+        if (sources.isEmpty()) {
             throw new ClientException("no node answers: " + String.join("; ", problems)
                     + "; give the client address of a running node with --at");
         }
-        return here.isEmpty() ? elsewhere : here;
+        sources.sort(BEST_FIRST);
+        return sources;
     }
 
     /**
@@ -208,23 +256,25 @@ public final class ClusterBackup {
 
     /**
      * Asks one node after the other for a snapshot, until one accepts. The request fails on a follower that cannot get the commit index
-     * from its leader.
+     * from its leader. Afterwards, the node that was asked last is the first in the queue.
      */
-    private SnapshotPromise askForSnapshot(final Deque<SnapshotPromise> nodes, final Duration timeout) {
-        final long startNs = System.nanoTime();
+    private SnapshotPromise askForSnapshot(
+            final Deque<Source> nodes, final Duration timeout, final long leaderDeadlineNs) {
+        // A node that hangs must not use up the time while another one could answer.
+        final Duration patience = nodes.size() > 1 && timeout.compareTo(PROBE_TIMEOUT) > 0 ? PROBE_TIMEOUT : timeout;
         while (true) {
-            final SnapshotPromise node = nodes.removeFirst();
-            nodes.addLast(node);
+            final Source node = nodes.getFirst();
             try (StatusProbe probe = probe(node.address())) {
-                return new SnapshotPromise(node.address(), node.nodeId(), probe.askForSnapshot(timeout));
+                return new SnapshotPromise(node.address(), node.status().nodeId(), probe.askForSnapshot(patience));
             } catch (final RequestRejectedException e) {
                 throw e;
             } catch (final ClientException e) {
-                if (System.nanoTime() - startNs >= leaderTimeout.toNanos()) {
+                if (System.nanoTime() - leaderDeadlineNs >= 0) {
                     throw e;
                 }
                 // Wait and retry: the cluster may have no leader for a moment, for example during an election.
                 HostCalls.pause(POLL_MS);
+                nodes.addLast(nodes.removeFirst());
             }
         }
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -70,13 +71,20 @@ public final class GroupBackups {
         final Set<Integer> goneIds =
                 Set.copyOf(IntStream.of(goneHostIds).boxed().toList());
         try (HostCalls calls = new HostCalls(config)) {
+            // A host with a full disk causes the same warning for each of its groups.
+            final Set<String> told = ConcurrentHashMap.newKeySet();
+            final Consumer<String> notes = line -> {
+                if (told.add(line)) {
+                    progress.accept(line);
+                }
+            };
             final HostsBackup.Copy copy = (groupId, addresses, file) -> {
                 final byte[] own = credentials.apply(groupId);
-                new ClusterBackup(disk, address -> calls.probe(address, own), progress, groupId, calls.timeout())
+                new ClusterBackup(disk, address -> calls.probe(address, own), notes, groupId, calls.timeout())
                         .create(addresses, file, GroupSet::asPart, timeout);
                 return BackupSplits.childIds(disk, file);
             };
-            new HostsBackup(disk, () -> calls.survey(0, Integer.MAX_VALUE, goneIds), copy, progress)
+            new HostsBackup(disk, () -> calls.survey(0, Integer.MAX_VALUE, goneIds), copy, System::nanoTime, progress)
                     .create(folder.toAbsolutePath());
         }
     }
@@ -94,7 +102,8 @@ public final class GroupBackups {
 
     /**
      * Like {@link #restore}, but deletes the group that has the id now, with <b>all its writes since the backup</b>. That group needs no
-     * majority. A replica on a silent host stops when it meets the new group, and keeps its data until it is removed.
+     * majority. A replica on a silent host stops when it meets the new group, and keeps its data until it is removed. Refuses to delete a
+     * group for the file {@code group-ID.snapshot} of another group.
      *
      * @param hostIds the voters; none for those of the old group
      */

@@ -82,6 +82,7 @@ final class GroupRestore {
         final List<ReplicaReport> fresh = byAge.getOrDefault(true, List.of());
         final List<ReplicaReport> old = byAge.getOrDefault(false, List.of());
         check(target, fresh, old, replaces);
+        warnOfChildren();
         survey.silentHosts()
                 .forEach(host -> notes.accept("warning: a silent host may have a replica of group " + hosts.groupId
                         + ", which serves its old data until it meets the restored group: " + host));
@@ -110,6 +111,16 @@ final class GroupRestore {
             retireMoved(target);
         }
         awaitLeader(target);
+    }
+
+    /** The backup still contains the parts that have split off later. */
+    private void warnOfChildren() {
+        final List<Integer> laterIds = BackupSplits.laterIds(disk, backup.path(), hosts.groupId, hosts.surveyAll());
+        if (!laterIds.isEmpty()) {
+            notes.accept("warning: group " + hosts.groupId
+                    + " has split since the backup, so it will also serve the data of" + " groups "
+                    + GroupSet.textOf(laterIds) + "; save their later writes if you need them, and remove them");
+        }
     }
 
     /** The old group has served during the upload, so it may have moved to further hosts. There, it could keep a majority. */
@@ -178,6 +189,10 @@ final class GroupRestore {
             throw new ClientException("a group has this id: groupId=" + hosts.groupId + ", hosts="
                     + old.stream().map(ReplicaReport::hostId).sorted().toList()
                     + "; choose another id, or delete that group and its writes with --replace");
+        }
+        if (!old.isEmpty() && !target.exists && GroupSet.isOfOtherGroup(backup.path(), hosts.groupId)) {
+            throw new ClientException("the file is the backup of another group: groupId=" + hosts.groupId + ", file="
+                    + backup.path() + "; check the id. To put this data under it, first remove the group");
         }
         for (final ReplicaReport replica : old) {
             if (replica.commitIndex() > 0

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +47,7 @@ public record GroupSet(SortedMap<Integer, SnapshotFile> files, SortedSet<Integer
     private static final String SILENT = "silent hosts";
     private static final String MANIFEST = "groups.txt";
     private static final int MOST_MANIFEST_BYTES = 128 << 20;
+    private static final int MOST_IDS_IN_TEXT = 20;
     private static final String END = "end";
     private static final Pattern LINE = Pattern.compile("([0-9]+)(| [0-9a-f]{64}| missing)");
     private static final Pattern FILE = Pattern.compile("group-[0-9]+\\.snapshot");
@@ -68,10 +70,16 @@ public record GroupSet(SortedMap<Integer, SnapshotFile> files, SortedSet<Integer
     /** Returns what a partial backup lacks; empty for a whole one. */
     public String gaps() {
         return Stream.of(
-                        missingIds.isEmpty() ? "" : "groups " + missingIds,
+                        missingIds.isEmpty() ? "" : "groups " + textOf(missingIds),
                         mayLackOthers ? "any group that was only on silent hosts" : "")
                 .filter(gap -> !gap.isEmpty())
                 .collect(Collectors.joining(", and "));
+    }
+
+    /** Lists the first few ids, for a message. */
+    static String textOf(final Collection<Integer> groupIds) {
+        return groupIds.stream().limit(MOST_IDS_IN_TEXT).toList()
+                + (groupIds.size() > MOST_IDS_IN_TEXT ? " and " + (groupIds.size() - MOST_IDS_IN_TEXT) + " more" : "");
     }
 
     /** Also recognises a backup that has lost its manifest. */
@@ -81,6 +89,12 @@ public record GroupSet(SortedMap<Integer, SnapshotFile> files, SortedSet<Integer
 
     static Path fileOf(final Path folder, final int groupId) {
         return folder.resolve("group-" + groupId + ".snapshot");
+    }
+
+    /** Returns whether the name of a file says that it is the backup of another group. */
+    static boolean isOfOtherGroup(final Path file, final int groupId) {
+        return FILE.matcher(String.valueOf(file.getFileName())).matches()
+                && !file.endsWith(fileOf(file, groupId).getFileName());
     }
 
     /** Returns the head for the copy of a snapshot in a new set. */

@@ -19,7 +19,7 @@ public final class GroupSteps {
 
     private GroupSteps() {}
 
-    /** After a failure, no further step begins. The failure is thrown when the running steps have ended. */
+    /** After a failure or an interruption, no further step begins. The failure is thrown when the running steps have ended. */
     public static void run(
             final Set<Integer> groupIds, final String kind, final Consumer<String> notes, final IntConsumer step) {
         final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
@@ -46,10 +46,28 @@ public final class GroupSteps {
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             failure.set(new ClientException("interrupted", e));
+        } finally {
+            end(threads);
         }
         final RuntimeException first = failure.get();
         if (first != null) {
             throw first;
+        }
+    }
+
+    /** Waits even if this thread is interrupted, because the caller may next delete the folder in which the steps write. */
+    private static void end(final ExecutorService threads) {
+        threads.shutdownNow();
+        boolean isInterrupted = false;
+        while (!threads.isTerminated()) {
+            try {
+                threads.awaitTermination(TELL_SECONDS, TimeUnit.SECONDS);
+            } catch (final InterruptedException e) {
+                isInterrupted = true;
+            }
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -20,9 +20,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Writes a {@link GroupSet} from running hosts.
@@ -35,10 +37,12 @@ import java.util.stream.Collectors;
 final class HostsBackup {
     private static final int ATTEMPTS = 3;
     private static final int MOST_ROUNDS = 1_000;
+    private static final int MOST_REASONS = 5;
 
     private final Disk disk;
     private final Supplier<HostSurvey> hosts;
     private final Copy copy;
+    private final NanoClock clock;
     private final Consumer<String> notes;
 
     /** Why each group that is not saved has failed. */
@@ -48,10 +52,16 @@ final class HostsBackup {
     private List<String> silentHosts = List.of();
 
     /** @param hosts asks all hosts for their groups */
-    HostsBackup(final Disk disk, final Supplier<HostSurvey> hosts, final Copy copy, final Consumer<String> notes) {
+    HostsBackup(
+            final Disk disk,
+            final Supplier<HostSurvey> hosts,
+            final Copy copy,
+            final NanoClock clock,
+            final Consumer<String> notes) {
         this.disk = disk;
         this.hosts = hosts;
         this.copy = copy;
+        this.clock = clock;
         this.notes = notes;
     }
 
@@ -63,16 +73,23 @@ final class HostsBackup {
 
     /** @throws PartialBackupException after it has written a backup that lacks groups */
     void create(final Path to) {
-        Folders.createWhole(disk, to, folder -> {
-            final Set<Integer> groupIds = copyAll(folder);
-            if (missing.size() == groupIds.size() && isPartial()) {
-                throw new ClientException("no group could be saved, so no backup was written: " + problems());
-            }
-            GroupSet.writeManifest(disk, folder, groupIds, missing.keySet(), !silentHosts.isEmpty(), notes);
-        });
+        try {
+            Folders.createWhole(disk, to, this::fill);
+        } catch (final StorageException e) {
+            // An interruption closes the file that this thread uses.
+            throw Thread.currentThread().isInterrupted() ? new ClientException("interrupted", e) : e;
+        }
         if (isPartial()) {
             throw new PartialBackupException("the backup is partial: folder=" + to + "; " + problems(), missing);
         }
+    }
+
+    private void fill(final Path folder) throws IOException {
+        final Set<Integer> groupIds = copyAll(folder);
+        if (missing.size() == groupIds.size() && isPartial()) {
+            throw new ClientException("no group could be saved, so no backup was written: " + problems());
+        }
+        GroupSet.writeManifest(disk, folder, groupIds, missing.keySet(), !silentHosts.isEmpty(), notes);
     }
 
     private boolean isPartial() {
@@ -85,7 +102,17 @@ final class HostsBackup {
         missing.forEach((id, reason) ->
                 groups.computeIfAbsent(reason, any -> new ArrayList<>()).add(id));
         final List<String> problems = new ArrayList<>();
-        groups.forEach((reason, ids) -> problems.add("not saved: groups " + ids + ": " + reason));
+        final List<Integer> otherIds = new ArrayList<>();
+        groups.forEach((reason, ids) -> {
+            if (problems.size() < MOST_REASONS) {
+                problems.add("not saved: groups " + GroupSet.textOf(ids) + ": " + reason);
+            } else {
+                otherIds.addAll(ids);
+            }
+        });
+        if (!otherIds.isEmpty()) {
+            problems.add("not saved for other reasons: groups " + GroupSet.textOf(otherIds));
+        }
         if (!silentHosts.isEmpty()) {
             problems.add("whole groups may be on hosts that do not answer: " + String.join("; ", silentHosts)
                     + "; start these hosts, or name drained ones with --without");
@@ -141,47 +168,45 @@ final class HostsBackup {
         return wanted;
     }
 
-    /** Writes or replaces the files of groups, and returns the children of each. */
+    /**
+     * Writes or replaces the files of groups, and returns the children of each. Repeats the failed copies at the end, because one among
+     * thousands of groups is likely to move or to time out.
+     */
     private Map<Integer, List<Integer>> copyGroups(
-            final Set<Integer> groupIds, final HostSurvey survey, final Path folder) throws IOException {
+            final Set<Integer> groupIds, final HostSurvey first, final Path folder) throws IOException {
         deleteFiles(groupIds, folder);
         final Map<Integer, List<Integer>> children = new ConcurrentHashMap<>();
-        GroupSteps.run(groupIds, "group", notes, id -> {
-            try {
-                children.put(id, copyGroup(id, survey, GroupSet.fileOf(folder, id)));
-            } catch (final ClientException | StorageException e) {
-                if (e instanceof StorageException local && !local.isDamage()) {
-                    // The disk of the backup has failed, not the group.
-                    throw e;
-                }
-                missing.put(id, String.valueOf(e.getMessage()));
+        Set<Integer> left = groupIds;
+        for (int attempt = 1; attempt <= ATTEMPTS && !left.isEmpty(); attempt++) {
+            if (attempt > 1) {
+                notes.accept("trying again: groups " + GroupSet.textOf(left));
             }
-        });
-        deleteFiles(missing.keySet(), folder);
+            final RecentSurvey recent = new RecentSurvey(attempt == 1 ? first : hosts.get(), hosts, clock);
+            final Set<Integer> again = new ConcurrentSkipListSet<>();
+            GroupSteps.run(left, "group", notes, id -> {
+                try {
+                    children.put(id, copy.write(id, addressesOf(id, first, recent.get()), GroupSet.fileOf(folder, id)));
+                    missing.remove(id);
+                } catch (final ClientException | StorageException e) {
+                    if (e instanceof StorageException local && !local.isDamage()) {
+                        // The disk of the backup has failed, not the group.
+                        throw e;
+                    }
+                    missing.put(id, String.valueOf(e.getMessage()));
+                    if (!(e instanceof RequestRejectedException)) {
+                        again.add(id);
+                    }
+                }
+            });
+            deleteFiles(missing.keySet(), folder);
+            left = again;
+        }
         return children;
     }
 
     private void deleteFiles(final Set<Integer> groupIds, final Path folder) throws IOException {
         for (final int id : groupIds) {
             Folders.delete(disk, GroupSet.fileOf(folder, id));
-        }
-    }
-
-    /** Repeats a failed copy at the group's current hosts. Among thousands of groups, one is likely to move or to time out. */
-    private List<Integer> copyGroup(final int groupId, final HostSurvey first, final Path file) {
-        HostSurvey survey = first;
-        for (int attempt = 1; ; attempt++) {
-            final String addresses = addressesOf(survey, groupId);
-            try {
-                return copy.write(groupId, addresses, file);
-            } catch (final ClientException e) {
-                if (attempt == ATTEMPTS || e instanceof RequestRejectedException || disk.exists(file)) {
-                    throw e;
-                }
-                notes.accept("trying group " + groupId + " again: " + e.getMessage());
-                final HostSurvey now = hosts.get();
-                survey = now.groups().containsKey(groupId) ? now : survey;
-            }
         }
     }
 
@@ -197,10 +222,12 @@ final class HostsBackup {
         return survey;
     }
 
-    private static String addressesOf(final HostSurvey survey, final int groupId) {
-        final List<ReplicaReport> replicas = survey.groups().get(groupId);
-        if (replicas == null) {
-            throw new ClientException("no host has the group any more; run the backup again");
+    /** A recent survey can miss a group that moves. Then the hosts of the first survey are asked, unless they are all silent now. */
+    private static String addressesOf(final int groupId, final HostSurvey first, final HostSurvey recent) {
+        final HostSurvey survey = recent.groups().containsKey(groupId) ? recent : first;
+        final List<ReplicaReport> replicas = survey.groups().getOrDefault(groupId, List.of());
+        if (replicas.stream().noneMatch(each -> recent.hosts().containsKey(each.hostId()))) {
+            throw new ClientException("no host that answers has the group; start its hosts, and run the backup again");
         }
         final List<Integer> voters = replicas.get(0).voters();
         final long lostCount = voters.stream()

@@ -76,6 +76,10 @@ final class RestoreCalls implements AutoCloseable {
         return calls.survey(groupId, groupId, Set.of());
     }
 
+    HostSurvey surveyAll() {
+        return calls.survey(0, Integer.MAX_VALUE, Set.of());
+    }
+
     /** Returns what a host had when it was claimed. Fails for a host that does not answer. */
     RestoreMark markOf(final int hostId) {
         HostCalls.addressOf(hosts, hostId);

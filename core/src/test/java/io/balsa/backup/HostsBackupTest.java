@@ -16,7 +16,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -92,7 +94,7 @@ class HostsBackupTest {
             return copy(groupId, addresses, file);
         };
 
-        assertThatThrownBy(() -> new HostsBackup(new FileDisk(), () -> survey(2, 0), copy, note -> {})
+        assertThatThrownBy(() -> new HostsBackup(new FileDisk(), () -> survey(2, 0), copy, () -> 0, note -> {})
                         .create(root.resolve("all")))
                 .isInstanceOfSatisfying(PartialBackupException.class, e -> assertThat(e.missingGroups())
                         .isEqualTo(Map.of(0, "no rights")));
@@ -110,6 +112,79 @@ class HostsBackupTest {
         assertThat(root.resolve("all/groups.txt")).hasContent("0 " + SHA_OF_NOTHING + "\nsilent hosts\nend\n");
     }
 
+    /** Host 2 hangs from the first copy on. Each copy that asks it loses five seconds. */
+    @Test
+    void shouldStopAskingAHostThatHangs() {
+        final AtomicInteger waitCount = new AtomicInteger();
+        final HostStatus one = survey(100, 0).hosts().get(1);
+        final List<Integer> voters = List.of(1, 2, 3);
+        final HostStatus two = new HostStatus(
+                2,
+                "two",
+                0,
+                0,
+                0,
+                IntStream.range(0, 100)
+                        .mapToObj(id -> new ReplicaReport(id, 2, 1, 1, 1, 1, 1, voters, List.of(), false, voters, ""))
+                        .toList());
+        final CompletableFuture<Void> noticed = new CompletableFuture<>();
+        final Supplier<HostSurvey> hosts = () -> waitCount.get() == 0
+                ? new HostSurvey(List.of(one, two), List.of())
+                : new HostSurvey(List.of(one), List.of("two"));
+        final HostsBackup.Copy copy = (groupId, addresses, file) -> {
+            if (!addresses.contains("two")) {
+                noticed.complete(null);
+            } else if (waitCount.getAndIncrement() > 0) {
+                // The first copy ends at once, so its thread notices the host while the others wait.
+                noticed.completeOnTimeout(null, 5, TimeUnit.SECONDS).join();
+            }
+            return copy(groupId, addresses, file);
+        };
+
+        new HostsBackup(new FileDisk(), hosts, copy, () -> TimeUnit.SECONDS.toNanos(5) * waitCount.get(), note -> {})
+                .create(root.resolve("all"));
+
+        assertThat(copied).hasSize(100);
+        assertThat(waitCount).hasValueBetween(1, 16);
+    }
+
+    @Test
+    void shouldReportManyFailuresBrieflyAndSurveyOncePerAttempt() {
+        final HostsBackup.Copy copy = (groupId, addresses, file) -> {
+            throw new ClientException(groupId < 1_000 ? "disk full" : "reason " + groupId);
+        };
+        final Supplier<HostSurvey> hosts = () -> {
+            surveyCount.incrementAndGet();
+            return survey(1_100, 0);
+        };
+
+        assertThatThrownBy(() ->
+                        new HostsBackup(new FileDisk(), hosts, copy, () -> 0, note -> {}).create(root.resolve("all")))
+                .message()
+                .contains("19] and 980 more: disk full", "for other reasons: groups [1004, ")
+                .hasSizeLessThan(1_000);
+        assertThat(surveyCount).hasValue(5);
+    }
+
+    @Test
+    void shouldEndAllCopiesAndLeaveNothingWhenInterrupted() {
+        final Thread caller = Thread.currentThread();
+        final HostsBackup.Copy copy = (groupId, addresses, file) -> {
+            caller.interrupt();
+            assertThatThrownBy(() -> Thread.sleep(60_000)).isInstanceOf(InterruptedException.class);
+            return copy(groupId, addresses, file);
+        };
+
+        assertThatThrownBy(() -> new HostsBackup(new FileDisk(), () -> survey(1, 0), copy, () -> 0, note -> {})
+                        .create(root.resolve("all")))
+                .isInstanceOf(ClientException.class)
+                .hasMessage("interrupted");
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(copied).containsExactly(0);
+        assertThat(root).isEmptyDirectory();
+    }
+
     private List<Integer> copy(final int groupId, final String addresses, final Path file) {
         if (groupId == 0 && failuresLeft.getAndDecrement() > 0) {
             throw new ClientException("no answer");
@@ -120,7 +195,7 @@ class HostsBackupTest {
     }
 
     private void create(final Supplier<HostSurvey> hosts) {
-        new HostsBackup(new FileDisk(), hosts, this::copy, note -> {}).create(root.resolve("all"));
+        new HostsBackup(new FileDisk(), hosts, this::copy, () -> 0, note -> {}).create(root.resolve("all"));
     }
 
     private static HostSurvey survey(final int groupCount, final int silentCount) {

@@ -19,6 +19,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Background;
+import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +43,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupRestoreTest extends SplittingHosts {
     private final Queue<String> notes = new ConcurrentLinkedQueue<>();
     private Consumer<String> onNote = notes::add;
+
+    @RegisterExtension
+    final CapturedLog network = new CapturedLog("io.balsa.network");
 
     @Test
     void shouldRestoreUnderANewIdAndReplaceOnlyOnRequest() {
@@ -316,6 +321,81 @@ class GroupRestoreTest extends SplittingHosts {
         assertThatThrownBy(() -> backups().recover(0, directory.resolve("x"), lines -> true))
                 .hasMessageContaining("not you");
         assertThat(directory.resolve("x")).doesNotExist();
+    }
+
+    @Thorough
+    @Test
+    void shouldNotReplaceAGroupByTheFileOfAnother() {
+        start(1, false);
+        hosts.create(IntStream.of(2), 1);
+        final Path file = save();
+
+        assertThatThrownBy(() -> backups().replace(file, 2)).hasMessageContaining("the backup of another group");
+        assertThat(coins(2)).isZero();
+
+        admin().remove(2, 1);
+        backups().replace(file, 2, 1);
+        backups().replace(file, 2, 1);
+        assertThat(coins(2)).isEqualTo(100);
+    }
+
+    @Thorough
+    @Test
+    void shouldNameTheGroupsThatHaveSplitOffSinceTheBackup() {
+        start(1, false);
+        await(send(0, Kind.SPLIT, 1));
+        final Path file = save();
+        await(send(0, Kind.SPLIT, 2));
+        await(send(1, Kind.SPLIT, 3));
+        await(send(2, Kind.SPLIT, 4));
+        await(send(4, Kind.ADD, 0));
+
+        backups().replace(file, 0);
+
+        assertThat(notes)
+                .filteredOn(note -> note.contains("has split"))
+                .singleElement()
+                .asString()
+                .contains("[2, 4]");
+    }
+
+    @Thorough
+    @Test
+    void shouldNotReportAReplacedReplicaAsAFault() {
+        start(3, false);
+        final Path file = save();
+        IntStream.rangeClosed(1, 3).forEach(id -> catchUp(id, 0));
+        hosts.stop(3);
+        backups().replace(file, 0, 1, 2);
+        await(send(0, Kind.ADD, 1));
+        hosts.start(3);
+
+        Spin.until(() -> !events.linesWith("group 0: the old replica on host 3 has stopped")
+                .isEmpty());
+
+        assertThat(events.linesWith("remove the cause")).isEmpty();
+        assertThat(events.linesWith("ignore each other")).isEmpty();
+        assertThat(network.linesWith("ignore each other")).isEmpty();
+    }
+
+    @Thorough
+    @Test
+    void shouldAdviseToRemoveOnlyTheReplicasWhenTwoGroupsHaveOneId() {
+        start(3, false);
+        hosts.create(IntStream.of(5), 1, 2, 3);
+        catchUp(3, 5);
+        admin().remove(0, 1);
+        hosts.stop(3);
+        IntStream.of(1, 2).forEach(this::wipe);
+        IntStream.of(1, 2).forEach(hosts::start);
+        IntStream.of(1, 2).forEach(id -> await(hosts.host(id).create(5, 1, 2, 3)));
+        hosts.leader(5);
+        hosts.start(3);
+
+        Spin.until(() ->
+                !events.linesWith("group 5: two replicas ignore each other").isEmpty());
+
+        assertThat(network.linesWith("data directories")).isEmpty();
     }
 
     private static final class Guarded implements StateMachine {

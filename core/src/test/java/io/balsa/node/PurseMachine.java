@@ -30,6 +30,7 @@ final class PurseMachine implements TimedStateMachine, SessionStateMachine {
     volatile boolean writesParts = true;
 
     volatile boolean failsParts;
+    volatile boolean hasHash;
     volatile long commandNs;
     volatile Runnable beforeWrite = () -> {};
     private Timers timers;
@@ -81,6 +82,11 @@ final class PurseMachine implements TimedStateMachine, SessionStateMachine {
 
     @Override
     public void onSessionClosed(final long sessionId, final SessionEnd reason) {}
+
+    @Override
+    public long quickHash() {
+        return hasHash ? coins : 0;
+    }
 
     @Override
     public StateSnapshot beginSnapshot() {

@@ -7,10 +7,12 @@ import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.events.NodeEvents;
+import io.balsa.node.events.OriginEvents;
 import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.node.replica.SplitHost;
 import io.balsa.node.replica.StartingState;
+import io.balsa.node.replica.peers.ReplacedByRestore;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.snapshot.SnapshotDisk;
 import io.balsa.snapshot.SnapshotStore;
@@ -135,7 +137,11 @@ final class GroupStarts {
         group.onFailed(error);
         group.loop.router().onAbsent(group.id);
         group.loop.events().enter(group.id);
-        NodeEvents.replicaFailed(host.config().nodeId(), error);
+        if (error instanceof ReplacedByRestore) {
+            OriginEvents.replaced(host.config().nodeId(), error);
+        } else {
+            NodeEvents.replicaFailed(host.config().nodeId(), error);
+        }
     }
 
     /** May block. */

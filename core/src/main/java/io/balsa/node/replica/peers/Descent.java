@@ -32,6 +32,17 @@ public record Descent(int parentId, long index) {
         return null;
     }
 
+    /** Returns whether a split of this parent, at an index up to {@code lastIndex}, has made the number of an origin. */
+    public static boolean isChild(final long number, final int parentId, final long lastIndex) {
+        for (int lostBit = 0; lostBit <= 1; lostBit++) {
+            final long index = unmix(number ^ lostBit) ^ mix(SEED ^ parentId);
+            if (index > 1 && index <= lastIndex) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static long mix(final long value) {
         return fold(value * FACTOR) * FACTOR + SEED;
     }

@@ -5,8 +5,7 @@ import io.balsa.consensus.Origins;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.state.Origin;
 import io.balsa.network.Transport;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.balsa.node.events.OriginEvents;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -18,12 +17,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the consensus duty cycle. Allocates memory only if an origin changes or is requested, or if a peer connects.
  */
 public final class PeerOrigins implements OriginHandler {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
-
     private final int nodeId;
     private final Origins origins;
     private final LogOrigin own;
     private final Runnable onChange;
+    private int groupId;
     private @Nullable OriginTransport guarded;
     /** All peers that have been connected since this node started. */
     private final List<Peer> peers = new ArrayList<>(2);
@@ -64,6 +62,7 @@ public final class PeerOrigins implements OriginHandler {
 
     /** Returns a transport that sends this node's origin before any other message, and sends nothing else to a foreign peer. */
     public Transport guard(final Transport transport, final int groupId, final PeerCodecs codecs) {
+        this.groupId = groupId;
         guarded = new OriginTransport(transport, groupId, own, origins, peers, codecs);
         return guarded;
     }
@@ -134,18 +133,7 @@ public final class PeerOrigins implements OriginHandler {
         final OriginReport before = peer(peerId).logged;
         peer(peerId).logged = origins.of(peerId);
         if (before == null || before.number() != number) {
-            LOGGER.log(
-                    Level.ERROR,
-                    "two nodes ignore each other, because their logs come from two different starts of the cluster:"
-                            + " node="
-                            + nodeId
-                            + ", origin=" + own.get() + ", peer=" + peerId + ", its origin=" + Origin.text(number)
-                            + ". Restores from different files, or with different options, also count as different starts"
-                            + ". To keep the data of a majority, first stop all nodes whose origin differs from that of"
-                            + " the majority, and then empty their data directories."
-                            + " To keep the data of a minority, do not empty any"
-                            + " directory, because no leader could be elected afterwards. Instead, put back the old"
-                            + " directories of the majority, or restore a backup");
+            OriginEvents.foreign(groupId, nodeId, own.get().number(), peerId, number);
         }
     }
 }

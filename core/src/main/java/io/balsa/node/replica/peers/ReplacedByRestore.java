@@ -1,10 +1,10 @@
 package io.balsa.node.replica.peers;
 
-/** Stops a replica whose group was replaced while its host was silent. The status of the replica shows the name of this class. */
-final class ReplacedByRestore extends IllegalStateException {
+/** Stops a replica that meets the restored group with its id. The status of the replica shows the name of this class. */
+public final class ReplacedByRestore extends IllegalStateException {
     ReplacedByRestore(final int peerId) {
         super("the group was replaced by a backup, which another host runs: peer=" + peerId
-                + "; this replica may have writes that the backup lacks. Save them with 'log extract' if you need"
-                + " them, and then remove the replica with 'cluster hosts remove GROUP --on HOST'");
+                + "; a running restore deletes this replica. If it remains, save its later writes with 'log extract'"
+                + " if you need them, and remove it with 'cluster hosts remove GROUP --on HOST'");
     }
 }
