@@ -84,11 +84,17 @@ public final class StoreMetrics {
                 gauge(
                         "oldest_commit",
                         "Version of the oldest commit whose locks are left, or 0.",
-                        ofRegister(work -> work.commits().stream().mapToLong(Commit::version).min().orElse(0))),
+                        ofRegister(work -> work.commits().stream()
+                                .mapToLong(Commit::version)
+                                .min()
+                                .orElse(0))),
                 gauge(
                         "oldest_change",
                         "Id of the oldest running split or merge, or 0.",
-                        ofRegister(work -> work.changes().stream().mapToLong(Change::id).min().orElse(0))),
+                        ofRegister(work -> work.changes().stream()
+                                .mapToLong(Change::id)
+                                .min()
+                                .orElse(0))),
                 counter("splits", "Ranges that this host has split.", Chore.SPLIT),
                 counter("merges", "Ranges that this host has merged.", Chore.MERGE),
                 counter("sweeps", "Deletions of the old versions of a range.", Chore.SWEEP),

@@ -2,6 +2,7 @@ package io.balsa.ranges.simulation;
 
 import io.balsa.consensus.Role;
 import io.balsa.disk.SimDisk;
+import io.balsa.disk.SimDisk.Survival;
 import io.balsa.node.Environment;
 import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
@@ -23,7 +24,6 @@ import io.balsa.simulation.cluster.GroupClientProcess;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimHosts;
 import io.balsa.simulation.cluster.SimMachine;
-import io.balsa.disk.SimDisk.Survival;
 import io.balsa.simulation.fault.Fault;
 import io.balsa.simulation.fault.FaultKind;
 import io.balsa.simulation.fault.FaultPlan;

@@ -67,7 +67,9 @@ public final class GroupClientProcess implements ClientProcess {
     public final class Life {
         private final SimProgram program = new SimProgram(cluster.scheduler(), this::work);
         private final SteppedGroups calls = SteppedClients.groups(
-                configs.get(), cluster.scheduler()::nowNs, cluster.clientNetwork().join(host(), program));
+                configs.get(),
+                cluster.scheduler()::nowNs,
+                cluster.clientNetwork().join(host(), program));
         private boolean hasEnded;
 
         public GroupClient client() {
