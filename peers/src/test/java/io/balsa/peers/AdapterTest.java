@@ -18,6 +18,7 @@ import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.compare.platform.Progress;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,14 +61,18 @@ final class AdapterTest {
         for (final StoreSystem store : stores) {
             assumeThatCode(store::title).doesNotThrowAnyException();
 
-            final PeerTrial trial = measure(
-                    store,
-                    Stream.of(StoreLoad.Kind.values())
-                            .filter(store::supports)
-                            .map(kind -> PeerLoad.onStore(new StoreLoad(kind, 300, 100), 2, 256))
-                            .toList());
+            final List<PeerLoad> loads = new ArrayList<>(Stream.of(StoreLoad.Kind.values())
+                    .filter(store::supports)
+                    .map(kind -> PeerLoad.onStore(new StoreLoad(kind, 300, 100), 2, 256))
+                    .toList());
+            if (store.name().equals(PeerModules.RANGES)) {
+                loads.add(PeerLoad.killInStore(new StoreLoad(StoreLoad.Kind.TRANSFER, 300, 100), 20, 256));
+            }
+
+            final PeerTrial trial = measure(store, loads);
 
             assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
+            assertThat(trial.loads()).allMatch(figures -> figures.nodeMicrosPerCommand() >= 0);
         }
     }
 

@@ -188,6 +188,10 @@ public final class PeerRounds implements AutoCloseable {
             throws IOException, InterruptedException {
         for (final PeerLoad load : group) {
             for (final int round : PeersPlan.roundsFor(load, rounds)) {
+                if (load.killsLeader() && load.store() != null && round != rounds.get(0)) {
+                    // The node that was killed last has just started. The next kill would find no majority that is ready.
+                    warmUp(List.of(load));
+                }
                 progress.phase(
                         "round %d of %d: %s".formatted(round, plan.rounds(), load.words()),
                         turns.size() * plan.turnSeconds(load));

@@ -16,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 import javax.management.remote.JMXConnector;
@@ -32,6 +34,7 @@ final class NodeProcesses implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final List<Path> logs = new ArrayList<>();
     private final ProcessMeter meter = new ProcessMeter();
+    private final Map<Long, Long> usedNsByPid = new HashMap<>();
     private boolean closed;
 
     /**
@@ -59,11 +62,10 @@ final class NodeProcesses implements AutoCloseable {
                 .start());
     }
 
-    /** Returns the processor time of all nodes, in nanoseconds. */
+    /** Returns the processor time of all nodes, in nanoseconds. A node that has ended counts with its last reading. */
     long processorNs() {
-        return processes.stream()
-                .mapToLong(process -> processorNs(process.toHandle()))
-                .sum();
+        processes.forEach(process -> usedNsByPid.merge(process.pid(), processorNs(process.toHandle()), Math::max));
+        return usedNsByPid.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Returns what the nodes and this process have used. */

@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class Trial {
     private static final double FIRST_LOAD_SECONDS = 1;
 
-    /** Time under load in which a restarted node catches up. */
-    private static final double REJOIN_SECONDS = 8;
-
     private final TrialPlan plan;
     private final PeerSystem system;
     private final NodeProcesses nodes;
@@ -225,8 +222,6 @@ public final class Trial {
         final int node = (round - 1) % setup.nodes();
         final LoadFigures figures = meter(load).measure(load, round, () -> nodes.kill(node));
         nodes.revive(node, system.nodeCommand(setup, node));
-        meter(load).send(load, REJOIN_SECONDS);
-        nodes.check();
         return figures;
     }
 }
