@@ -189,7 +189,8 @@ public final class PeerRounds implements AutoCloseable {
         for (final PeerLoad load : group) {
             for (final int round : PeersPlan.roundsFor(load, rounds)) {
                 if (load.killsLeader() && load.store() != null && round != rounds.get(0)) {
-                    // The node that was killed last has just started. The next kill would find no majority that is ready.
+                    // The node that was killed last has just started. The next kill would find no majority that is
+                    // ready.
                     warmUp(List.of(load));
                 }
                 progress.phase(
