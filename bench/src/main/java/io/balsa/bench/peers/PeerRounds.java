@@ -189,8 +189,7 @@ public final class PeerRounds implements AutoCloseable {
         for (final PeerLoad load : group) {
             for (final int round : PeersPlan.roundsFor(load, rounds)) {
                 if (load.killsLeader() && load.store() != null && round != rounds.get(0)) {
-                    // The node that was killed last has just started. The next kill would find no majority that is
-                    // ready.
+                    // The last victim is still starting, so no majority would be ready after the next kill.
                     warmUp(List.of(load));
                 }
                 progress.phase(
