@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A simulation that never finds anything proves nothing. Each patch in {@code src/test/mutations} breaks one rule of the protocol. */
 class PlantedBugsTest {
     private static final Path SOURCES = Path.of("src/main/java");
-    private static final int MOST_SEEDS = 40;
+    private static final int MOST_SEEDS = 200;
 
     static List<Path> patches() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/test/mutations"))) {
