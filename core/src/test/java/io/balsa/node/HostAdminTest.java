@@ -166,6 +166,28 @@ class HostAdminTest extends CountingHosts {
 
     @Test
     @Thorough
+    void shouldUndoAJoinThatEndsSurveysAfterItsGroupWasRemoved() {
+        start(2, settings -> settings.adminUsers("*"));
+        admin().create(7, 1, 1);
+        add(1, 7);
+        final HostSurvey before = admin().survey();
+        final HostCall lateJoin = HostCall.join(before.groups().get(7).get(0));
+        final Leftovers leftovers = new Leftovers();
+        leftovers.onStep(before, new BalanceStep(2, lateJoin));
+        assertThat(leftovers.find(admin().survey(), groupId -> false)).isEmpty();
+        admin().remove(7, 1, 1);
+        assertThat(leftovers.find(admin().survey(), groupId -> false)).isEmpty();
+        RawHostCalls.send(config(), 2, lateJoin);
+
+        leftovers
+                .find(admin().survey(), groupId -> false)
+                .forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
+
+        assertThat(admin().survey().groups()).isEmpty();
+    }
+
+    @Test
+    @Thorough
     void shouldKeepASoleVoterThatASurveyHasMistakenForALeftover() {
         start(2, settings -> settings.adminUsers("*"));
         admin().create(7, 1, 1);

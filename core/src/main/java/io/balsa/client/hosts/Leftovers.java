@@ -20,19 +20,31 @@ import java.util.stream.Collectors;
  * <p>Threading: any thread.
  */
 public final class Leftovers {
-    /** For each moved group, the hosts that had it before, and their uptimes in milliseconds. */
-    private final Map<Integer, Map<Integer, Long>> moved = new TreeMap<>();
+    /**
+     * The last step of a group.
+     *
+     * @param uptimes the hosts that had the group before, and their uptimes in milliseconds
+     * @param joinerId the host that was told to join, or 0
+     */
+    private record Move(Map<Integer, Long> uptimes, int joinerId) {
+        /** A join may outlast its call, because a state machine can take long to open. */
+        boolean awaitsJoiner(final List<ReplicaReport> replicas) {
+            return joinerId != 0 && replicas.stream().noneMatch(replica -> replica.hostId() == joinerId);
+        }
+    }
+
+    private final Map<Integer, Move> moved = new TreeMap<>();
 
     /** Notes a step before it is taken. */
     public synchronized void onStep(final HostSurvey survey, final BalanceStep step) {
         final HostCall call = step.call();
-        if (call.operation() == HostCall.Operation.JOIN || call.operation() == HostCall.Operation.REPLACE) {
-            moved.put(
-                    call.groupId(),
-                    survey.hosts().values().stream()
-                            .filter(host -> replicasOf(survey, call.groupId()).stream()
-                                    .anyMatch(replica -> replica.hostId() == host.hostId()))
-                            .collect(Collectors.toMap(HostStatus::hostId, HostStatus::uptimeMs)));
+        final boolean isJoin = call.operation() == HostCall.Operation.JOIN;
+        if (isJoin || call.operation() == HostCall.Operation.REPLACE) {
+            final Map<Integer, Long> uptimes = survey.hosts().values().stream()
+                    .filter(host -> replicasOf(survey, call.groupId()).stream()
+                            .anyMatch(replica -> replica.hostId() == host.hostId()))
+                    .collect(Collectors.toMap(HostStatus::hostId, HostStatus::uptimeMs));
+            moved.put(call.groupId(), new Move(uptimes, isJoin ? step.hostId() : 0));
         }
     }
 
@@ -51,11 +63,15 @@ public final class Leftovers {
                 return false;
             }
             final List<ReplicaReport> left = replicasOf(survey, group.getKey());
+            final Move move = group.getValue();
             final Predicate<ReplicaReport> isSpare =
                     replica -> !replica.voters().contains(replica.hostId())
-                            || (replica.commitIndex() == 0 && !group.getValue().containsKey(replica.hostId()));
-            if (!haveKeptRunning(survey, group.getValue())) {
+                            || (replica.commitIndex() == 0 && !move.uptimes().containsKey(replica.hostId()));
+            if (!haveKeptRunning(survey, move.uptimes())) {
                 return true;
+            }
+            if (move.awaitsJoiner(left)) {
+                return false;
             }
             if (left.stream().allMatch(isSpare)) {
                 left.forEach(replica -> steps.add(BalanceStep.discard(
