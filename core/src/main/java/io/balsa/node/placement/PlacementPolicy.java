@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class PlacementPolicy {
     static final String PAUSED = "is paused; to go on, run: cluster hosts resume";
 
-    private static final String RESTS = "rests, because the hosts are even";
     private static final int UNEVEN_SURVEYS = 3;
 
     /** A host may be part of a rolling restart until it has run for the time of a replacement, divided by this. */
@@ -41,6 +40,12 @@ final class PlacementPolicy {
      */
     record Decision(
             HostSurvey survey, List<List<BalanceStep>> groups, boolean isUrgent, boolean isAtRest, String activity) {}
+
+    private enum Aim {
+        EMPTY,
+        REST,
+        OTHER
+    }
 
     private final GroupWeights weights = new GroupWeights();
     private final long replaceMs;
@@ -72,14 +77,14 @@ final class PlacementPolicy {
         final List<List<BalanceStep>> repairs = repair.steps();
         final String wait = whyToWait(survey, silentMs, leaving);
         if (!repairs.isEmpty()) {
-            return decision(survey, repairs, true, "empties " + describe(leaving, marks), repair);
+            return decision(survey, repairs, Aim.EMPTY, "empties " + describe(leaving, marks), repair);
         }
         final List<Integer> remembered = leaving.stream()
                 .filter(id -> !marks.isSet(id) || !silentMs.containsKey(id))
                 .toList();
         final String emptied = remembered.isEmpty() ? "" : "; leaves out " + describe(remembered, marks);
         if (wait != null) {
-            return decision(survey, List.of(), false, wait + emptied, repair);
+            return decision(survey, List.of(), Aim.OTHER, wait + emptied, repair);
         }
         if (unevenBefore < UNEVEN_SURVEYS) {
             final BalancePlan wide = new BalancePlan(survey, leaving, true, weights, Tolerance.WIDE);
@@ -87,8 +92,11 @@ final class PlacementPolicy {
                     .collect(Collectors.partitioningBy(steps -> steps.stream().anyMatch(BalanceStep::isMove)));
             unevenSurveys = byMove.getOrDefault(true, List.of()).isEmpty() ? 0 : unevenBefore + 1;
             if (unevenSurveys < UNEVEN_SURVEYS) {
-                final String state = unevenSurveys == 0 ? RESTS : "watches, because the hosts have become uneven";
-                return decision(survey, byMove.getOrDefault(false, List.of()), false, state + emptied, wide);
+                final Aim aim = unevenSurveys == 0 ? Aim.REST : Aim.OTHER;
+                final String state = aim == Aim.REST
+                        ? "rests, because the hosts are even"
+                        : "watches, because the hosts have become uneven";
+                return decision(survey, byMove.getOrDefault(false, List.of()), aim, state + emptied, wide);
             }
         }
         unevenSurveys = UNEVEN_SURVEYS;
@@ -96,7 +104,7 @@ final class PlacementPolicy {
         return decision(
                 survey,
                 narrow.steps(),
-                false,
+                Aim.OTHER,
                 "spreads voters and leaders, because the hosts are uneven" + emptied,
                 narrow);
     }
@@ -131,15 +139,15 @@ final class PlacementPolicy {
     private static Decision decision(
             final HostSurvey survey,
             final List<List<BalanceStep>> groups,
-            final boolean isUrgent,
+            final Aim aim,
             final String state,
             final BalancePlan plan) {
         final List<String> problems = plan.problems();
         return new Decision(
                 survey,
                 groups,
-                isUrgent,
-                state.startsWith(RESTS) && groups.isEmpty() && problems.isEmpty(),
+                aim == Aim.EMPTY,
+                aim == Aim.REST && groups.isEmpty() && problems.isEmpty(),
                 state
                         + (groups.isEmpty() ? "" : "; groups left=" + groups.size())
                         + (problems.isEmpty()
