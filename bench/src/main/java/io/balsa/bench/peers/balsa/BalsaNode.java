@@ -77,9 +77,8 @@ public final class BalsaNode {
             config.set(NodeSetting.ELECTION_TICKS, ticks).set(NodeSetting.HEARTBEAT_TICKS, ticks / 10);
             // Turn snapshots off, so that a recovery must read and apply the whole log.
             config.set(NodeSetting.SNAPSHOT_ENTRIES, 0);
-        } else if (setup.groups() <= 1) {
-            // Keep the log short, so that the node soon reuses its segment files. With the default settings, a node
-            // reuses files much later, because its first snapshot waits for a million entries or 1 GiB of log.
+        } else if (!setup.durable()) {
+            // The logs are in /dev/shm. With the default settings, each of them could take several GiB.
             config.set(NodeSetting.SNAPSHOT_LOG_BYTES, NodeSetting.SEGMENT_BYTES.defaultValue())
                     .set(NodeSetting.LOG_TAIL_ENTRIES, 0);
         }
