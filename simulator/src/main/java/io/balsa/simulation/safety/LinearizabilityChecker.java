@@ -9,6 +9,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -16,7 +18,7 @@ import org.agrona.collections.Long2LongHashMap;
  *
  * <p>Each register is checked separately, which is sufficient (locality). The search is the algorithm of Wing and Gong, with Lowe's
  * memoization. The next operation in the order must have been called before the first answer that is not explained yet. A combination of
- * explained operations and register value is tried only once.
+ * explained operations and register value is tried only once. A value never returns, so it is not replaced before all its reads are explained.
  *
  * <p>An operation without an answer may be left out. If its value was read, it must have happened before that answer. If not, it can only
  * explain why a swap failed: it replaced the value that the swap expected. Such operations are not put in an order, because each of them would
@@ -78,12 +80,17 @@ public final class LinearizabilityChecker {
         /** For each state, the lowest number of unseen writes with which it was reached. */
         private final Map<Tried, Integer> tried = new HashMap<>();
 
+        /** For each value, the number of its reads that are not explained. */
+        private final Long2LongCounterMap readsLeft = new Long2LongCounterMap(0);
+
         private long value;
         /** Number of unseen writes that explain failed swaps. */
         private int usedWrites;
 
         private int best;
         private int bestBlocked;
+        /** The value that could not be replaced there, because it is read later. */
+        private OptionalLong bestKept = OptionalLong.empty();
 
         Search(final List<Operation> history) {
             unseen = new UnseenOperations(history);
@@ -93,6 +100,7 @@ public final class LinearizabilityChecker {
             previous = new int[head + 1];
             done = new BitSet(operations.length);
             endsNs = endsOf(operations);
+            Arrays.stream(operations).forEach(operation -> countRead(operation, 1));
             next[head] = head;
             previous[head] = head;
             for (int entry = 0; entry < head; entry++) {
@@ -190,7 +198,7 @@ public final class LinearizabilityChecker {
                                     || (isOverwrittenBefore(operation)
                                             && unseen.mayReplace(value, usedWrites, firstAnswerNs()));
                     };
-            if (!fits) {
+            if (!fits || (valueAfter(operation) != value && readsLeft.get(value) > 0)) {
                 return false;
             }
             done.set(index);
@@ -242,6 +250,7 @@ public final class LinearizabilityChecker {
             final Operation operation = operations[index];
             usedWrites = usedAfter(operation);
             value = valueAfter(operation);
+            countRead(operation, -1);
             done.set(index);
             firstLeft = done.nextClearBit(firstLeft);
             unlink(2 * index);
@@ -250,10 +259,17 @@ public final class LinearizabilityChecker {
 
         private void putBack(final int index, final long valueBefore) {
             value = valueBefore;
+            countRead(operations[index], 1);
             done.clear(index);
             firstLeft = Math.min(firstLeft, index);
             link(2 * index + 1);
             link(2 * index);
+        }
+
+        private void countRead(final Operation operation, final int change) {
+            if (operation.kind() == Kind.READ) {
+                readsLeft.addAndGet(operation.result(), change);
+            }
         }
 
         private void unlink(final int entry) {
@@ -270,11 +286,15 @@ public final class LinearizabilityChecker {
             if (depth >= best && entry != head) {
                 best = depth;
                 bestBlocked = entry >>> 1;
+                bestKept = readsLeft.get(value) > 0 ? OptionalLong.of(value) : OptionalLong.empty();
             }
         }
 
         private SimViolation violation() {
-            final Operation blocked = operations[bestBlocked];
+            final Operation blocked = Arrays.stream(operations)
+                    .filter(other -> other.kind() == Kind.READ && bestKept.equals(OptionalLong.of(other.result())))
+                    .reduce((earlier, later) -> later)
+                    .orElse(operations[bestBlocked]);
             final StringBuilder text = new StringBuilder("no order of the operations explains: " + blocked);
             final List<Operation> near = new ArrayList<>(List.of(operations));
             near.removeIf(other -> other == blocked

@@ -154,6 +154,29 @@ class LinearizabilityCheckerTest {
         assertViolated();
     }
 
+    /** A pause of a group answers all these operations at once. Their subsets are too many to try. */
+    @Test
+    void shouldJudgeAHistoryWithManyOverlappingWrites() {
+        write(1, 0, 10);
+        for (int i = 0; i < 60; i++) {
+            write(100 + i, 20 + i, 1_000);
+        }
+        read(1, 500, 1_000);
+        read(100, 1_001, 1_010);
+
+        assertLinearizable();
+    }
+
+    @Test
+    void shouldNameAStaleReadAndNotTheWriteBeforeIt() {
+        write(1, 0, 10);
+        write(2, 11, 20);
+        read(1, 21, 30);
+
+        assertThatThrownBy(() -> LinearizabilityChecker.check(history))
+                .hasMessageContaining("explains: " + history.get(2));
+    }
+
     @Test
     void shouldRejectTheLossOfAnAcknowledgedWrite() {
         write(1, 0, 10);
