@@ -16,6 +16,7 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
+import io.balsa.compare.report.MarkdownTables;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
 import java.io.IOException;
@@ -118,6 +119,7 @@ final class TlsCommand implements Callable<Integer> {
         final Table table = measure(profile, kinds, files).table(outstanding);
         System.out.print("\n" + TextTables.render(table));
         Files.writeString(files.path().resolve("table.txt"), TextTables.render(table, Integer.MAX_VALUE));
+        Files.writeString(files.path().resolve("report.md"), MarkdownTables.render(table));
         return 0;
     }
 

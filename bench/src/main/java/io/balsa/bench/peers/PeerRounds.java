@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. Ctrl-C kills all nodes and deletes their data.
  */
 public final class PeerRounds implements AutoCloseable {
+    private static final int COLD_REPEATS = 2;
+
     private final PeersPlan plan;
     private final Path output;
     private final Progress progress;
@@ -195,7 +197,7 @@ public final class PeerRounds implements AutoCloseable {
                 progress.phase(
                         "round %d of %d: %s".formatted(round, plan.rounds(), load.words()),
                         turns.size() * plan.turnSeconds(load));
-                turns.round(arm -> arm.measure(load, round)).forEach((system, figures) -> {
+                turns.round(arm -> measureWarm(arm, load, round)).forEach((system, figures) -> {
                     latest(system).in(round).add(figures);
                     progress.result(system + ": " + figures.words());
                 });
@@ -203,6 +205,19 @@ public final class PeerRounds implements AutoCloseable {
                 listener.onTrials(trials());
             }
         }
+    }
+
+    /** A system whose warm-up has not settled would only be cold again. */
+    private LoadFigures measureWarm(final TrialProcess arm, final PeerLoad load, final int round)
+            throws IOException, InterruptedException {
+        final WarmupRecord warmup = latest(arm.name()).warmup;
+        int repeats = warmup != null && warmup.remark() == null ? COLD_REPEATS : 0;
+        LoadFigures figures = arm.measure(load, round);
+        while (figures.isWorthRepeating() && repeats-- > 0) {
+            progress.result(arm.name() + ": the compilers were at work; measuring again");
+            figures = arm.measure(load, round);
+        }
+        return figures;
     }
 
     private Start latest(final String system) {

@@ -21,7 +21,9 @@ import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -43,8 +45,8 @@ public final class SkewRun {
     private static final int COMMAND_BYTES = 100;
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** Together, these times also cover the wait of placement after the start of a host. */
-    private static final int WARM_SECONDS = 30;
+    /** The compilers of five JVMs need this long on few cores. It also covers the wait of placement after the start of a host. */
+    private static final int WARM_SECONDS = 120;
 
     private static final int BEFORE_SECONDS = 30;
     private static final int LOAD_SECONDS = 10;
@@ -146,6 +148,7 @@ public final class SkewRun {
         final int resumedAt = WARM_SECONDS + BEFORE_SECONDS;
         final List<Integer> moving = new ArrayList<>();
         String moved = "";
+        final NavigableMap<Integer, Loads> loads = new TreeMap<>();
         HostSurvey earlier = admin.survey();
         for (int second = 1; second <= resumedAt + seconds; second++) {
             sleepUntil(startNs + second * SECOND_NS);
@@ -158,7 +161,8 @@ public final class SkewRun {
             moved = movedNow;
             if (second % LOAD_SECONDS == 0) {
                 final HostSurvey now = admin.survey();
-                out.println("second " + (second - resumedAt) + ": " + loads(earlier, now) + "; placement " + activity);
+                loads.put(second, loads(earlier, now));
+                out.println("second " + (second - resumedAt) + ": " + loads.get(second) + "; placement " + activity);
                 earlier = now;
             }
             if (second == resumedAt) {
@@ -166,17 +170,28 @@ public final class SkewRun {
             }
         }
         sleepUntil(startNs + (resumedAt + seconds + 2) * SECOND_NS);
-        final double beforeMs = p99Ms(IntStream.range(WARM_SECONDS, resumedAt));
-        final double movingMs = p99Ms(moving.stream().mapToInt(second -> second));
+        final Loads before = loads.get(resumedAt);
+        final Loads after = loads.lastEntry().getValue();
         out.printf(
                 Locale.ROOT,
-                "p99: before=%.1f ms, in the %d seconds with moves=%.1f ms (%.2f times), in the last %d seconds=%.1f ms; failed=%d%n",
-                beforeMs,
-                moving.size(),
-                movingMs,
-                movingMs / beforeMs,
-                LOAD_SECONDS,
+                """
+
+                | placement | before | during its moves | at the end |
+                |---|--:|--:|--:|
+                | commands that the busiest host leads, to the mean | %.2f | | %.2f |
+                | commands that the busiest host applies, to the mean | %.2f | | %.2f |
+                | 99%% latency | %.1f ms | %.1f ms | %.1f ms |
+
+                seconds with moves=%d, failed commands=%d
+                """,
+                before.led,
+                after.led,
+                before.applied,
+                after.applied,
+                p99Ms(IntStream.range(WARM_SECONDS, resumedAt)),
+                p99Ms(moving.stream().mapToInt(second -> second)),
                 p99Ms(IntStream.range(resumedAt + seconds - LOAD_SECONDS, resumedAt + seconds)),
+                moving.size(),
                 failures.get());
     }
 
@@ -193,8 +208,17 @@ public final class SkewRun {
         }
     }
 
+    /** The load of the busiest host, divided by the mean. */
+    private record Loads(double led, double applied, double cpu) {
+        @Override
+        public String toString() {
+            return String.format(
+                    Locale.ROOT, "busiest host / mean: led=%.2f, applied=%.2f, cpu=%.2f", led, applied, cpu);
+        }
+    }
+
     /** The commands between two surveys count for the hosts that have the groups at the second one. */
-    private static String loads(final HostSurvey before, final HostSurvey now) {
+    private static Loads loads(final HostSurvey before, final HostSurvey now) {
         final double[] led = new double[HOSTS];
         final double[] applied = new double[HOSTS];
         now.groups().forEach((id, replicas) -> {
@@ -208,12 +232,7 @@ public final class SkewRun {
                 .mapToDouble(host -> host.cpuNs()
                         - before.hosts().getOrDefault(host.hostId(), host).cpuNs())
                 .toArray();
-        return String.format(
-                Locale.ROOT,
-                "busiest host / mean: led=%.2f, applied=%.2f, cpu=%.2f",
-                skew(led),
-                skew(applied),
-                skew(cpu));
+        return new Loads(skew(led), skew(applied), skew(cpu));
     }
 
     private static double skew(final double[] loads) {

@@ -1,5 +1,6 @@
 package io.balsa.bench.peers.trial;
 
+import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.fork.LatencyHistogram;
 import org.HdrHistogram.Histogram;
@@ -37,6 +38,11 @@ public record LoadFigures(
         String hlog,
         @Nullable Double compilerShare,
         @Nullable CollectionCourse collection) {
+    /** Returns whether the compilers have disturbed a plain load. A failed load counts as it is, and a fault is meant to run new code. */
+    public boolean isWorthRepeating() {
+        return failure == null && !load.kills() && load.groupCase() == null && !Warmup.isWarm(compilerShare);
+    }
+
     /**
      * Returns the results of a load that killed nodes.
      *
