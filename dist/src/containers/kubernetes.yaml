@@ -1,5 +1,5 @@
 # A cluster of three nodes for Kubernetes 1.28 or later. Replace the image, then: kubectl apply -f kubernetes.yaml
-# docs/operate/containers.md explains how to upgrade it and how to add nodes.
+# docs/operate/operating.md explains how to upgrade it and how to add nodes.
 
 # The names of the nodes, such as balsa-1.balsa-nodes. They must lead to nodes that are not ready, because nodes become ready together.
 apiVersion: v1

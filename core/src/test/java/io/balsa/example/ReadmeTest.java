@@ -10,27 +10,26 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the examples in the pages are the compiled ones, and that links in the pages lead to existing files and headings. */
 class ReadmeTest {
     /** A link to a file of the repository, to a heading, or to both. */
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)(?:#([^)]+))?\\)");
 
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     @Test
-    void shouldContainTheCompiledExample() throws IOException {
-        final List<String> source =
-                Files.readAllLines(ROOT.resolve("core/src/test/java/io/balsa/example/ReplicatedCounter.java"));
-        final List<String> shown = source.subList(indexOf(source, "// [readme]") + 1, indexOf(source, "// [/readme]"));
+    void shouldShowAShortServiceThatCompiles(@TempDir final Path classes) throws IOException {
+        final Path source = ROOT.resolve("examples/Counter.java");
+        final String[] arguments = {"-d", classes.toString(), "-proc:none", source.toString()};
 
-        final String example =
-                "public final class ReplicatedCounter implements TypedStateMachine<Long, String, Long> {\n"
-                        + String.join("\n", shown).stripTrailing() + "\n}\n";
-
-        assertThat(readme()).contains("```java\n" + example + "```");
-        assertThat(example.lines().count()).isLessThanOrEqualTo(42);
+        assertThat(ROOT.resolve("README.md")).content().contains("```java\n" + Files.readString(source) + "```");
+        assertThat(Files.readAllLines(source)).hasSizeLessThanOrEqualTo(25);
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
     }
 
     @Test
@@ -95,10 +94,11 @@ class ReadmeTest {
         }
     }
 
-    private static List<Path> pages() throws IOException {
+    static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
-                            Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md")),
+                            Stream.of("README.md", "CONTRIBUTING.md", "compare/README.md", "results/README.md")
+                                    .map(ROOT::resolve),
                             docs.filter(page -> page.toString().endsWith(".md")))
                     .toList();
         }
@@ -113,18 +113,5 @@ class ReadmeTest {
                         .replaceAll("[^\\p{L}\\p{N} _-]", "")
                         .replace(' ', '-'))
                 .toList();
-    }
-
-    private static String readme() throws IOException {
-        return Files.readString(ROOT.resolve("README.md"));
-    }
-
-    private static int indexOf(final List<String> lines, final String marker) {
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).trim().equals(marker)) {
-                return i;
-            }
-        }
-        throw new AssertionError("no line says: " + marker);
     }
 }

@@ -11,9 +11,8 @@ import io.balsa.typed.TypedClient;
 import io.balsa.typed.TypedStateMachine;
 import java.nio.file.Path;
 
-/** The example in the README: a counter that is replicated to all members of a cluster. */
+/** A counter that is replicated to all members of a cluster. */
 public final class ReplicatedCounter implements TypedStateMachine<Long, String, Long> {
-    // [readme]
     public static final Codecs<Long, String, Long> CODECS = new Codecs<>(Codec.LONG, Codec.STRING, Codec.LONG);
     private long sum;
 
@@ -54,5 +53,4 @@ public final class ReplicatedCounter implements TypedStateMachine<Long, String, 
             return client.command(amount); // returns when it is committed, synced and applied
         }
     }
-    // [/readme]
 }

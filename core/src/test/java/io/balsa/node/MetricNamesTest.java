@@ -44,7 +44,8 @@ class MetricNamesTest {
                 "docs/operate/backups.md",
                 "docs/operate/failures.md",
                 "docs/operate/hosts.md",
-                "docs/operate/monitoring.md"
+                "docs/operate/monitoring.md",
+                "docs/operate/troubleshooting.md"
             })
     void shouldHaveEachMetricThatAFileNames(final String file) throws IOException {
         assertThat(namesIn(read(file))).isNotEmpty().allMatch(name -> OF_NODE.contains(name) || OF_HOST.contains(name));

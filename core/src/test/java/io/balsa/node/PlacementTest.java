@@ -119,7 +119,8 @@ class PlacementTest extends CountingHosts {
         admin().pausePlacement(false);
 
         // Placement moves the group that it has measured as the busier one.
-        Spin.until(() -> (machine(2, 0) != null || machine(2, 1) != null) && replicaCounts(admin()).equals(List.of(1, 0)));
+        Spin.until(() -> (machine(2, 0) != null || machine(2, 1) != null)
+                && replicaCounts(admin()).equals(List.of(1, 0)));
     }
 
     @Test
