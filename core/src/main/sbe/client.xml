@@ -225,6 +225,8 @@
         <field name="voterCount" id="53" type="int32"
                description="Number of voters at appliedIndex, including witnesses; older releases end the block before this field"/>
         <field name="witnessCount" id="54" type="int32" description="Number of witnesses at appliedIndex"/>
+        <field name="rejoining" id="55" type="int32"
+               description="1 if the node does not vote before it has caught up, 0 if not; older releases end the block before this field"/>
         <data name="dataDirectory" id="27" type="text"/>
     </sbe:message>
 

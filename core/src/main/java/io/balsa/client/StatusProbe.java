@@ -450,7 +450,9 @@ public final class StatusProbe implements AutoCloseable {
                 hasZone && reply.needsTwoZones() != 0,
                 holds(blockLength, StatusReplyDecoder.witnessEncodingOffset(), Integer.BYTES) && reply.witness() != 0,
                 hasVoters ? reply.voterCount() : 0,
-                hasVoters ? reply.witnessCount() : 0);
+                hasVoters ? reply.witnessCount() : 0,
+                holds(blockLength, StatusReplyDecoder.rejoiningEncodingOffset(), Integer.BYTES)
+                        && reply.rejoining() != 0);
     }
 
     private static TimeDistribution times(

@@ -4,7 +4,7 @@ package io.balsa.typed;
 final class BytesCodec implements Codec<byte[]> {
     @Override
     public byte[] encode(final byte[] value) {
-        return value;
+        return Values.present(value);
     }
 
     @Override

@@ -9,7 +9,7 @@ final class LongCodec implements Codec<Long> {
     public byte[] encode(final Long value) {
         return ByteBuffer.allocate(Long.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .putLong(value)
+                .putLong(Values.present(value))
                 .array();
     }
 

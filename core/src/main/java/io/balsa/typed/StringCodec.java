@@ -10,7 +10,8 @@ final class StringCodec implements Codec<String> {
     @Override
     public byte[] encode(final String value) {
         try {
-            final ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(value));
+            final ByteBuffer encoded =
+                    StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(Values.present(value)));
             final byte[] bytes = new byte[encoded.remaining()];
             encoded.get(bytes);
             return bytes;

@@ -8,11 +8,13 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.GroupClient;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.Impairment;
+import io.balsa.client.StatusProbe;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -102,6 +104,9 @@ class WipedHostTest {
         hosts.stop(2);
 
         assertThat(hosts.start(2).group(0).status().impairment().cause()).isEqualTo(Impairment.Cause.REJOIN);
+        final String address = hosts.host(2).config().self().clientAddress();
+        assertThat(StatusProbe.ask(address, 0, Duration.ofSeconds(60)).isRejoining())
+                .isTrue();
     }
 
     @Test

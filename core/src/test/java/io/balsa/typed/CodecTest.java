@@ -24,6 +24,13 @@ class CodecTest {
         assertThat(Codec.STRING.decode(Codec.STRING.encode(""))).isEmpty();
     }
 
+    @Test
+    void shouldSayWhatToReturnInPlaceOfNull() {
+        for (final Codec<?> codec : Set.of(Codec.STRING, Codec.LONG, Codec.BYTES)) {
+            assertThatThrownBy(() -> codec.encode(null)).hasMessageContaining("return an empty value");
+        }
+    }
+
     /** Java replaces it by a question mark. */
     @Test
     void shouldRefuseTextThatIsNone() {

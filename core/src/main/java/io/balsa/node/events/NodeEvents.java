@@ -85,7 +85,8 @@ public final class NodeEvents {
                 disconnected,
                 disconnected.isEmpty()
                         ? "if the other nodes have a leader, this node was removed from the cluster while it"
-                                + " was not running: stop it, or add it again"
+                                + " was not running: stop it, or add it again. If they have none, look for a node that does not vote"
+                                + " before it has caught up"
                         : "a majority of the voters must be running: start the others, or check the members list and"
                                 + " the network"
                                 + (membership.witnessMask() == 0

@@ -67,6 +67,7 @@ final class StatusReplies implements StatusSource {
                 .voterCount(Long.bitCount(raft.membership().incomingMask()))
                 .witnessCount(Long.bitCount(
                         raft.membership().incomingMask() & raft.membership().witnessMask()))
+                .rejoining(raft.status().mayVote() ? 0 : 1)
                 .logOrigin(logOrigin())
                 .firstIndex(replica.log().firstIndex())
                 .lastIndex(raft.lastIndex())

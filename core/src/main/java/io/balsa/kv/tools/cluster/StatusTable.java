@@ -117,7 +117,8 @@ final class StatusTable {
                         .put("uptimeMs", report.uptimeMs())
                         .put("pid", report.processId())
                         .put("origin", Origin.text(report.logOrigin()))
-                        .put("zone", report.zone());
+                        .put("zone", report.zone())
+                        .put("rejoining", report.isRejoining());
             }
         }
         final ArrayNode notes = all.putArray("notes");
@@ -128,7 +129,19 @@ final class StatusTable {
     }
 
     private Stream<String> notes() {
-        return Stream.of(zones(), beginnings(), versions(), differences()).flatMap(List::stream);
+        return Stream.of(zones(), beginnings(), versions(), differences(), rejoining())
+                .flatMap(List::stream);
+    }
+
+    /** The role and a small lag do not show that an emptied node cannot vote yet. */
+    private List<String> rejoining() {
+        final List<String> ids = nodes(report -> report != null && report.isRejoining());
+        return ids.isEmpty()
+                ? List.of()
+                : List.of(
+                        "",
+                        "These nodes do not vote before they have caught up. Keep all other voters running: nodes="
+                                + ids);
     }
 
     /** Returns the zones of the nodes that answer. Zones are shown only if a node has a zone, or if commits need two zones. */

@@ -26,6 +26,18 @@ class StatusTableTest {
     private int zone;
     private boolean needsTwoZones;
     private boolean isWitness;
+    private boolean isRejoining;
+
+    @Test
+    void shouldNameTheNodesThatDoNotVoteYet() {
+        final StatusTable table = new StatusTable();
+        table.add(1, "a", 41, report(1, NodeRole.LEADER, 3, 1, 9, 9, 9, 0));
+        isRejoining = true;
+        table.add(2, "b", 42, report(2, NodeRole.FOLLOWER, 3, 1, 9, 9, 9, 0));
+
+        assertThat(table.lines(200)).last().asString().contains("do not vote").endsWith("nodes=[2]");
+        assertThat(table.json(List.of())).containsSubsequence("\"rejoining\":false", "\"rejoining\":true");
+    }
 
     @Test
     void shouldPrintSilentNodesAndNotesAsJson() throws IOException {
@@ -264,6 +276,7 @@ class StatusTableTest {
                 needsTwoZones,
                 isWitness,
                 0,
-                0);
+                0,
+                isRejoining);
     }
 }
