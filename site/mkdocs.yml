@@ -13,7 +13,7 @@ theme:
   palette:
     primary: blue grey
     accent: deep orange
-  features: [navigation.top, search.highlight]
+  features: [navigation.top, search.highlight, toc.integrate]
 
 markdown_extensions:
   - tables

@@ -3,6 +3,7 @@
 A link may lead to any file of the repository. A class with Javadoc opens there, and another source file gets a page of its own.
 """
 
+import json
 import logging
 import os
 import re
@@ -69,6 +70,14 @@ def on_page_markdown(markdown: str, page: Page, config: Any, files: Files) -> st
     return "".join(part if part.startswith("```") else adapt(part) for part in FENCE.split(markdown))
 
 
+def on_post_build(config: Any) -> None:
+    """Keeps source files and reports out of the search."""
+    file = Path(config["site_dir"], "search", "search_index.json")
+    index = json.loads(file.read_text("utf-8"))
+    index["docs"] = [entry for entry in index["docs"] if not re.match(r"source/|results/\w+/", entry["location"])]
+    file.write_text(json.dumps(index), "utf-8")
+
+
 def paths_in(nav: Any) -> Iterator[str]:
     if isinstance(nav, str):
         yield nav
@@ -95,5 +104,5 @@ def shown_as(path: str) -> str:
 def write_listing(path: str, listing: Path) -> None:
     text = (ROOT / path).read_text("utf-8")
     listing.parent.mkdir(parents=True, exist_ok=True)
-    head = f"---\nsearch:\n  exclude: true\n---\n# {Path(path).name}\n\n`{path}`"
+    head = f"# {Path(path).name}\n\n`{path}`"
     listing.write_text(f"{head}\n\n```{Path(path).suffix[1:]}\n{text}```\n", "utf-8")
