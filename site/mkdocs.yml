@@ -81,4 +81,5 @@ nav:
       - Fields of a saved run: results/README.md
       - docs/internals/testing.md
       - docs/internals/releasing.md
+      - docs/internals/earlier-builds.md
       - CONTRIBUTING.md
