@@ -69,9 +69,9 @@ class FiguresTest {
         final List<String> lines = new ArrayList<>(table.lines().toList());
         final List<String> head = cellsOf(lines.get(0));
         for (int i = 2; i < lines.size(); i++) {
-            final String row = cellsOf(lines.get(i)).get(0);
-            final StringBuilder line = new StringBuilder("| " + row + " |");
-            for (final String column : head.subList(1, head.size())) {
+            final String row = nameOf(cellsOf(lines.get(i)));
+            final StringBuilder line = new StringBuilder("|");
+            for (final String column : head) {
                 final String figure = figures.get(List.of(head.get(0), row, column));
                 assertThat(figure)
                         .as("%s: row=%s, column=%s", part, row, column)
@@ -98,12 +98,16 @@ class FiguresTest {
                     table.group().lines().map(FiguresTest::cellsOf).toList();
             final List<String> head = rows.get(0);
             for (final List<String> row : rows.subList(2, rows.size())) {
-                for (int column = 1; column < row.size(); column++) {
-                    figures.putIfAbsent(List.of(head.get(0), row.get(0), head.get(column)), row.get(column));
+                for (int column = 0; column < row.size(); column++) {
+                    figures.putIfAbsent(List.of(head.get(0), nameOf(row), head.get(column)), row.get(column));
                 }
             }
         }
         return figures;
+    }
+
+    private static String nameOf(final List<String> row) {
+        return row.get(0).replace(" (?)", "");
     }
 
     private static List<String> cellsOf(final String line) {
