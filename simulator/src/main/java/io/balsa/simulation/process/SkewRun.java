@@ -22,6 +22,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -170,7 +171,7 @@ public final class SkewRun {
             }
         }
         sleepUntil(startNs + (resumedAt + seconds + 2) * SECOND_NS);
-        final Loads before = loads.get(resumedAt);
+        final Loads before = Objects.requireNonNull(loads.get(resumedAt));
         final Loads after = loads.lastEntry().getValue();
         out.printf(
                 Locale.ROOT,
