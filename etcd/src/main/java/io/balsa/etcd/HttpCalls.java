@@ -20,7 +20,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -101,7 +100,8 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
             final Map<String, ApiMethod<?, ?>> methods,
             final Map<String, HttpPage.Source> pages) {
         final HttpCalls calls = new HttpCalls(channel, maxBodyBytes, memory, methods, pages);
-        channel.pipeline().addLast(new HttpServerCodec(), calls.bodies, new HttpObjectAggregator(maxBodyBytes), calls);
+        HttpFolds.addCodec(channel.pipeline());
+        channel.pipeline().addLast(calls.bodies, new HttpObjectAggregator(maxBodyBytes), calls);
     }
 
     /** Returns the methods by their paths. */

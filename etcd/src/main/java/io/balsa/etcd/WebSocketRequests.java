@@ -52,6 +52,7 @@ final class WebSocketRequests extends SimpleChannelInboundHandler<WebSocketFrame
         } catch (final WebSocketHandshakeException e) {
             return false;
         }
+        channel.pipeline().remove(HttpFolds.class);
         channel.pipeline().addLast(new WebSocketFrameAggregator(MAX_MESSAGE_BYTES), new WebSocketRequests(requests));
         return true;
     }

@@ -43,6 +43,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends valid and damaged gRPC and HTTP to the handlers of the port. The only method returns its request. */
 final class PortFuzzTest {
@@ -127,6 +129,43 @@ final class PortFuzzTest {
                 if (connection.channel.isOpen()) {
                     assertThat(connection.keys).hasSize(Collections.frequency(statuses, "200"));
                 }
+            }
+        });
+    }
+
+    /** A line that begins with a blank continues the field before it. Joining many of them would take quadratic time and memory. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\r\n ", "\r\n\t", "\r\n b", "\r\n b:"})
+    void shouldRejectManyFoldedLinesInHeadersAndTrailers(final String fold) {
+        final String start = "POST /echo HTTP/1.1\r\nTransfer-Encoding: chunked\r\n";
+        final String body = "\r\n2\r\n{}\r\n0\r\n";
+        final String field = "Note: a" + fold.repeat(2_500) + "\r\n";
+        Fuzz.run(getClass(), 1, fuzz -> {
+            for (final String request : List.of(start + field + body, start + body + field)) {
+                try (Connection connection = new Connection(fuzz)) {
+                    connection.send((request + "\r\n").getBytes(UTF_8));
+
+                    assertThat(connection.output.toString(UTF_8)).startsWith("HTTP/1.1 400 ");
+                    assertThat(connection.keys).isEmpty();
+                    assertThat(connection.channel.isOpen()).isFalse();
+                }
+            }
+        });
+    }
+
+    @Test
+    void shouldAcceptAFewFoldedLinesAndAnyIndentedBody() {
+        Fuzz.run(getClass(), 4, fuzz -> {
+            try (Connection connection = new Connection(fuzz)) {
+                for (int request = 0; request < 3; request++) {
+                    final String body = " {" + "\n\t".repeat(fuzz.below(5_000)) + "\"key\":\"YQ==\"}";
+                    final String field = "Note: a" + "\r\n b".repeat(HttpFolds.MAX_LINES);
+                    connection.send(post(fuzz, body)
+                            .replaceFirst("\r\n", "\r\n" + field + "\r\n")
+                            .getBytes(UTF_8));
+                }
+
+                assertThat(connection.keys).hasSize(3).containsOnly("a".getBytes(UTF_8));
             }
         });
     }
