@@ -11,10 +11,14 @@ import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -38,12 +42,34 @@ final class MutantHunt {
     private final Path table;
     private final PrintStream out;
     private final List<FaultPlan> plans;
-    private final long mostRuns;
+    private final Limits limits;
     private final int nodes;
     private final boolean afresh;
     private final Watchdog watchdog;
     /** The replay commands of the runs that are clean without a bug. One run often finds many bugs. */
     private final Set<String> cleanRuns = new HashSet<>();
+
+    /**
+     * The limits of the searches. They do not apply to known runs.
+     *
+     * @param mostRuns for one bug
+     * @param hasTime whether another run may start
+     */
+    record Limits(long mostRuns, BooleanSupplier hasTime) {}
+
+    /** The result of a hunt, from the best to the worst. */
+    enum Outcome {
+        FOUND(0),
+        /** The known run has missed a bug, and the time for the search is over. */
+        UNDECIDED(3),
+        MISSED(1);
+
+        final int exitCode;
+
+        Outcome(final int exitCode) {
+            this.exitCode = exitCode;
+        }
+    }
 
     /**
      * Prepares a search for planted bugs.
@@ -58,21 +84,21 @@ final class MutantHunt {
             final PrintStream out,
             final List<FaultPlan> plans,
             final int nodes,
-            final long mostRuns,
+            final Limits limits,
             final boolean afresh,
             final Watchdog watchdog) {
         this.home = home;
         this.out = out;
         this.plans = plans;
-        this.mostRuns = mostRuns;
+        this.limits = limits;
         this.nodes = nodes;
         this.afresh = afresh;
         this.watchdog = watchdog;
         table = tableOf(home);
     }
 
-    /** Searches for the bugs in a list with commas, or for all of them; returns whether each was found. */
-    boolean run(final @Nullable String only) throws IOException, ReflectiveOperationException {
+    /** Searches for the bugs in a list with commas, or for all of them; returns the worst outcome. */
+    Outcome run(final @Nullable String only) throws IOException, ReflectiveOperationException {
         return run(only, spec -> spec.run(RunTrace.NONE));
     }
 
@@ -81,28 +107,32 @@ final class MutantHunt {
      *
      * @param original executes a run without a planted bug
      */
-    boolean run(final @Nullable String only, final Function<RunSpec, RunResult> original)
+    Outcome run(final @Nullable String only, final Function<RunSpec, RunResult> original)
             throws IOException, ReflectiveOperationException {
         final SortedMap<String, FoundBug> known = FoundBug.read(table);
-        boolean all = true;
+        final Set<Outcome> outcomes = EnumSet.of(Outcome.FOUND);
         out.println(FoundBug.title());
         for (final String bug : only == null ? names(home) : List.of(only.split(",", -1))) {
+            final long beganNs = System.nanoTime();
             final FoundBug before = known.get(bug);
             final FoundBug found = hunt(new Mutant(patchOf(home, bug), sourcesOf(home)), before);
-            if (found == null) {
-                out.println(bug + ": NOT FOUND in runs=" + mostRuns);
-                all = false;
+            if (found == null && !limits.hasTime().getAsBoolean()) {
+                out.println(bug + ": UNDECIDED, the time for a search is over; run scripts/simulate --mutation " + bug);
+                outcomes.add(Outcome.UNDECIDED);
+            } else if (found == null) {
+                out.println(bug + ": NOT FOUND in runs=" + limits.mostRuns());
+                outcomes.add(Outcome.MISSED);
             } else if (!isCleanWithout(bug, found, original)) {
-                all = false;
+                outcomes.add(Outcome.MISSED);
             } else {
-                out.println(found.row(bug));
+                out.printf(Locale.ROOT, "%s (%.1f s)%n", found.row(bug), (System.nanoTime() - beganNs) / 1e9);
                 if (!found.equals(before)) {
                     known.put(bug, found);
                     FoundBug.write(table, known);
                 }
             }
         }
-        return all;
+        return Collections.max(outcomes);
     }
 
     /** Repeats the run that found a bug without that bug. Prints the violation if there still is one. */
@@ -176,12 +206,12 @@ final class MutantHunt {
                 return again;
             }
         }
-        return search(probe, plans, mostRuns);
+        return search(probe, plans, limits.mostRuns());
     }
 
     private @Nullable FoundBug search(final Method probe, final List<FaultPlan> searched, final long runs)
             throws ReflectiveOperationException {
-        for (long run = 0; run < runs; run++) {
+        for (long run = 0; run < runs && limits.hasTime().getAsBoolean(); run++) {
             final long seed = 1 + run / searched.size();
             final FaultPlan plan = searched.get((int) (run % searched.size()));
             final FoundBug found = run(probe, plan.name(), seed, nodes > 0 ? nodes : plan.nodesOf(seed));

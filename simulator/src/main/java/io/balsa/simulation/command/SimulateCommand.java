@@ -249,10 +249,9 @@ public final class SimulateCommand {
                 minutes = 1;
             }
         }
-        final double mostNs = minutes == 0 ? Double.MAX_VALUE : minutes * MINUTE_NS;
         for (long i = 0; i < seedCount; i++) {
             for (final FaultPlan plan : plans) {
-                if (System.nanoTime() - beganNs > mostNs) {
+                if (!hasTime()) {
                     return sumUp();
                 }
                 if (!holds(spec(firstSeed + i, plan)) && !goesOn) {
@@ -262,6 +261,10 @@ public final class SimulateCommand {
             seeds++;
         }
         return sumUp();
+    }
+
+    private boolean hasTime() {
+        return minutes == 0 || System.nanoTime() - beganNs <= minutes * MINUTE_NS;
     }
 
     private int sumUp() {
@@ -386,7 +389,8 @@ public final class SimulateCommand {
         final long most = seedCount == Long.MAX_VALUE ? MutantHunt.MOST_RUNS : seedCount * plans.size();
         try {
             final Path home = Path.of(System.getProperty("balsa.home", "."));
-            return new MutantHunt(home, out, plans, nodes, most, afresh, watchdog).run(mutation) ? 0 : 1;
+            final MutantHunt.Limits limits = new MutantHunt.Limits(most, this::hasTime);
+            return new MutantHunt(home, out, plans, nodes, limits, afresh, watchdog).run(mutation).exitCode;
         } catch (final IllegalArgumentException e) {
             return refuse(e.getMessage());
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.balsa.consensus.explorer.Mutant;
 import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.command.MutantHunt.Limits;
+import io.balsa.simulation.command.MutantHunt.Outcome;
 import io.balsa.simulation.fault.Effects;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.fault.RunResult;
@@ -102,9 +104,9 @@ class MutantHuntTest {
                 Objects.requireNonNull(FoundBug.read(MutantHunt.tableOf(HOME)).get(QUICKLY_FOUND));
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        final boolean found = newHunt(out).run(QUICKLY_FOUND);
+        final Outcome outcome = newHunt(out, new Limits(0, () -> false), false).run(QUICKLY_FOUND);
 
-        assertThat(found).isTrue();
+        assertThat(outcome).isEqualTo(Outcome.FOUND);
         assertThat(out.toString(StandardCharsets.UTF_8)).contains(known.row(QUICKLY_FOUND));
     }
 
@@ -117,19 +119,30 @@ class MutantHuntTest {
                 new RunResult(new SimViolation("liveness", "no leader"), 0, 0, 0, 0, 0, 0, new Effects());
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        final boolean found = newHunt(out).run(QUICKLY_FOUND, spec -> violated);
+        final Outcome outcome = newHunt(out, new Limits(0, () -> true), false).run(QUICKLY_FOUND, spec -> violated);
 
-        assertThat(found).isFalse();
+        assertThat(outcome).isEqualTo(Outcome.MISSED);
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .contains(QUICKLY_FOUND + ": VIOLATED without the bug, too: liveness")
                 .contains("--seed " + known.seed() + " --plan " + known.plan() + " --nodes " + known.nodes())
                 .doesNotContain(known.row(QUICKLY_FOUND));
     }
 
-    /** Returns a hunt that tries only the known runs. */
-    private static MutantHunt newHunt(final ByteArrayOutputStream out) {
-        return new MutantHunt(
-                HOME, new PrintStream(out, true, StandardCharsets.UTF_8), FaultPlan.all(), 0, 0, false, new Watchdog());
+    @Test
+    void shouldLeaveABugUndecidedWhenTheTimeForItsSearchIsOver() throws Exception {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        final Outcome outcome = newHunt(out, new Limits(MutantHunt.MOST_RUNS, () -> false), true)
+                .run(QUICKLY_FOUND);
+
+        assertThat(outcome).isEqualTo(Outcome.UNDECIDED);
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains(QUICKLY_FOUND + ": UNDECIDED", "scripts/simulate --mutation " + QUICKLY_FOUND);
+    }
+
+    private static MutantHunt newHunt(final ByteArrayOutputStream out, final Limits limits, final boolean afresh) {
+        final PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
+        return new MutantHunt(HOME, printed, FaultPlan.all(), 0, limits, afresh, new Watchdog());
     }
 
     @Test
