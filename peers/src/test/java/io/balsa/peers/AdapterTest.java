@@ -1,7 +1,6 @@
 package io.balsa.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import io.balsa.bench.peers.PeerModules;
@@ -25,9 +24,10 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests an adapter. The module of each adapter runs this test. */
 final class AdapterTest {
@@ -37,10 +37,17 @@ final class AdapterTest {
     @TempDir
     private Path folder;
 
-    @Test
-    void shouldMeasureTheSystemAndStopAllNodes() throws Exception {
-        final PeerSystem system = systems().get(0);
-        assumeThat(system.name()).isNotIn(PeerModules.ONLY_STORES);
+    static Stream<PeerSystem> plainSystems() {
+        return Stream.of(systems().get(0)).filter(system -> !PeerModules.ONLY_STORES.contains(system.name()));
+    }
+
+    static Stream<PeerSystem> stores() {
+        return systems().stream().filter(StoreSystem.class::isInstance);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("plainSystems")
+    void shouldMeasureTheSystemAndStopAllNodes(final PeerSystem system) throws Exception {
         assumeThatCode(system::title).doesNotThrowAnyException();
 
         final PeerTrial trial = measure(system, List.of(CLOSED, OPEN));
@@ -50,30 +57,24 @@ final class AdapterTest {
                 .isGreaterThan(2 * OPEN.delayMs());
     }
 
-    @Test
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("stores")
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
-    void shouldMeasureEachStoreWithAllKindsOfLoads() throws Exception {
-        final List<StoreSystem> stores = systems().stream()
-                .filter(StoreSystem.class::isInstance)
-                .map(StoreSystem.class::cast)
-                .toList();
-        assumeThat(stores).isNotEmpty();
-        for (final StoreSystem store : stores) {
-            assumeThatCode(store::title).doesNotThrowAnyException();
+    void shouldMeasureEachStoreWithAllKindsOfLoads(final StoreSystem store) throws Exception {
+        assumeThatCode(store::title).doesNotThrowAnyException();
 
-            final List<PeerLoad> loads = new ArrayList<>(Stream.of(StoreLoad.Kind.values())
-                    .filter(store::supports)
-                    .map(kind -> PeerLoad.onStore(new StoreLoad(kind, 300, 100), 2, 256))
-                    .toList());
-            if (store.name().equals(PeerModules.RANGES)) {
-                loads.add(PeerLoad.killInStore(new StoreLoad(StoreLoad.Kind.TRANSFER, 300, 100), 20, 256));
-            }
-
-            final PeerTrial trial = measure(store, loads);
-
-            assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
-            assertThat(trial.loads()).allMatch(figures -> figures.nodeMicrosPerCommand() >= 0);
+        final List<PeerLoad> loads = new ArrayList<>(Stream.of(StoreLoad.Kind.values())
+                .filter(store::supports)
+                .map(kind -> PeerLoad.onStore(new StoreLoad(kind, 300, 100), 2, 256))
+                .toList());
+        if (store.name().equals(PeerModules.RANGES)) {
+            loads.add(PeerLoad.killInStore(new StoreLoad(StoreLoad.Kind.TRANSFER, 300, 100), 20, 256));
         }
+
+        final PeerTrial trial = measure(store, loads);
+
+        assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
+        assertThat(trial.loads()).allMatch(figures -> figures.nodeMicrosPerCommand() >= 0);
     }
 
     private static List<PeerSystem> systems() {
