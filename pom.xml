@@ -107,7 +107,9 @@
     -->
     <lint>all,-processing,-serial</lint>
 
-    <error-prone.options>-XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</error-prone.options>
+    <!-- The paths that Error Prone and NullAway check, as a regular expression without spaces. -->
+    <analysis.files>.*</analysis.files>
+    <error-prone.options>-XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*|(?!(${analysis.files})\z).*</error-prone.options>
     <!-- Every Error Prone warning is off; these are the ones that matter for this code, and they are errors. -->
     <error-prone.checks>
       -Xep:BadImport:ERROR
@@ -560,7 +562,7 @@
         <format.since>HEAD</format.since>
       </properties>
     </profile>
-    <!-- Error Prone, NullAway, Checkstyle and the format of all files. They take minutes for all modules, so only `.ci/run` and `.ci/full` turn them on. -->
+    <!-- Error Prone, NullAway, Checkstyle and the format of all files. They take minutes for all modules, so only the scripts in `.ci` turn them on. -->
     <profile>
       <id>analysis</id>
       <properties>

@@ -1,184 +1,152 @@
-# What .ci/run and .ci/full share: they install what a fresh machine lacks, run stages, and print a summary.
+# What .ci/quick, .ci/run and .ci/full share: they run stages, judge the reports of the tests, and print a summary.
 # The stage NAME is the function stage_NAME. It reports a failure by its status, because `set -e` has no effect in it.
 . scripts/lib.sh
+. .ci/programs.sh
+. .ci/changes.sh
 
 # Ends only a command that hangs. A slow machine must not reach this limit.
-LIMIT=(timeout --foreground 60m)
+LIMIT=(timeout --foreground 45m)
 LOGS=target/ci
-# Seeds and the rotating share of the checks follow from the commit, so a failure can be repeated.
-COMMIT=$(git rev-parse HEAD 2>/dev/null || echo 1)
+# Seeds and the rotation of the checks follow from the commit, so a failure can be repeated.
+COMMIT=$(git rev-parse -q --verify HEAD 2>/dev/null || echo 1)
 SEED=$((16#${COMMIT:0:7}))
+# Whether a test may skip itself because the machine lacks something.
+MAY_SKIP=yes
 built=
+remarks=
+passed_tests=0 failed_tests=0 skipped_tests=0
 
-as_root() {
-  if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi
-}
-
-# Not every release of a distribution has every JDK: the first that can be had will do.
-install() {
-  command -v apt-get >/dev/null || return 0
-  as_root apt-get update -qq
-  local package
-  for package; do
-    if as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$package" >/dev/null; then
-      echo "installed $package"
-      return 0
-    fi
-  done
-}
-
-# Prints the first browser that opens a page: a command may only say how to install one, or start one that may not read temporary files.
-find_browser() {
-  local name page found=1
-  page=$(mktemp -d)/page.html
-  echo '<p>seen</p>' >"$page"
-  for name in chromium chromium-browser google-chrome google-chrome-stable; do
-    if timeout 60 "$name" --headless --no-sandbox --disable-gpu --dump-dom "file://$page" 2>/dev/null | grep seen >/dev/null; then
-      echo "$name"
-      found=0
-      break
-    fi
-  done
-  rm -r "$(dirname "$page")"
-  return "$found"
-}
-
-# Puts the programs of a package on the path. They are unpacked and not installed: the package would start a service.
-unpack() {
-  local place=target/$1
-  if [ ! -d "$place/usr" ]; then
-    command -v apt-get >/dev/null || return 1
-    rm -rf "$place" && mkdir -p "$place"
-    as_root apt-get update -qq
-    (cd "$place" && apt-get download -qq "$1" && dpkg-deb -x "$1"_*.deb .) >/dev/null 2>&1 || return 1
-  fi
-  PATH=$PATH:$PWD/$place/usr/bin:$PWD/$place/usr/sbin
-}
-
-# Puts the etcd whose version the gateway reports first on the path, if a suite of this machine's Debian mirror has it. A later version is
-# not taken: its changes must not fail a commit that has nothing to do with them.
-unpack_reference_etcd() {
-  local version place mirror suite found
-  version=$(sed -n 's/.* VERSION = "\(.*\)";/\1/p' etcd/src/main/java/io/balsa/etcd/MaintenanceService.java)
-  place=$PWD/target/etcd-$version
-  local apt=(-qq -o "Dir::Etc::SourceList=$place/sources.list" -o "Dir::Etc::SourceParts=$place/none" -o "Dir::State::Lists=$place/lists"
-    -o "Dir::Cache=$place/cache" -o Acquire::Languages=none)
-  # shellcheck disable=SC2016 # apt expands it
-  mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI)' 2>/dev/null | grep '/debian/$' | sed -n 1p) || return 1
-  for suite in unstable testing stable; do
-    [ ! -x "$place/usr/bin/etcd" ] || break
-    (
-      mkdir -p "$place"/{lists/partial,cache,none} && cd "$place" &&
-        echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $suite main" >sources.list &&
-        timeout 300 apt-get "${apt[@]}" update &&
-        found=$(apt-cache "${apt[@]}" madison etcd-server | awk -v wanted="$version-" 'index($3, wanted) == 1 { v = $3 } END { print v }') &&
-        [ -n "$found" ] && timeout 300 apt-get "${apt[@]}" download "etcd-server=$found" "etcd-client=$found" &&
-        dpkg-deb -x etcd-client_*.deb . && dpkg-deb -x etcd-server_*.deb .
-    ) >/dev/null 2>&1 || true
-  done
-  rm -rf "$place"/{lists,cache,*.deb}
-  # A later build may need a newer C library.
-  "$place/usr/bin/etcd" --version >/dev/null 2>&1 && PATH=$place/usr/bin:$PATH
-}
-
-# Puts a program of conda-forge on the path, if this machine has micromamba.
-from_conda() {
-  local place=$PWD/target/conda-$1
-  [ -x "$place/bin/$1" ] || timeout 600 micromamba create -q -y -p "$place" -c conda-forge "$1" >/dev/null 2>&1 || return 1
-  PATH=$PATH:$place/bin
-}
-
-install_missing() {
-  (find_jdk) 2>/dev/null || install openjdk-17-jdk-headless openjdk-21-jdk-headless openjdk-25-jdk-headless
-  command -v mvn >/dev/null || install maven
-  browser=$(find_browser || true)
-  if [ -z "$browser" ] && command -v apt-get >/dev/null; then
-    install chromium chromium-browser || true
-    browser=$(find_browser || true)
-  fi
-  unpack_reference_etcd || echo "the reference version of etcd is not available: the tests use the etcd of this system"
-  command -v etcd >/dev/null || unpack etcd-server || echo "no etcd: neither its adapter nor the comparison with it is tested"
-  command -v etcdctl >/dev/null || unpack etcd-client || echo "no etcdctl: snapshots for etcd are not tested"
-  command -v protoc >/dev/null || install protobuf-compiler
-  command -v go >/dev/null || install golang-go
-  [ -d /usr/share/gocode/src/go.etcd.io/etcd ] || install golang-etcd-server-dev
-  [ -d /usr/share/gocode/src/go.etcd.io/etcd/version ] || echo "no source of etcd 3.4: groups with etcd's Raft are not tested"
-  if [ "$(id -u)" = 0 ]; then
-    command -v ssh >/dev/null || install openssh-client
-    command -v ip >/dev/null || install iproute2
-    command -v sshd >/dev/null || { install libwrap0 && unpack openssh-server; } || echo "no sshd: runs on other hosts are not tested"
-  fi
-  command -v promtool >/dev/null || unpack prometheus || echo "no promtool: the alerts are not tested"
-  command -v jq >/dev/null || install jq || echo "no jq: the comments of the GitHub action are not tested"
-  command -v vmtouch >/dev/null || install vmtouch || echo "no vmtouch: the limit of a node's memory is not tested"
-  command -v gradle >/dev/null || from_conda gradle || echo "no Gradle: comparisons of Gradle projects are not tested"
-  find_jdk
-  find_maven
+# remark TEXT: adds lines to the summary.
+remark() {
+  remarks+=$1$'\n'
 }
 
 # maven ARGUMENT...: Maven continues after a failed test, so that the tests of later modules run, too. So its output decides the status.
 # Surefire points to the individual results after any failure, also if a JVM has crashed or timed out.
 maven() {
-  echo "mvn $*"
+  local arguments=$*
+  echo "mvn ${arguments:0:300}"
   "${LIMIT[@]}" "$MAVEN" -B -ntp -Ppeers -Dmaven.test.failure.ignore ${browser:+"-Dbalsa.browser=$browser"} "$@" 2>&1 | tee "$LOGS/maven.log" &&
     ! grep -qE '\[ERROR\] (Failed to execute goal|Tests run:)|for the individual test results' "$LOGS/maven.log"
 }
 
-# verify ARGUMENT...: `mvn verify` with Error Prone and NullAway. This is the only step that compiles.
+# Prints the reports that the last maven_tests has written: a row "class FILE SECONDS TESTS FAILED SKIPPED" for each class, and a row
+# "lacks TEST: REASON" for each skipped test. Tests that wait for a property of Balsa are left out, because another stage sets it.
+read_reports() {
+  find ./*/target/surefire-reports peers/*/target/surefire-reports -name 'TEST-*.xml' -newer "$LOGS/tests-began" -exec awk '
+    function value(name) { return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : "" }
+    /^<testsuite / {
+      module = FILENAME; sub(/^\.\//, "", module); sub(/\/target\/.*/, "", module); sub(/^peers.*/, "peers", module)
+      class = value("name"); sub(/\$.*/, "", class); file = class; gsub(/\./, "/", file); sub(/.*\./, "", class)
+      seconds = value("time"); gsub(/,/, "", seconds)
+      print "class", module "/src/test/java/" file ".java", seconds, value("tests"), value("failures") + value("errors"), value("skipped")
+    }
+    /^  <testcase / { test = value("name") }
+    /^    <skipped/ && !/message="System property \[balsa\./ {
+      reason = value("message")
+      if (reason == "") { reason = $0; sub(/.*CDATA\[[^ ]* */, "", reason) }
+      print "lacks", class "." test ": " reason
+    }' {} + 2>/dev/null || true
+}
+
+# judge_tests CLASSES: counts the tests. Fails if one of these classes has no report, or if a test was skipped and must not be.
+judge_tests() {
+  local reports=$LOGS/$stage.tests all failed skipped lacking absent
+  read_reports >"$reports"
+  read -r all failed skipped < <(awk '$1 == "class" { a += $4; f += $5; s += $6 } END { print a + 0, f + 0, s + 0 }' "$reports")
+  passed_tests=$((passed_tests + all - failed - skipped)) failed_tests=$((failed_tests + failed)) skipped_tests=$((skipped_tests + skipped))
+  lacking=$(sed -n "s/^lacks /$stage: skipped /p" "$reports")
+  absent=$(grep -vxFf <(awk '$1 == "class" { print $2 }' "$reports") <<<"$1" | sed -n "s/^./$stage: did not run &/p")
+  [ -z "$lacking$absent" ] || remark "$(printf '%s\n' "$lacking" "$absent" | grep . | cut -c1-220 | awk 'NR <= 20; END { if (NR > 20) print "and " NR - 20 " more" }')"
+  [ "$all" -gt 0 ] && [ "$failed" -eq 0 ] && [ -z "$absent" ] && { [ -n "$MAY_SKIP" ] || [ -z "$lacking" ]; }
+}
+
+# maven_tests CLASSES ARGUMENT...: runs Maven with a goal that tests. CLASSES are the files of the classes that must run, one a line.
+maven_tests() {
+  local status=0
+  install_test_programs
+  touch "$LOGS/tests-began"
+  maven "${@:2}" || status=1
+  judge_tests "$1" && return "$status"
+}
+
+# forget_classes FOLDER...: Error Prone sees only the code that is compiled now.
+forget_classes() {
+  local folder
+  for folder; do
+    rm -rf "$folder"/target/{classes,test-classes}
+  done
+}
+
+# verify ARGUMENT...: `mvn verify` with Error Prone and NullAway.
 verify() {
-  # Error Prone sees only the code that is compiled now.
-  rm -rf {*,peers/*}/target/{classes,test-classes}
+  forget_classes ./*/ peers/*/
   built=yes
-  maven verify -Panalysis,-checks -Dcheckstyle.skip --fail-at-end "$@" && return
+  maven_tests '' verify -Panalysis,-checks -Dcheckstyle.skip --fail-at-end "$@" && return
   # If only the analysis has rejected the code, the tests can still run.
-  ! grep -q 'COMPILATION ERROR' "$LOGS/maven.log" || maven verify -P-checks --fail-at-end "$@"
+  ! grep -q 'COMPILATION ERROR' "$LOGS/maven.log" || maven_tests '' verify -P-checks --fail-at-end "$@"
   return 1
 }
 
 # Builds the project for a stage that runs alone.
 need_build() {
-  [ -n "$built" ] || { maven -q package -DskipTests && built=yes; }
+  [ -n "$built" ] || { maven -q package -P-checks -DskipTests && built=yes; }
 }
 
-# run_tests CLASSES ARGUMENT...: runs compiled tests with all their cases. jar:jar tells each module where the jars of the others are.
+# run_tests CLASSES ARGUMENT...: runs compiled test classes, which are given as files. jar:jar tells each module where the jars of the
+# others are.
 run_tests() {
-  need_build &&
-    maven jar:jar surefire:test -Dsurefire.failIfNoSpecifiedTests=false -Dbalsa.thorough=true "-Dtest=$1" "${@:2}"
+  [ -n "$1" ] || { echo "a stage has no tests to run: stage=$stage" >&2 && return 1; }
+  need_build && maven_tests "$1" jar:jar surefire:test -Dsurefire.failIfNoSpecifiedTests=false "${@:2}" \
+    "-Dtest=$(sed 's|.*/src/test/java/||; s|\.java$||' <<<"$1" | paste -sd , -)"
 }
 
-# simulate ARGUMENTS...: runs one simulator for each string of arguments, all at the same time, and prints the output of each when it has
-# ended. A simulator is one thread, and its result does not depend on the load of the machine. Returns the status of the first that failed.
+# run_long_tests CLASSES ARGUMENT...: like run_tests, with all their cases.
+run_long_tests() {
+  run_tests "$1" -Dbalsa.thorough=true "${@:2}"
+}
+
+# simulate ARGUMENTS...: runs one simulator for each string of arguments, all at the same time. A simulator is one thread, and its result
+# does not depend on the load of the machine. Returns 0 if all have passed, 3 if only searches for planted bugs ran out of time, or else 1.
 simulate() {
-  local arguments pids=() number failed=0 ended
+  local arguments pids=() number status=0 ended
+  need_build || return 1
   # Background jobs ignore Ctrl-C.
-  trap 'kill $(jobs -p) 2>/dev/null' EXIT
+  trap 'kill "${pids[@]}" 2>/dev/null' EXIT
   for arguments; do
-    echo "started: scripts/simulate $arguments"
+    echo "started: scripts/simulate ${arguments:0:300}"
     # shellcheck disable=SC2086 # several words are meant
-    "${LIMIT[@]}" scripts/simulate $arguments >"$LOGS/simulate-${#pids[@]}.log" 2>&1 &
+    "${LIMIT[@]}" scripts/simulate $arguments > >(tee "$LOGS/$stage-${#pids[@]}.log") 2>&1 &
     pids+=($!)
   done
   for number in "${!pids[@]}"; do
     ended=0
     wait "${pids[number]}" || ended=$?
-    cat "$LOGS/simulate-$number.log"
-    [ "$failed" -ne 0 ] || failed=$ended
+    case $status:$ended in *:0 | 1:*) ;; *:3) status=3 ;; *) status=1 ;; esac
   done
   trap - EXIT
-  return "$failed"
+  return "$status"
 }
 
-stage_format() {
-  maven -q --fail-never spotless:check
+# check_format GOAL NAMES ARGUMENT...: runs the formatter on the Java files with these names, or on all files if NAMES is "*".
+check_format() {
+  maven -q --fail-never "spotless:$1" "${@:3}" "-DspotlessFiles=.*/($(sed 's/^\*$/.*/' <<<"$2" | paste -sd '|' -))\\.java"
 }
 
-stage_style() {
-  maven -q --fail-never -Panalysis checkstyle:check@style
+# check_style NAMES ARGUMENT...: like check_format, for Checkstyle.
+check_style() {
+  maven -q --fail-never -Panalysis checkstyle:check@style "${@:2}" "-Dcheckstyle.includes=$(sed 's|.*|**/&.java|' <<<"$1" | paste -sd , -)"
+}
+
+# analysed FOLDERS NAMES: prints the argument that limits Error Prone to the main code of some modules, and to the Java files with some
+# names. NullAway needs all of the main code, because a changed declaration can break a caller that has not changed.
+analysed() {
+  echo "-Danalysis.files=.*/($(paste -sd '|' - <<<"$1"))/src/(main|fixtures)/.*|.*/($(sed 's/^\*$/.*/' <<<"$2" | paste -sd '|' -))\\.java"
 }
 
 # Nothing on the commit path allocates.
 stage_allocation() {
-  "${LIMIT[@]}" scripts/bench alloc --brief --iteration-ms 100
+  need_build && "${LIMIT[@]}" scripts/bench alloc --brief --iteration-ms 100
 }
 
 stage_javadoc() {
@@ -190,40 +158,47 @@ stage_package() {
   need_build && "${LIMIT[@]}" dist/try
 }
 
-# total ATTRIBUTE: adds up an attribute of the test reports. A class that has run twice counts once, with its last result.
-total() {
-  { cat {*,peers/*}/target/surefire-reports/TEST-*.xml 2>/dev/null || true; } |
-    sed -n 's/^<testsuite .* '"$1"'="\([0-9]*\)".*/\1/p' | awk '{ sum += $1 } END { print sum + 0 }'
+# choose_stages ALL [NAME...]: sets STAGES to the named stages, or else to all. A name also stands for the stages NAME-*.
+choose_stages() {
+  local all=$1 name stage found
+  shift
+  STAGES=
+  for name in "${@:-}"; do
+    case $name in --help | -h) printf '%s\n\nstages: %s\n' "$USAGE" "$all" | fold -s -w 140 && exit ;; esac
+    found=
+    for stage in $all; do
+      [[ $# -gt 0 && $stage != "$name" && $stage != "$name"-* ]] || found+=" $stage"
+    done
+    [ -n "$found" ] || die "no such stage: stage=$name; usage: $0 [STAGE...], with the stages $all"
+    STAGES+=$found
+  done
 }
 
-# run_stages ALL [STAGE...]: runs the named stages, or else all. Continues after a failure, so that one run reports as much as possible.
+# run_stage: runs the stage that the variable `stage` names, and sets its verdict. A script may replace this function.
+run_stage() {
+  "stage_$stage" && verdict=${verdict:-passed}
+}
+
+# Runs the STAGES. Continues after a failure, so that one run reports as much as possible.
 run_stages() {
-  local all=$1 stage began verdict red= times failed
-  shift
-  for stage; do
-    [[ " $all " == *" $stage "* ]] || die "no such stage: stage=$stage; usage: $0 [STAGE...], with the stages $all"
-  done
+  local stage began verdict red='' times=''
   # After Ctrl-C, Java exits with a status, so bash would continue with the next stage.
   trap 'exit 130' INT
-  install_missing
   mkdir -p "$LOGS"
-  rm -rf {*,peers/*}/target/surefire-reports
-  times=$(printf '%-11s %5d s' install "$SECONDS")
-  for stage in ${*:-$all}; do
+  for stage in $STAGES; do
     printf '\n=== %s\n' "$stage"
-    began=$SECONDS verdict=passed
-    "stage_$stage" || verdict=FAILED red+=" $stage"
-    times+=$(printf '\n%-11s %5d s  %s' "$stage" $((SECONDS - began)) "$verdict")
+    began=$SECONDS verdict=
+    run_stage || verdict=FAILED red+=" $stage"
+    times+=$(printf '\n%-17s %5d s  %s' "$stage" $((SECONDS - began)) "$verdict")
+    echo "=== ${times##*$'\n'}" | tr -s ' '
   done
 
   echo
-  echo "commit   $(git describe --always --dirty 2>/dev/null || echo unknown)"
+  echo "commit   $(git describe --always --dirty 2>/dev/null || echo unknown)${CHANGE_TITLE:+, $CHANGE_TITLE}"
   echo "jdk      $JDK_MAJOR ($JAVA_HOME)"
-  echo "etcd     $(etcd --version 2>/dev/null | sed -n '1s/.* //p')"
-  echo "browser  ${browser:-none: no page was opened}"
-  printf '\n%s\n%-11s %5d s\n\n' "$times" total "$SECONDS"
-  if [ -z "$red" ]; then echo "result: GREEN"; else echo "result: RED; repeat with: $0$red"; fi
-  failed=$(($(total failures) + $(total errors)))
-  echo "tests: $(($(total tests) - failed - $(total skipped))) passed, $failed failed, $(total skipped) skipped"
+  [ -z "$has_test_programs" ] || printf 'etcd     %s\nbrowser  %s\n' "$(etcd_on_path)" "${browser:-none}"
+  printf '%s\n%-17s %5d s\n\n%s' "$times" total "$SECONDS" "${remarks:+$remarks$'\n'}"
+  if [ -z "$red" ]; then echo "result: GREEN"; else echo "result: RED; repeat with: ${BASE:+BASE=$BASE }$0$red"; fi
+  echo "tests: $passed_tests passed, $failed_tests failed, $skipped_tests skipped"
   [ -z "$red" ]
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread.
  */
 public final class Browser implements AutoCloseable {
-    /** The same names as in {@code .ci/lib.sh}. */
+    /** The same names as in {@code .ci/programs.sh}. */
     private static final List<String> NAMES =
             List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The service {@code etcdserverpb.Maintenance}: the state of this node, and requests of operators. */
 final class MaintenanceService {
-    /** Clients enable features depending on this version. The tests compare the gateway with it; {@code .ci/lib.sh} reads this line. */
+    /** Clients enable features depending on this version. The tests compare the gateway with it; {@code .ci/programs.sh} reads this line. */
     static final String VERSION = "3.5.30";
 
     private static final String NAME = "etcdserverpb.Maintenance/";
