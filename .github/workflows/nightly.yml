@@ -11,23 +11,4 @@ permissions:
 
 jobs:
   tests:
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0 # the test of upgrades builds earlier releases
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
-      - run: .ci/full
-      - uses: actions/upload-artifact@v7
-        if: failure()
-        with:
-          name: logs
-          path: |
-            **/target/test-output
-            core/target/upgrade/*/*.log
-            target/simulations
+    uses: ./.github/workflows/full.yml

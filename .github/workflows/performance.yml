@@ -16,18 +16,17 @@ concurrency:
 
 jobs:
   tests:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 100 # recent commits decide which long tests run
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+          fetch-depth: 0 # the difference to the base decides what is checked
+      - uses: ./.github/actions/prepare
       - run: .ci/run
+        env:
+          # A forced push has no earlier state in its history. Then .ci/run takes the last series of commits.
+          BASE: ${{ github.event.pull_request.base.sha || (!github.event.forced && !github.event.created && github.event.before) || '' }}
 
   gate:
     if: github.event_name == 'pull_request'

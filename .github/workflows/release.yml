@@ -13,13 +13,11 @@ concurrency:
   group: release
 
 jobs:
-  tests:
+  version:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 5
     steps:
       - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0 # the test of upgrades builds earlier releases
       - name: Does the tag name the version?
         run: |
           version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
@@ -27,12 +25,10 @@ jobs:
             echo "the tag is not that of a release: tag=$GITHUB_REF_NAME, version=$version; set the version in all POMs, and tag that commit"
             exit 1
           fi
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
-      - run: .ci/full
+
+  tests:
+    needs: version
+    uses: ./.github/workflows/full.yml
 
   release:
     needs: tests
