@@ -2,40 +2,44 @@
 
 # In a fresh clone of main, the change is the commits of this many hours up to the last one.
 SERIES_HOURS=6
-
-is_changed_since() {
-  [ -n "$(changed_since "$1")" ]
-}
+# The tables in which checks record their results.
+RECORDS='^\.ci/seconds$|/found\.txt$'
 
 # changed_since REVISION: includes new files, deleted files, and both names of a renamed file.
 changed_since() {
-  { git -c core.quotePath=false diff --name-only --no-renames "$1" -- && git -c core.quotePath=false ls-files --others --exclude-standard; } | sort -u
+  { git diff -z --name-only --no-renames "$1" -- && git ls-files -z --others --exclude-standard; } | tr '\0' '\n' | sort -u
 }
 
-# Prints where this branch has left main, if it has changes of its own. Otherwise prints the commit before the last series of commits.
+# Returns whether there is uncommitted work. The tables that the checks write do not count, nor do new files outside the sources.
+is_edited() {
+  { git diff --name-only HEAD && git ls-files --others --exclude-standard '*/src/*'; } 2>/dev/null | grep -vE "$RECORDS" >/dev/null
+}
+
+# Prints where this branch has left main, if it has work of its own. Otherwise prints the commit before the last series of commits.
 # Prints nothing if the history is too short for that.
 default_base() {
   local main base
   for main in origin/HEAD origin/main main; do
     [ "$main" != "$(git branch --show-current)" ] && base=$(git merge-base "$main" HEAD 2>/dev/null) || continue
-    ! is_changed_since "$base" || { echo "$base" && return; }
+    if [ "$base" != "$(git rev-parse HEAD)" ] || is_edited; then echo "$base" && return; fi
     break
   done
   git rev-list -1 --first-parent --before="@$(($(git log -1 --format=%ct) - SERIES_HOURS * 3600))" HEAD
 }
 
-# Sets CHANGED to the changed files, one a line. If there is no base, all files count as changed.
+# Sets CHANGED to the changed files, one a line, and BASE to the commit that they differ from. Without a base, all files count as changed.
 find_changes() {
-  local base
-  git rev-parse -q --verify HEAD >/dev/null 2>&1 || die "a change is found with git, but this folder is no clone with a commit: folder=$PWD; use .ci/full"
+  local said
+  said=$(git rev-parse --verify HEAD 2>&1) || die "git cannot read the last commit: folder=$PWD, said=${said%%$'\n'*}; use a clone, or .ci/full"
   if [ -n "${BASE:-}" ]; then
-    base=$(git merge-base --end-of-options "$BASE" HEAD 2>/dev/null) ||
+    said=$(git merge-base --end-of-options "$BASE" HEAD 2>/dev/null) ||
       die "BASE names no commit that shares a history with HEAD: BASE=$BASE; name a branch or a commit, and in a shallow clone run git fetch --unshallow"
   else
-    base=$(default_base)
+    said=$(default_base)
   fi
-  CHANGED=$(changed_since "${base:-$(git hash-object -t tree /dev/null)}")
-  CHANGE_TITLE="base=$([ -n "$base" ] && git rev-parse --short "$base" || echo none), changed files=$(grep -c . <<<"$CHANGED" || true)"
+  export BASE=${said:0:12}
+  CHANGED=$(changed_since "${BASE:-$(git hash-object -t tree /dev/null)}")
+  CHANGE_TITLE="base=${BASE:-none}, changed files=$(grep -c . <<<"$CHANGED" || true)"
 }
 
 # changed PATTERN: prints the changed files that match an extended regular expression. Fails if there is none.
@@ -51,7 +55,8 @@ modules_of() {
   done
 }
 
-# Prints the names of the changed Java files, without folder and extension.
-changed_classes() {
-  sed -n 's,^.*/\([^/]*\)\.java$,\1,p' <<<"$CHANGED" | sort -u
+# Reads paths, and prints the names of the Java files without folder and extension. Patterns are made of these names, so a * replaces each
+# unusual character.
+classes_of() {
+  LC_ALL=C sed '/\.java$/!d; s,.*/,,; s,\.java$,,; s/[^A-Za-z0-9_-]/*/g' | sort -u
 }

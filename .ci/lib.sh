@@ -42,7 +42,7 @@ read_reports() {
       print "class", module "/src/test/java/" file ".java", seconds, value("tests"), value("failures") + value("errors"), value("skipped")
     }
     /^  <testcase / { test = value("name") }
-    /^    <skipped/ && !/message="System property \[balsa\./ {
+    /^    <skipped/ && !/message="System property \[balsa\.[a-z.]*\] does not exist"/ {
       reason = value("message")
       if (reason == "") { reason = $0; sub(/.*CDATA\[[^ ]* */, "", reason) }
       print "lacks", class "." test ": " reason
@@ -58,7 +58,7 @@ judge_tests() {
   lacking=$(sed -n "s/^lacks /$stage: skipped /p" "$reports")
   absent=$(grep -vxFf <(awk '$1 == "class" { print $2 }' "$reports") <<<"$1" | sed -n "s/^./$stage: did not run &/p")
   [ -z "$lacking$absent" ] || remark "$(printf '%s\n' "$lacking" "$absent" | grep . | cut -c1-220 | awk 'NR <= 20; END { if (NR > 20) print "and " NR - 20 " more" }')"
-  [ "$all" -gt 0 ] && [ "$failed" -eq 0 ] && [ -z "$absent" ] && { [ -n "$MAY_SKIP" ] || [ -z "$lacking" ]; }
+  [ "$all" -gt 0 ] && [ "$failed" -eq 0 ] && [ -z "$absent" ] && [[ -n $MAY_SKIP || (-z $lacking && $all -gt $skipped) ]]
 }
 
 # maven_tests CLASSES ARGUMENT...: runs Maven with a goal that tests. CLASSES are the files of the classes that must run, one a line.
@@ -70,11 +70,11 @@ maven_tests() {
   judge_tests "$1" && return "$status"
 }
 
-# forget_classes FOLDER...: Error Prone sees only the code that is compiled now.
+# forget_classes FOLDER...: Error Prone sees only the code that is compiled now. The class paths tell scripts that the classes are there.
 forget_classes() {
   local folder
   for folder; do
-    rm -rf "$folder"/target/{classes,test-classes}
+    rm -rf "$folder"/target/{classes,test-classes,classpath.txt,test-classpath.txt}
   done
 }
 
@@ -109,28 +109,37 @@ run_long_tests() {
 # simulate ARGUMENTS...: runs one simulator for each string of arguments, all at the same time. A simulator is one thread, and its result
 # does not depend on the load of the machine. Returns 0 if all have passed, 3 if only searches for planted bugs ran out of time, or else 1.
 simulate() {
-  local arguments pids=() number status=0 ended
+  local arguments pids=() number status=0 ended shown=yes
   need_build || return 1
   # Background jobs ignore Ctrl-C.
   trap 'kill "${pids[@]}" 2>/dev/null' EXIT
   for arguments; do
     echo "started: scripts/simulate ${arguments:0:300}"
+    : >"$LOGS/$stage-${#pids[@]}.log"
     # shellcheck disable=SC2086 # several words are meant
-    "${LIMIT[@]}" scripts/simulate $arguments > >(tee "$LOGS/$stage-${#pids[@]}.log") 2>&1 &
+    "${LIMIT[@]}" scripts/simulate $arguments >"$LOGS/$stage-${#pids[@]}.log" 2>&1 &
     pids+=($!)
   done
   for number in "${!pids[@]}"; do
     ended=0
+    # With GNU's tail, the output appears while the simulator runs.
+    tail -n +1 -s 0.1 -F --pid "${pids[number]}" "$LOGS/$stage-$number.log" 2>/dev/null || shown=
     wait "${pids[number]}" || ended=$?
+    [ -n "$shown" ] || cat "$LOGS/$stage-$number.log"
     case $status:$ended in *:0 | 1:*) ;; *:3) status=3 ;; *) status=1 ;; esac
   done
   trap - EXIT
   return "$status"
 }
 
-# check_format GOAL NAMES ARGUMENT...: runs the formatter on the Java files with these names, or on all files if NAMES is "*".
+# path_pattern NAMES: prints a regular expression for the paths of the Java files with these names. A name may contain *.
+path_pattern() {
+  echo ".*/($(sed 's/\*/.*/g' <<<"$1" | paste -sd '|' -))\\.java"
+}
+
+# check_format GOAL NAMES ARGUMENT...: runs the formatter on the Java files with these names.
 check_format() {
-  maven -q --fail-never "spotless:$1" "${@:3}" "-DspotlessFiles=.*/($(sed 's/^\*$/.*/' <<<"$2" | paste -sd '|' -))\\.java"
+  maven -q --fail-never "spotless:$1" "${@:3}" "-DspotlessFiles=$(path_pattern "$2")"
 }
 
 # check_style NAMES ARGUMENT...: like check_format, for Checkstyle.
@@ -141,7 +150,12 @@ check_style() {
 # analysed FOLDERS NAMES: prints the argument that limits Error Prone to the main code of some modules, and to the Java files with some
 # names. NullAway needs all of the main code, because a changed declaration can break a caller that has not changed.
 analysed() {
-  echo "-Danalysis.files=.*/($(paste -sd '|' - <<<"$1"))/src/(main|fixtures)/.*|.*/($(sed 's/^\*$/.*/' <<<"$2" | paste -sd '|' -))\\.java"
+  echo "-Danalysis.files=.*/($(paste -sd '|' - <<<"$1"))/src/(main|fixtures)/.*|$(path_pattern "$2")"
+}
+
+# not_needed REASON: the verdict of a stage that has nothing to check.
+not_needed() {
+  verdict="not needed: $1"
 }
 
 # Nothing on the commit path allocates.
@@ -179,18 +193,25 @@ run_stage() {
   "stage_$stage" && verdict=${verdict:-passed}
 }
 
+# Two runs would overwrite each other's classes and logs. The programs of a run inherit the lock, so it outlasts a killed script.
+lock_checkout() {
+  mkdir -p "$LOGS"
+  exec 8>"$LOGS/lock"
+  ! command -v flock >/dev/null || flock -n 8 ||
+    die "another check uses this checkout: folder=$PWD; wait for it, or end the processes that fuser $LOGS/lock lists"
+}
+
 # Runs the STAGES. Continues after a failure, so that one run reports as much as possible.
 run_stages() {
   local stage began verdict red='' times=''
   # After Ctrl-C, Java exits with a status, so bash would continue with the next stage.
   trap 'exit 130' INT
-  mkdir -p "$LOGS"
   for stage in $STAGES; do
     printf '\n=== %s\n' "$stage"
     began=$SECONDS verdict=
     run_stage || verdict=FAILED red+=" $stage"
     times+=$(printf '\n%-17s %5d s  %s' "$stage" $((SECONDS - began)) "$verdict")
-    echo "=== ${times##*$'\n'}" | tr -s ' '
+    echo && echo "=== ${times##*$'\n'}" | tr -s ' '
   done
 
   echo
@@ -198,7 +219,7 @@ run_stages() {
   echo "jdk      $JDK_MAJOR ($JAVA_HOME)"
   [ -z "$has_test_programs" ] || printf 'etcd     %s\nbrowser  %s\n' "$(etcd_on_path)" "${browser:-none}"
   printf '%s\n%-17s %5d s\n\n%s' "$times" total "$SECONDS" "${remarks:+$remarks$'\n'}"
-  if [ -z "$red" ]; then echo "result: GREEN"; else echo "result: RED; repeat with: ${BASE:+BASE=$BASE }$0$red"; fi
+  if [ -z "$red" ]; then echo "result: GREEN"; else echo "result: RED; repeat with: ${CHANGE_TITLE:+${BASE:+BASE=$BASE }}$0$red"; fi
   echo "tests: $passed_tests passed, $failed_tests failed, $skipped_tests skipped"
   [ -z "$red" ]
 }

@@ -50,7 +50,9 @@ jobs:
           sudo --preserve-env env HOME=/root "PATH=$PATH:/usr/sbin:/sbin" .ci/full "$STAGE"
       - name: Return the files to the runner
         if: always()
-        run: sudo chown -R "$(id -u):$(id -g)" . ~/.m2
+        run: |
+          sudo chown -R "$(id -u):$(id -g)" . ~/.m2
+          rm -rf ~/.m2/repository/io/balsa # some stages install Balsa, which must not get into the cache
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -10,14 +10,14 @@ on:
 permissions:
   contents: read
 
-concurrency:
-  group: performance-${{ github.ref }}
-  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
-
 jobs:
   tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
+    # Each push to main is compared with the one before it, so none may be cancelled.
+    concurrency:
+      group: tests-${{ github.event.number || github.sha }}
+      cancel-in-progress: true
     steps:
       - uses: actions/checkout@v7
         with:
@@ -27,11 +27,21 @@ jobs:
         env:
           # A forced push has no earlier state in its history. Then .ci/run takes the last series of commits.
           BASE: ${{ github.event.pull_request.base.sha || (!github.event.forced && !github.event.created && github.event.before) || '' }}
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: logs
+          path: |
+            **/target/test-output
+            target/simulations
 
   gate:
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-latest
     timeout-minutes: 60
+    concurrency:
+      group: performance-${{ github.ref }}
+      cancel-in-progress: true
     permissions:
       contents: read
       pull-requests: write
@@ -82,6 +92,8 @@ jobs:
     if: github.event_name == 'push'
     runs-on: ubuntu-latest
     timeout-minutes: 45
+    concurrency:
+      group: performance-${{ github.ref }}
     permissions:
       contents: write # for the branch bench-history
     steps:

@@ -29,15 +29,5 @@ runs:
     - name: Get the test data of etcd's Raft
       shell: bash
       run: |
-        cd "$RUNNER_TEMP"
-        git init -q raft
-        git -C raft fetch -q --depth 1 https://github.com/etcd-io/raft d8f50e0dd69384f7754ec9a1116f071e2b8b07c4
-        git -C raft checkout -q FETCH_HEAD
-        mkdir conformance
-        mv raft/quorum/testdata conformance/quorum
-        mv raft/confchange/testdata conformance/confchange
-        mv raft/testdata conformance/interaction
-        # Two scripts expect what Balsa refuses on purpose: a vote while the voter hears a leader (dissertation, 4.2.3), and a change of
-        # members before the leader has committed an entry of its term.
-        rm conformance/interaction/{async_storage_writes_append_aba_race,confchange_v2_add_double_auto}.txt
-        echo "BALSA_CONFORMANCE=$PWD/conformance" >> "$GITHUB_ENV"
+        .ci/conformance "$RUNNER_TEMP/conformance"
+        echo "BALSA_CONFORMANCE=$RUNNER_TEMP/conformance" >> "$GITHUB_ENV"

@@ -17,12 +17,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A simulation that never finds anything proves nothing. Each patch in {@code src/test/mutations} breaks one rule of the protocol. */
 class PlantedBugsTest {
     private static final Path SOURCES = Path.of("src/main/java");
+    private static final Path MUTATIONS = Path.of("src/test/mutations");
     private static final int MOST_SEEDS = 200;
 
     static List<Path> patches() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("src/test/mutations"))) {
+        try (Stream<Path> files = Files.list(MUTATIONS)) {
             return files.sorted().toList();
         }
+    }
+
+    /** {@code -Dbalsa.bugs=ONE,OTHER} limits the search to these bugs. */
+    static List<Path> chosenPatches() throws IOException {
+        final String names = System.getProperty("balsa.bugs");
+        return names == null
+                ? patches()
+                : Stream.of(names.split(",", -1))
+                        .map(name -> MUTATIONS.resolve(name + ".patch"))
+                        .toList();
     }
 
     @ParameterizedTest
@@ -32,7 +43,7 @@ class PlantedBugsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("patches")
+    @MethodSource("chosenPatches")
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldBeFound(final Path patch) throws IOException, ReflectiveOperationException {
         final Method search =

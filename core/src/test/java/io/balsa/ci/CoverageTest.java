@@ -1,0 +1,129 @@
+package io.balsa.ci;
+
+import static io.balsa.ci.FakeCheckout.REAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.ci.FakeCheckout.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code .ci/full} on the real tests and planted bugs with a fake Maven, and checks what it asks for. */
+class CoverageTest {
+    private static final Pattern HAS_TESTS =
+            Pattern.compile("^ *@(Test|ParameterizedTest|TestFactory|RepeatedTest|UnderFaults)\\b", Pattern.MULTILINE);
+    private static final Pattern NEEDED_PROPERTY = Pattern.compile("@EnabledIfSystemProperty\\(named = \"([^\"]+)\"");
+
+    /** The sources of the test classes, by path. */
+    private static final Map<String, String> TESTS = new TreeMap<>();
+
+    private static final List<String> PATCHES = new ArrayList<>();
+    private static Outcome full;
+
+    @BeforeAll
+    static void runAllStages(@TempDir final Path folder) throws IOException, InterruptedException {
+        final FakeCheckout checkout = new FakeCheckout(folder);
+        for (final Path file : sourcesOfTests()) {
+            final String name = file.toString();
+            final String text = name.endsWith(".java") ? Files.readString(REAL.resolve(file)) : "";
+            if (name.endsWith("Test.java") || HAS_TESTS.matcher(text).find()) {
+                TESTS.put(name, text);
+                checkout.write(name, "");
+            } else if (name.endsWith(".patch")) {
+                PATCHES.add(name);
+            }
+        }
+        checkout.commit(0);
+        full = checkout.succeed(".ci/full");
+    }
+
+    private static List<Path> sourcesOfTests() throws IOException {
+        final List<Path> files = new ArrayList<>();
+        try (Stream<Path> modules = Stream.concat(Files.list(REAL), Files.list(REAL.resolve("peers")))) {
+            for (final Path tests : modules.map(module -> module.resolve("src/test"))
+                    .filter(Files::isDirectory)
+                    .toList()) {
+                try (Stream<Path> all = Files.walk(tests)) {
+                    all.filter(file -> !file.startsWith(tests.resolve("resources")))
+                            .filter(Files::isRegularFile)
+                            .forEach(file -> files.add(REAL.relativize(file)));
+                }
+            }
+        }
+        return files;
+    }
+
+    /** Returns the calls of Maven that run a test class with all its cases. */
+    private static List<String> longRunsOf(final String test) {
+        final String name = test.replaceAll(".*/src/test/java/|\\.java$", "");
+        return full.callsOf("-Dbalsa.thorough=true").stream()
+                .filter(call -> (call + ",").contains("," + name + ",") || (call + ",").contains("=" + name + ","))
+                .toList();
+    }
+
+    @Test
+    void shouldRunEachTestClassWithAllItsCases() {
+        assertThat(TESTS).hasSizeGreaterThan(700);
+        assertThat(TESTS.keySet())
+                .filteredOn(test -> longRunsOf(test).isEmpty())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldSetEachPropertyThatATestWaitsFor() {
+        TESTS.forEach(
+                (test, source) -> NEEDED_PROPERTY.matcher(source).results().forEach(property -> {
+                    assertThat(longRunsOf(test))
+                            .as(test)
+                            .anyMatch(call -> call.contains(" -D" + property.group(1) + "="));
+                }));
+    }
+
+    /** {@code MutantHuntTest} checks that {@code --mutations} plants all bugs in the folder {@code nodes}. */
+    @Test
+    void shouldPlantEachBug() {
+        assertThat(full.calls()).contains("simulate --mutations");
+        assertThat(full.callsOf("-Dbalsa.bugs")).isEmpty();
+        assertThat(PATCHES).hasSizeGreaterThan(300);
+        assertThat(PATCHES)
+                .filteredOn(patch -> !patch.startsWith("simulator/src/test/mutations/nodes/"))
+                .filteredOn(patch -> TESTS.keySet().stream().noneMatch(test -> plants(test, Path.of(patch))))
+                .isEmpty();
+    }
+
+    /** A test of the same module plants a bug if it names the bug, or lists the folder of the bug. */
+    private static boolean plants(final String test, final Path patch) {
+        final String source = TESTS.getOrDefault(test, "");
+        final String name = patch.getFileName().toString().replace(".patch", "");
+        final Path folder = patch.subpath(1, patch.getNameCount() - 1);
+        return test.startsWith(patch.getName(0) + "/")
+                && source.contains("new Mutant(")
+                && (Pattern.compile("[\"/]" + name + "[,.\"]").matcher(source).find()
+                        || source.contains("Path.of(\"" + folder + "\")"))
+                && !longRunsOf(test).isEmpty();
+    }
+
+    /** At least two classes run at a time, and the build takes a few minutes. */
+    @Test
+    void shouldFitTheRecordedSecondsOfEachStageIntoHalfAnHour() throws IOException {
+        final Map<String, Double> seconds = new HashMap<>();
+        for (final String row : Files.readAllLines(REAL.resolve(".ci/seconds"))) {
+            final String[] columns = row.split(" ", -1);
+            if (columns[0].equals("long")) {
+                longRunsOf(columns[2]).forEach(run -> seconds.merge(run, Double.parseDouble(columns[1]), Double::sum));
+            }
+        }
+
+        assertThat(seconds.values()).isNotEmpty().allMatch(sum -> sum / 2 < 25 * 60, "split the stage in .ci/full");
+    }
+}

@@ -1,0 +1,175 @@
+package io.balsa.ci;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.ci.FakeCheckout.Outcome;
+import io.balsa.testing.Thorough;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code .ci/full} passes a stage only on proof, and remembers that proof. */
+class FullCheckTest {
+    private static final String LOG_TEST = "core/src/test/java/io/balsa/log/LogTest.java";
+
+    private FakeCheckout checkout;
+
+    @BeforeEach
+    void create(@TempDir final Path folder) throws IOException, InterruptedException {
+        checkout = new FakeCheckout(folder);
+        checkout.write(LOG_TEST, "");
+        for (final String test : List.of(
+                "consensus/consensus/Vote",
+                "core/node/Node",
+                "core/upgrade/OldBuilds",
+                "etcd/etcd/PortFuzz",
+                "bench/bench/PlantedSlowdowns",
+                "peers/peers/Adapter",
+                "ranges/ranges/Model")) {
+            checkout.write(test.replaceFirst("/", "/src/test/java/io/balsa/") + "Test.java", "");
+        }
+        checkout.commit(0);
+    }
+
+    @Test
+    void shouldContinueWithTheStagesThatHaveNotPassed() throws Exception {
+        checkout.program("dist/try", "[ -z \"$KILLS\" ] || kill -KILL $SHELL_PID");
+        assertThat(checkout.run("KILLS=yes exec .ci/full").output()).doesNotContain("result:");
+
+        final Outcome rest = checkout.succeed(".ci/full");
+
+        assertThat(rest.output()).containsPattern("\njavadoc +\\d+ s +passed before, in \\d+ s\n");
+        assertThat(rest.callsOf("javadoc:javadoc")).isEmpty();
+        assertThat(rest.calls()).contains("try ", "simulate --mutations");
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo edited >>core/pom.xml; .ci/full",
+                "touch core/New.java; .ci/full",
+                "git rm -q core/pom.xml && git commit -qm removed; .ci/full",
+                ".ci/full --afresh",
+                "BREAKS=yes .ci/full allocation; .ci/full"
+            })
+    void shouldRunAStageAgainWhenItsProofIsOutdated(final String command) throws Exception {
+        checkout.program("scripts/bench", "[ -z \"$BREAKS\" ]");
+        checkout.succeed(".ci/full allocation");
+
+        assertThat(checkout.succeed(command).output()).containsPattern("\nallocation +\\d+ s +passed\n");
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepAProofWhenOnlyCommitsAndRecordsChange() throws Exception {
+        checkout.write("core/New.java", "");
+        checkout.succeed(".ci/full allocation long-core && .ci/record");
+        checkout.write("simulator/src/test/mutations/nodes/found.txt", "another seed");
+        checkout.commit(1);
+
+        assertThat(checkout.succeed(".ci/full").callsOf("bench alloc")).isEmpty();
+    }
+
+    @Test
+    void shouldStopWithoutAProofWhenTheSourcesChangeDuringTheRun() throws Exception {
+        checkout.program("scripts/bench", "echo edited >>core/pom.xml");
+
+        final Outcome outcome = checkout.run(".ci/full format allocation javadoc");
+
+        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(outcome.output()).contains("the sources have changed").doesNotContain("GREEN");
+        assertThat(checkout.succeed("ls target/ci").output()).doesNotContain("allocation.passed");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldRefuseASecondRunInTheSameCheckout() throws Exception {
+        checkout.program("scripts/bench", ".ci/full format; echo status=$?");
+
+        assertThat(checkout.succeed(".ci/full allocation").output())
+                .contains("another check uses this checkout", "status=2");
+    }
+
+    @Test
+    void shouldLeaveNoMarkOfClassesThatItHasDeleted() throws Exception {
+        checkout.succeed(".ci/full jdk25");
+
+        assertThat(checkout.succeed("ls ranges/target").output()).doesNotContain("test-classpath.txt");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<skipped message=\"etcd is not installed\"/>",
+                "<skipped type=\"org.opentest4j.TestAbortedException\"><![CDATA[org.opentest4j.TestAbortedException: etcd is not installed"
+            })
+    void shouldFailAStageWhenATestSkipsItself(final String report) throws Exception {
+        final Outcome outcome = checkout.run("REPORT='" + report + "' .ci/full long-etcd");
+
+        assertThat(outcome.exitCode()).isOne();
+        assertThat(outcome.output())
+                .contains("long-etcd: skipped PortFuzzTest.shouldWork: etcd is not installed")
+                .contains("result: RED; repeat with: .ci/full long-etcd");
+    }
+
+    @Test
+    void shouldPassWithTestsOfOtherStagesSkippedOnlyIfAnyTestRan() throws Exception {
+        final String report = "REPORT='<skipped message=\"System property [balsa.slowdowns] does not exist\"/>'";
+
+        assertThat(checkout.run(report + " .ci/full long-suite").exitCode()).isZero();
+        assertThat(checkout.run(report + " SKIPPED=1 .ci/full long-suite").exitCode())
+                .isOne();
+    }
+
+    @Test
+    void shouldFailAStageWhenOnlyAnOldReportNamesAClass() throws Exception {
+        checkout.succeed(".ci/full long-core");
+
+        final Outcome outcome = checkout.run("FORGOTTEN=" + LOG_TEST + " .ci/full long-core");
+
+        assertThat(outcome.exitCode()).isOne();
+        assertThat(outcome.output()).contains("long-core: did not run " + LOG_TEST);
+    }
+
+    @Test
+    void shouldFailAStageWhenItsProgramIsMissing() throws Exception {
+        checkout.succeed("sed -i.old s/mkdocs/no-such-program/ .ci/full");
+
+        final Outcome outcome = checkout.run(".ci/full site javadoc");
+
+        assertThat(outcome.exitCode()).isOne();
+        assertThat(outcome.output())
+                .contains("a program is missing and cannot be installed: program=no-such-program")
+                .containsPattern("\nsite +\\d+ s +FAILED\njavadoc +\\d+ s +passed\n");
+    }
+
+    @Test
+    void shouldRecordTheSecondsOfPassedStages() throws Exception {
+        checkout.write(".ci/seconds", "# head\nlong 1.0 " + LOG_TEST + "\nlong 2.0 core/GoneTest.java");
+        checkout.write("simulator/src/test/mutations/nodes/lost.patch", "");
+        checkout.program("scripts/simulate", "echo 'lost | calm | 1 | 3 | durability (0.4 s)'");
+
+        final Outcome outcome =
+                checkout.succeed(".ci/full simulation-bugs long-core >/dev/null; .ci/record; cat .ci/seconds");
+
+        assertThat(outcome.output())
+                .contains("# head\nbug 0.4 simulator/src/test/mutations/nodes/lost.patch\n", "long 7.5 " + LOG_TEST)
+                .doesNotContain("long 1.0", "GoneTest");
+    }
+
+    @Test
+    void shouldRefuseAnUnknownStage() throws Exception {
+        final Outcome outcome = checkout.run(".ci/full lon");
+
+        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(outcome.output()).contains("no such stage: stage=lon", "long-core");
+    }
+}
