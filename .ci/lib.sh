@@ -40,6 +40,8 @@ read_reports() {
       class = value("name"); sub(/\$.*/, "", class); file = class; gsub(/\./, "/", file); sub(/.*\./, "", class)
       seconds = value("time"); gsub(/,/, "", seconds)
       print "class", module "/src/test/java/" file ".java", seconds, value("tests"), value("failures") + value("errors"), value("skipped")
+      # Surefire does not report a factory of tests that has skipped itself.
+      if (value("tests") == 0) print "lacks", class ": no test has run"
     }
     /^  <testcase / { test = value("name") }
     /^    <skipped/ && !/message="System property \[balsa\.[a-z.]*\] does not exist"/ {

@@ -121,6 +121,14 @@ class FullCheckTest {
     }
 
     @Test
+    void shouldNameAClassWhoseReportHasNoTest() throws Exception {
+        final Outcome outcome = checkout.run("TESTS=0 .ci/full long-consensus");
+
+        assertThat(outcome.exitCode()).isOne();
+        assertThat(outcome.output()).contains("long-consensus: skipped VoteTest: no test has run");
+    }
+
+    @Test
     void shouldPassWithTestsOfOtherStagesSkippedOnlyIfAnyTestRan() throws Exception {
         final String report = "REPORT='<skipped message=\"System property [balsa.slowdowns] does not exist\"/>'";
 

@@ -42,13 +42,13 @@ class GateTest {
         checkout.write(HUGE_TEST, "@Thorough");
         checkout.write(LOG_USER, "import io.balsa.log.Log; balsa.thorough");
         checkout.write(BUGS + "torn.patch", "+++ io/balsa/log/Log.java");
-        final StringBuilder seconds = new StringBuilder("long 900 %s\nlong 60 %s\nlong 60 %s\nbug 14 %storn.patch"
+        final StringBuilder seconds = new StringBuilder("long 900 %s\nlong 60 %s\nlong 60 %s\nbug 24 %storn.patch"
                 .formatted(HUGE_TEST, LOG_TEST, LOG_USER, BUGS));
         for (int other = 0; other < OTHERS; other++) {
             final String test = "etcd/src/test/java/io/balsa/etcd/Other" + other + "Test.java";
             checkout.write(test, "Seeds.forEach");
             checkout.write(BUGS + other + ".patch", "+++ io/balsa/kv/Keys.java");
-            seconds.append("\nlong 60 %s\nbug 14 %s%d.patch".formatted(test, BUGS, other));
+            seconds.append("\nlong 60 %s\nbug 24 %s%d.patch".formatted(test, BUGS, other));
         }
         checkout.write(".ci/seconds", seconds.toString());
         checkout.commit(0);
