@@ -69,6 +69,18 @@ class GateTest {
         assertThat(select("bugs 5")).hasSize(3).startsWith(BUGS + "torn.patch");
     }
 
+    @Test
+    void shouldPreferATestThatIsNamedAfterThePackageToOthersOfTheModule() throws Exception {
+        final String placement = "core/src/test/java/io/balsa/node/PlacementTest.java";
+        final String neighbour = "core/src/test/java/io/balsa/node/HostTest.java";
+        checkout.write(placement, "@Thorough");
+        checkout.write(neighbour, "@Thorough");
+        checkout.commit(1);
+        checkout.write("core/src/main/java/io/balsa/node/placement/Moves.java", "");
+
+        assertThat(select("tests 0")).startsWith(placement, neighbour, LOG_TEST);
+    }
+
     @Thorough
     @Test
     void shouldRotateThroughTheOtherChecks() throws Exception {
