@@ -19,6 +19,7 @@
       8   counts of the exceptions of the state machine; reports that it lags; hosts with many groups
       9   Lagging also for a full disk or a pause; splits that wait for a majority; invitations; groups that are dissolved;
           lasting rests; lists of messages; calls between hosts
+     10   a new voter reports what it has applied
 
   From version 8 on, a message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 
@@ -26,7 +27,7 @@
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.balsa.codec.sbe.peer" id="1001" version="9" semanticVersion="9.0"
+                   package="io.balsa.codec.sbe.peer" id="1001" version="10" semanticVersion="10.0"
                    description="Messages between the members of a cluster" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Type of the message that follows, and the length of its block">
@@ -220,6 +221,13 @@
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
     </sbe:message>
 
+    <sbe:message name="Applied" id="37" sinceVersion="10" blockLength="16"
+                 description="How far a learner has applied its log. The leader repeats the question until the learner may become a voter">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="question" id="2" type="int32" description="1 asks for the receiver's index; 0 is the answer"/>
+        <field name="index" id="3" type="int64" description="Last index that the sender's state contains"/>
+    </sbe:message>
+
     <!-- Hosts with many groups. A node with one group ignores HostBeat, Link, Invitation, Dissolved and PlacementCall. -->
 
     <sbe:message name="HostBeat" id="28" sinceVersion="8" blockLength="8"
@@ -278,9 +286,9 @@
     </sbe:message>
 
     <sbe:message name="PlacementCall" id="36" sinceVersion="9" blockLength="24"
-                 description="A HostCall or its answer follows. A host without the setting placement ignores it">
+                 description="A HostCall or its answer follows. A host without the setting placement answers only the call STANDING">
         <field name="groupId" id="1" type="int32" description="0, so that it reaches the first loop"/>
-        <field name="status" id="2" type="int32" description="-1 for a call; for an answer, the code of a ResponseStatus"/>
+        <field name="status" id="2" type="int32" description="-1 for a call; for an answer, the code of a ResponseStatus; -2 for either one that a third host relays"/>
         <field name="callId" id="3" type="int64" description="Chosen by the caller"/>
         <field name="checksum" id="4" type="int64" description="CRC32C of the bytes that follow"/>
     </sbe:message>

@@ -2,12 +2,16 @@ package io.balsa.client;
 
 import io.balsa.client.hosts.BalancePlan;
 import io.balsa.client.hosts.BalanceStep;
+import io.balsa.client.hosts.Faults;
 import io.balsa.client.hosts.GroupWeights;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.Leftovers;
+import io.balsa.client.hosts.Targets;
 import io.balsa.client.hosts.Tolerance;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,7 +44,7 @@ final class BalanceRun {
     private final AtomicInteger groupsLeft = new AtomicInteger();
     private final Queue<String> problems = new ConcurrentLinkedQueue<>();
     private final Set<Integer> failedGroups = ConcurrentHashMap.newKeySet();
-    private final Leftovers leftovers = new Leftovers();
+    private final Targets targets = new Targets();
 
     private volatile @Nullable RuntimeException fatal;
     private long toldNs = System.nanoTime() - TELL_NS;
@@ -58,40 +62,45 @@ final class BalanceRun {
     void run(final Set<Integer> leaving, final boolean spreads) {
         // Measured only once. A changing load would keep the run from ending.
         final GroupWeights weights = GroupWeights.measure(() -> calls.survey(0, Integer.MAX_VALUE));
-        int leastWork = Integer.MAX_VALUE;
+        // A plan without an avoided host may have less work. So each set of them has its own measure of progress.
+        final Map<Set<Integer>, Integer> leastWork = new HashMap<>();
         int mostParts = 0;
         int fruitlessRounds = 0;
         long progressNs = 0;
         while (true) {
             final HostSurvey survey = calls.survey(0, Integer.MAX_VALUE);
-            final List<BalanceStep> deletions = leftovers.find(survey, groupId -> false);
-            deletions.forEach(step -> tryStep(survey, step));
-            if (!deletions.isEmpty()) {
+            if (Leftovers.find(survey).stream()
+                            .filter(step -> tryStep(survey, step))
+                            .count()
+                    > 0) {
                 continue;
             }
-            final BalancePlan plan = new BalancePlan(survey, leaving, spreads, weights, Tolerance.NARROW);
+            final Targets.Failures failures = targets.onSurvey(survey.groups().keySet());
+            final BalancePlan plan = new BalancePlan(
+                    survey,
+                    leaving,
+                    spreads,
+                    weights,
+                    Tolerance.NARROW,
+                    new Faults(survey, failures, Set.of(), Long.MAX_VALUE));
             final List<List<BalanceStep>> groups = plan.steps();
             final int work = groups.stream().mapToInt(List::size).sum()
                     + PROBLEM_STEPS * plan.problems().size();
-            if (work == 0) {
-                leaving.stream()
-                        .filter(id -> !survey.hosts().containsKey(id))
-                        .forEach(
-                                id -> progress.accept(
-                                        "warning: host " + id
-                                                + " does not answer; check the id, and keep its disk if a group may be only on silent hosts"));
+            if (work == 0 && (!spreads || failures.avoided().isEmpty())) {
+                leaving.forEach(id -> warnOfRemains(id, survey.hosts().get(id)));
                 progress.accept("done: " + moved());
                 return;
             }
             // Steps that succeed are no proof of progress, because something else may undo them. New groups and hosts
             // bring new work.
             final int parts = survey.groups().size() + survey.hosts().size();
-            if (work < leastWork || parts > mostParts) {
-                leastWork = work;
+            if (work < leastWork.getOrDefault(failures.avoided().keySet(), Integer.MAX_VALUE) || parts > mostParts) {
+                leastWork.put(failures.avoided().keySet(), work);
                 mostParts = Math.max(parts, mostParts);
                 fruitlessRounds = 0;
                 progressNs = System.nanoTime();
             }
+            problems.addAll(failures.messages());
             problems.addAll(plan.problems());
             groupsLeft.set(groups.size() + plan.problems().size());
             if (fruitlessRounds++ >= LEAST_FRUITLESS_ROUNDS && System.nanoTime() - progressNs >= patienceNs) {
@@ -108,6 +117,18 @@ final class BalanceRun {
                             .limit(ROUND_GROUPS)
                             .collect(Collectors.toCollection(ConcurrentLinkedQueue::new)));
             HostCalls.pause();
+        }
+    }
+
+    private void warnOfRemains(final int hostId, final @Nullable HostStatus host) {
+        if (host == null) {
+            progress.accept("warning: host " + hostId
+                    + " does not answer; check the id, and keep its disk if a group may be only on silent hosts");
+        } else if (!host.replicas().isEmpty()) {
+            progress.accept(
+                    "warning: host " + hostId + " is no member any more, but cannot delete its replicas now: replicas="
+                            + host.replicas().size()
+                            + "; its disk or a state machine hangs, or they belong to replaced groups");
         }
     }
 
@@ -138,7 +159,13 @@ final class BalanceRun {
     private void work(final HostSurvey survey, final Queue<List<BalanceStep>> groups) {
         try {
             for (List<BalanceStep> steps = groups.poll(); steps != null; steps = groups.poll()) {
-                if (steps.stream().allMatch(step -> tryStep(survey, step))) {
+                if (!targets.tryBegin(steps)) {
+                    // The next round has this group again.
+                    continue;
+                }
+                final boolean isDone = steps.stream().allMatch(step -> tryStep(survey, step));
+                targets.onEnd(steps);
+                if (isDone) {
                     groupsLeft.decrementAndGet();
                 } else if (problems.size() > Math.max(NAMED_PROBLEMS, parallelGroups)) {
                     // The survey is probably outdated. If a host has died, each further step would wait for its
@@ -154,7 +181,6 @@ final class BalanceRun {
 
     private boolean tryStep(final HostSurvey survey, final BalanceStep step) {
         final int groupId = step.call().groupId();
-        leftovers.onStep(survey, step);
         try {
             calls.change(survey, step.hostId(), step.call());
         } catch (final RequestRejectedException e) {
@@ -162,8 +188,10 @@ final class BalanceRun {
         } catch (final ClientException e) {
             problems.add(step + ": " + e.getMessage());
             failedGroups.add(groupId);
+            targets.onStep(step, step + ": " + e.getMessage());
             return false;
         }
+        targets.onStep(step, null);
         if (step.isMove()) {
             (step.call().operation() == HostCall.Operation.LEAD ? movedLeaders : movedReplicas).incrementAndGet();
         }

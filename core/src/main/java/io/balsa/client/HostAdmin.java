@@ -2,6 +2,7 @@ package io.balsa.client;
 
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostCall.Operation;
+import io.balsa.client.hosts.Standing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -120,15 +120,10 @@ public final class HostAdmin {
     }
 
     private static void forAll(final List<Integer> hostIds, final IntConsumer action) {
-        try {
-            CompletableFuture.allOf(hostIds.stream()
-                            .map(id -> CompletableFuture.runAsync(
-                                    () -> action.accept(id), task -> new Thread(task, "balsa-admin").start()))
-                            .toArray(CompletableFuture<?>[]::new))
-                    .join();
-        } catch (final CompletionException e) {
-            throw e.getCause() instanceof ClientException cause ? cause : e;
-        }
+        HostCalls.await(CompletableFuture.allOf(hostIds.stream()
+                .map(id -> CompletableFuture.runAsync(
+                        () -> action.accept(id), task -> new Thread(task, "balsa-admin").start()))
+                .toArray(CompletableFuture<?>[]::new)));
     }
 
     /** A host that lacks a group with committed entries must join it, because the host may have lost its disk. */
@@ -157,8 +152,8 @@ public final class HostAdmin {
     /**
      * Deletes the replicas of groups with consecutive ids, and their data. This does not change the members of a group.
      *
-     * @param hostIds the hosts that delete their replicas; none for all hosts. All voters must answer then. The groups never come
-     *     back, and a silent host deletes its replicas when it returns
+     * @param hostIds the hosts that delete their replicas; none for all hosts. All voters must answer then, and all
+     *     hosts if a group is not found. The groups never come back, and a silent host deletes its replicas when it returns
      * @return number of deleted replicas
      */
     public int remove(final int firstGroupId, final int count, final int... hostIds) {
@@ -171,6 +166,10 @@ public final class HostAdmin {
                 survey.groups()
                         .values()
                         .forEach(replicas -> chosen.addAll(replicas.get(0).voters()));
+                if (!survey.silentHosts().isEmpty()) {
+                    IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
+                            .forEach(id -> checkNotHidden(calls, survey, id));
+                }
             }
             chosen.forEach(hostId -> HostCalls.addressOf(survey, hostId));
             final List<HostCall> dissolutions = hostIds.length == 0 ? dissolutions(survey) : List.of();
@@ -191,6 +190,36 @@ public final class HostAdmin {
                 }
             }
             return removed;
+        }
+    }
+
+    /** Fails unless the hosts that answer show where a group is, or that it was removed. It may have moved to the silent ones. */
+    private static void checkNotHidden(final HostCalls calls, final HostSurvey survey, final int groupId) {
+        final List<ReplicaReport> replicas = survey.groups().getOrDefault(groupId, List.of());
+        final boolean isFound = !replicas.isEmpty()
+                && (replicas.get(0).isLeader()
+                        || replicas.stream()
+                                .map(ReplicaReport::hostId)
+                                .toList()
+                                .containsAll(replicas.get(0).voters()));
+        if (!isFound
+                && survey.hosts().keySet().stream().noneMatch(hostId -> hasDissolved(calls, survey, hostId, groupId))) {
+            throw new ClientException("the group may be on hosts that do not answer, so nothing was removed: groupId="
+                    + groupId + ", silent hosts=" + survey.silentHosts()
+                    + "; start them, or name the hosts whose replicas to remove");
+        }
+    }
+
+    private static boolean hasDissolved(
+            final HostCalls calls, final HostSurvey survey, final int hostId, final int groupId) {
+        try {
+            return Standing.decode(calls.change(survey, hostId, Standing.call(groupId)))
+                            .kind()
+                    == Standing.Kind.DISSOLVED;
+        } catch (final RequestRejectedException e) {
+            throw e;
+        } catch (final ClientException olderRelease) {
+            return false;
         }
     }
 

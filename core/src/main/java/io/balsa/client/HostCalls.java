@@ -16,6 +16,8 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -88,11 +90,7 @@ public final class HostCalls implements AutoCloseable {
         long nextId = firstId;
         HostStatus page;
         do {
-            final HostCall call = HostCall.of(
-                    HostCall.Operation.LIST,
-                    (int) nextId,
-                    (int) Math.min(HostCall.MAX_COUNT, lastId - nextId + 1),
-                    List.of());
+            final HostCall call = HostCall.list((int) nextId, (int) Math.min(HostCall.MAX_COUNT, lastId - nextId + 1));
             final boolean isShort = nextId == firstId && FIRST_ANSWER_TIMEOUT.compareTo(timeout) < 0;
             page = HostPage.decode(
                     address, bodyOf(address, probe.askHost(call.encode(), isShort ? FIRST_ANSWER_TIMEOUT : timeout)));
@@ -111,6 +109,31 @@ public final class HostCalls implements AutoCloseable {
      */
     byte[] change(final HostSurvey survey, final int hostId, final HostCall call) {
         return send(survey, hostId, call.encode(), () -> {});
+    }
+
+    /** Like {@link #change}, with a thread and a connection of its own. So the caller need not wait for it. */
+    CompletableFuture<byte[]> beginChange(final HostSurvey survey, final int hostId, final HostCall call) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try (HostCalls own = new HostCalls(config)) {
+                        own.clusterId = clusterId;
+                        return own.change(survey, hostId, call);
+                    }
+                },
+                task -> {
+                    final Thread thread = new Thread(task, "balsa-admin");
+                    thread.setDaemon(true);
+                    thread.start();
+                });
+    }
+
+    /** Waits for a future, and throws its {@link ClientException} without a wrapper. */
+    static void await(final CompletableFuture<?> future) {
+        try {
+            future.join();
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof ClientException cause ? cause : e;
+        }
     }
 
     /** Like {@link #change}, for an encoded call. Runs a task each time the host has not finished yet. */

@@ -88,9 +88,12 @@ public final class HostSurvey {
         missing.removeAll(ignoredHostIds);
         for (final ReplicaReport replica : replicas) {
             missing.remove(replica.hostId());
+            if (!replica.problem().isEmpty() && ignoredHostIds.contains(replica.hostId())) {
+                continue;
+            }
             if (replica.logOrigin() != first.logOrigin() && replica.logOrigin() != 0 && first.logOrigin() != 0) {
                 problems.add("host " + replica.hostId() + " has another group with this id");
-            } else if (!replica.problem().isEmpty() && !ignoredHostIds.contains(replica.hostId())) {
+            } else if (!replica.problem().isEmpty()) {
                 problems.add("host " + replica.hostId() + ": " + replica.problem());
             }
         }

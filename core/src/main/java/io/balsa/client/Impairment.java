@@ -24,7 +24,9 @@ public record Impairment(Cause cause, long durationMs) {
         /** This leader cannot commit, because the other members do not store its entries. */
         STUCK_COMMITS("the other members store no entries"),
         /** The state machine has thrown an exception, and the replica waits to learn whether the other members did, too. */
-        UNCONFIRMED_EXCEPTION("paused by an exception of the state machine");
+        UNCONFIRMED_EXCEPTION("paused by an exception of the state machine"),
+        /** A sync has taken longer than {@code sync.stall.ms}, and the disk has not been quick since then. */
+        STALLED_DISK("the disk does not answer");
 
         private final String text;
 

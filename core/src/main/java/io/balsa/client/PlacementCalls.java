@@ -3,11 +3,14 @@ package io.balsa.client;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.PlacementMarks;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The calls with which {@link HostAdmin} steers placement. Threading: the calls block. */
 final class PlacementCalls {
     private static final int JOINS_PER_LINE = 100;
+    private static final int LOOK_MS = 5;
+    private static final int LOOKS_AFTER_MAJORITY = 100;
 
     private final HostCalls calls;
     private final HostSurvey survey;
@@ -27,23 +30,42 @@ final class PlacementCalls {
             throw new ClientException("placement is off on all hosts that answer: hosts="
                     + survey.hosts().keySet() + "; to turn it on, set placement=1");
         }
-        mark(PlacementMarks.PAUSE, isPaused);
-        if (survey.silentHosts().size() >= survey.hosts().size()) {
+        if (2 * mark(PlacementMarks.PAUSE, isPaused)
+                <= placingIds.size() + survey.silentHosts().size()) {
             throw new ClientException("half of the hosts do not answer, and may not learn of this in time: "
                     + survey.silentHosts() + "; repeat it when they answer");
         }
     }
 
-    /** Sets or clears a mark on all hosts that answer and have placement. The acting host passes it on to the others. */
-    void mark(final int key, final boolean isSet) {
+    /**
+     * Sets or clears a mark on the hosts that answer and have placement, and returns how many have stored it. A majority of them is enough,
+     * because the acting host passes the mark on. So a full or stalled disk does not hold this up.
+     */
+    int mark(final int key, final boolean isSet) {
         PlacementMarks marks = PlacementMarks.NONE;
         for (final int hostId : placingIds) {
             marks = marks.merge(
                     PlacementMarks.decode(calls.change(survey, hostId, PlacementMarks.NONE.call(0))), any -> true);
         }
-        for (final int hostId : placingIds) {
-            calls.change(survey, hostId, marks.with(key, isSet).call(0));
+        final HostCall call = marks.with(key, isSet).call(0);
+        final List<CompletableFuture<byte[]>> writes = placingIds.stream()
+                .map(hostId -> calls.beginChange(survey, hostId, call))
+                .toList();
+        for (int looksLeft = LOOKS_AFTER_MAJORITY;
+                looksLeft > 0 && !writes.stream().allMatch(CompletableFuture::isDone); ) {
+            HostCalls.pause(LOOK_MS);
+            looksLeft -= 2 * storedCount(writes) > writes.size() ? 1 : 0;
         }
+        if (2 * storedCount(writes) <= writes.size()) {
+            writes.forEach(HostCalls::await);
+        }
+        return storedCount(writes);
+    }
+
+    private static int storedCount(final List<CompletableFuture<byte[]>> writes) {
+        return (int) writes.stream()
+                .filter(write -> write.isDone() && !write.isCompletedExceptionally())
+                .count();
     }
 
     /** Returns the number of replicas that it has started. */

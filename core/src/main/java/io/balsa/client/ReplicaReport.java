@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param queryCount queries that the replica has answered since its start. The growth of {@code commitIndex} counts the commands
  * @param commandVersion the active command version; -1 if the replica does not run, or its host runs an older release
  * @param newestCommandVersion the newest command version that the replica can apply, or -1 likewise
+ * @param heapBytes about the heap that its state takes; 0 for a state on disk, or if its host runs an older release
  */
 public record ReplicaReport(
         int groupId,
@@ -41,7 +42,48 @@ public record ReplicaReport(
         long sizeBytes,
         long queryCount,
         int commandVersion,
-        int newestCommandVersion) {
+        int newestCommandVersion,
+        long heapBytes) {
+    /** Creates a report without the heap. */
+    public ReplicaReport(
+            final int groupId,
+            final int hostId,
+            final int leaderId,
+            final long term,
+            final long commitIndex,
+            final long appliedIndex,
+            final long logOrigin,
+            final List<Integer> voters,
+            final List<Integer> learners,
+            final boolean isJoint,
+            final List<Integer> firstMembers,
+            final String problem,
+            final @Nullable Impairment impairment,
+            final long sizeBytes,
+            final long queryCount,
+            final int commandVersion,
+            final int newestCommandVersion) {
+        this(
+                groupId,
+                hostId,
+                leaderId,
+                term,
+                commitIndex,
+                appliedIndex,
+                logOrigin,
+                voters,
+                learners,
+                isJoint,
+                firstMembers,
+                problem,
+                impairment,
+                sizeBytes,
+                queryCount,
+                commandVersion,
+                newestCommandVersion,
+                0);
+    }
+
     /** Creates a report like that of an older release. */
     public ReplicaReport(
             final int groupId,

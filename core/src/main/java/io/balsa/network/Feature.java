@@ -50,7 +50,9 @@ public enum Feature {
     /** A follower keeps resting while it stores entries. */
     LASTING_RESTS(9, Absent.IGNORED),
     /** The short messages with which groups link, rest and report travel as rows of a list. */
-    MESSAGE_LISTS(9, Absent.IGNORED);
+    MESSAGE_LISTS(9, Absent.IGNORED),
+    /** A learner reports how far it has applied its log. An older one becomes a voter as soon as it has stored the log. */
+    APPLY_REPORTS(10, Absent.IGNORED);
 
     private enum Absent {
         AWAITED,

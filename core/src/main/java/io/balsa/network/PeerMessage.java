@@ -4,6 +4,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestEncoder;
+import io.balsa.codec.sbe.peer.AppliedDecoder;
 import io.balsa.codec.sbe.peer.DissolvedDecoder;
 import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
@@ -110,6 +111,7 @@ public final class PeerMessage {
             case InvitationDecoder.TEMPLATE_ID, DissolvedDecoder.TEMPLATE_ID, PlacementCallDecoder.TEMPLATE_ID ->
                 Feature.GROUP_NOTICES.sinceVersion();
             case MessageListDecoder.TEMPLATE_ID -> Feature.MESSAGE_LISTS.sinceVersion();
+            case AppliedDecoder.TEMPLATE_ID -> Feature.APPLY_REPORTS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };

@@ -36,6 +36,11 @@ public interface Environment extends AutoCloseable {
         return System.currentTimeMillis();
     }
 
+    /** Returns the state of the heap, from which a host derives whether another group fits. */
+    default HeapUse heap() {
+        return HeapUse.ofProcess();
+    }
+
     /** Returns 64 random bits, for identities and election timeouts. */
     long nextRandom();
 

@@ -13,7 +13,6 @@ import io.balsa.client.RawHostCalls;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.client.SnapshotRequest;
-import io.balsa.client.hosts.BalanceStep;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostCall.Operation;
 import io.balsa.client.hosts.Leftovers;
@@ -157,9 +156,7 @@ class HostAdminTest extends CountingHosts {
         RawHostCalls.send(config(), 2, lateJoin);
         assertThat(admin().survey().problemOf(7)).contains("another group with this id");
 
-        new Leftovers()
-                .find(admin().survey(), groupId -> false)
-                .forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
+        Leftovers.find(admin().survey()).forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
 
         assertThat(admin().survey().problemOf(7)).isEmpty();
     }
@@ -172,16 +169,12 @@ class HostAdminTest extends CountingHosts {
         add(1, 7);
         final HostSurvey before = admin().survey();
         final HostCall lateJoin = HostCall.join(before.groups().get(7).get(0));
-        final Leftovers leftovers = new Leftovers();
-        leftovers.onStep(before, new BalanceStep(2, lateJoin));
-        assertThat(leftovers.find(admin().survey(), groupId -> false)).isEmpty();
+        assertThat(Leftovers.find(admin().survey())).isEmpty();
         admin().remove(7, 1, 1);
-        assertThat(leftovers.find(admin().survey(), groupId -> false)).isEmpty();
+        assertThat(Leftovers.find(admin().survey())).isEmpty();
         RawHostCalls.send(config(), 2, lateJoin);
 
-        leftovers
-                .find(admin().survey(), groupId -> false)
-                .forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
+        Leftovers.find(admin().survey()).forEach(step -> RawHostCalls.send(config(), step.hostId(), step.call()));
 
         assertThat(admin().survey().groups()).isEmpty();
     }
@@ -192,10 +185,6 @@ class HostAdminTest extends CountingHosts {
         start(2, settings -> settings.adminUsers("*"));
         admin().create(7, 1, 1);
         add(1, 7);
-        final HostSurvey before = admin().survey();
-        final Leftovers leftovers = new Leftovers();
-        leftovers.onStep(
-                before, new BalanceStep(2, HostCall.join(before.groups().get(7).get(0))));
         admin().join(7, 2);
         TestHosts.await(
                 hosts.leader(7).changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2)));
@@ -205,11 +194,12 @@ class HostAdminTest extends CountingHosts {
         final HostStatus early = admin().survey().hosts().get(2);
         admin().drain(1, System.out::println);
         final HostStatus late = admin().survey().hosts().get(1);
-        final BalanceStep step = leftovers
-                .find(new HostSurvey(List.of(early, late), List.of()), groupId -> false)
-                .get(0);
+        assertThat(Leftovers.find(new HostSurvey(List.of(early, late), List.of())))
+                .isEmpty();
 
-        assertThatThrownBy(() -> RawHostCalls.send(config(), step.hostId(), step.call()))
+        // An older release concludes that the group was removed.
+        assertThatThrownBy(() -> RawHostCalls.send(
+                        config(), 2, new HostCall(Operation.DISCARD, 7, 1, 0, 0, Long.MAX_VALUE, List.of())))
                 .hasMessageContaining("may be in use");
         assertThat(add(2, 7)).isEqualTo(2);
     }

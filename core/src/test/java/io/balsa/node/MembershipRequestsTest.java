@@ -16,6 +16,7 @@ import io.balsa.consensus.membership.MembershipChanger;
 import io.balsa.log.LogStore;
 import io.balsa.log.state.ReplicaState;
 import io.balsa.node.replica.members.MembershipRequests;
+import io.balsa.node.replica.members.PeerFacts;
 import io.balsa.node.replica.members.WitnessRule;
 import io.balsa.node.replica.peers.DirectPeers;
 import io.balsa.node.replica.peers.Features;
@@ -57,7 +58,12 @@ class MembershipRequestsTest {
         final PeerReports reports = new PeerReports(
                 config, leader, indexes, new Zones(config, leader), 0, doingNothing(Schedule.class), peers);
         final WitnessRule rule = new WitnessRule(config, leader, new Features(1, leader.status(), reports, peers));
-        return new MembershipRequests(config, leader, doingNothing(LogStore.class), connected, nodeId -> false, rule);
+        return new MembershipRequests(
+                config,
+                leader,
+                doingNothing(LogStore.class),
+                new PeerFacts(connected, nodeId -> false, nodeId -> Long.MAX_VALUE),
+                rule);
     }
 
     private static <T> T doingNothing(final Class<T> type) {

@@ -17,18 +17,24 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.collections.Int2IntCounterMap;
 
 /**
  * Decides where replicas and leaders belong. The plan depends only on surveys, so an interrupted run needs no record of its own.
  *
- * <p>The aims, most important first: no member on a host that leaves; the voters of a group in different zones; equal {@linkplain HostShares
- * shares} of the voters; equal shares of the leaders. Each change improves one aim and harms no earlier one, so the search ends. The number of
- * voters of a group never changes.
+ * <p>The aims, most important first: no member on a host that leaves, and no {@linkplain Faults lost} voter; the voters of a group in different
+ * zones, and not on both sides of a cut link; equal {@linkplain HostShares shares} of the voters; equal shares of the leaders. Each change
+ * improves one aim and harms no earlier one, so the search ends. The number of voters of a group never changes.
  *
- * <p>An {@linkplain Impairment impaired} replica gets no leadership, and gives its own to a fit voter. A host with a full disk gets nothing.
+ * <p>An {@linkplain Impairment impaired} replica gets no leadership, and gives its own to a fit voter. A host gets only the groups
+ * for which it has {@link Room}.
  */
 public final class BalancePlan {
+    private static final int NAMED_HOSTS = 3;
+
     private final HostSurvey survey;
     private final Set<Integer> leaving;
     /** The hosts that can take replicas. */
@@ -39,26 +45,32 @@ public final class BalancePlan {
     private final HostShares voterShares = new HostShares();
     private final HostShares leaderShares = new HostShares();
     private final Tolerance tolerance;
+    private final Faults faults;
+    private final Room room;
     private final List<Placement> groups = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private final Set<Integer> withoutTarget = new TreeSet<>();
 
     /** Makes a plan in which all groups weigh the same. */
     public BalancePlan(final HostSurvey survey, final Set<Integer> leaving, final boolean spreads) {
-        this(survey, leaving, spreads, new GroupWeights(), Tolerance.NARROW);
+        this(survey, leaving, spreads, new GroupWeights(), Tolerance.NARROW, Faults.NONE);
     }
 
     /**
      * Makes a plan.
      *
      * @param leaving the hosts to empty
-     * @param spreads false to change only the groups on those hosts
+     * @param spreads false to change only the groups on those hosts, and those with a lost voter
      */
     public BalancePlan(
             final HostSurvey survey,
             final Set<Integer> leaving,
             final boolean spreads,
             final GroupWeights weights,
-            final Tolerance tolerance) {
+            final Tolerance tolerance,
+            final Faults faults) {
+        this.faults = faults;
+        room = new Room(survey);
         this.tolerance = tolerance;
         this.survey = survey;
         this.leaving = leaving;
@@ -68,7 +80,7 @@ public final class BalancePlan {
         staying = survey.hosts().values().stream()
                 .filter(HostStatus::takesGroups)
                 .map(HostStatus::hostId)
-                .filter(id -> !leaving.contains(id) && !full.contains(id))
+                .filter(id -> !leaving.contains(id) && !full.contains(id) && !faults.avoids(id))
                 .mapToInt(id -> id)
                 .toArray();
         survey.hosts().values().forEach(host -> zones.addAndGet(host.hostId(), host.zone()));
@@ -106,18 +118,40 @@ public final class BalancePlan {
         return problems;
     }
 
+    /** Returns the number of groups with a voter that must go, but that no host can take. */
+    public int groupsWithoutTarget() {
+        return withoutTarget.size();
+    }
+
     private void add(final Placement group, final boolean spreads) {
         final ReplicaReport first = group.now;
         first.voters().forEach(id -> voterShares.add(id, group.weight, 1));
         leaderShares.add(first.leaderId(), group.leadWeight, 1);
-        if (spreads || leaving.stream().anyMatch(id -> first.hasMember(id) || isOn(id, group.replicas))) {
-            final String problem = survey.problemOf(first.groupId(), leaving);
+        if (spreads
+                || first.voters().stream().anyMatch(id -> mustGo(group, id))
+                || leaving.stream().anyMatch(id -> first.hasMember(id) || isOn(id, group.replicas))) {
+            // Only working voters need to wait for the others. A repair helps even while another voter is down.
+            final boolean isRepair =
+                    !spreads && first.voters().stream().anyMatch(id -> mustGo(group, id) && !works(group, id));
+            final Set<Integer> ignored = Stream.concat(
+                            first.voters().stream(), group.replicas.stream().map(ReplicaReport::hostId))
+                    .filter(id -> isRepair || !first.voters().contains(id) || mustGo(group, id))
+                    .collect(Collectors.toSet());
+            final String problem = survey.problemOf(first.groupId(), ignored);
             if (problem.isEmpty()) {
                 groups.add(group);
             } else {
                 problems.add("group " + first.groupId() + ": " + problem);
             }
         }
+    }
+
+    private boolean mustGo(final Placement group, final int voterId) {
+        return leaving.contains(voterId) || group.has(voterId, replica -> faults.isLost(replica, group.now));
+    }
+
+    private static boolean works(final Placement group, final int hostId) {
+        return group.has(hostId, replica -> replica.problem().isEmpty() && replica.impairment() == null);
     }
 
     private static boolean hasFullDisk(final ReplicaReport replica) {
@@ -130,15 +164,43 @@ public final class BalancePlan {
     }
 
     private void evacuate(final Placement group) {
-        for (final int fromId : group.now.voters()) {
-            if (leaving.contains(fromId) && !moveVoter(group, fromId, toId -> true)) {
-                problems.add("group " + group.now.groupId() + ": no other host can take the voter of host " + fromId
-                        + "; add a host"
-                        + (staying.length + leaving.size() < survey.hosts().size() || !full.isEmpty()
-                                ? ", make room on a full one, or readmit a drained one"
-                                : ""));
+        // If there is room for only some of them, those that do not work get it.
+        for (final int fromId : group.now.voters().stream()
+                .sorted(Comparator.comparing(id -> works(group, id)))
+                .toList()) {
+            if (mustGo(group, fromId) && !moveVoter(group, fromId, toId -> true)) {
+                problems.add(
+                        withoutTarget.size(),
+                        "group " + group.now.groupId() + ": no other host can take the voter of host " + fromId
+                                + lacks(group));
+                withoutTarget.add(group.now.groupId());
             }
         }
+    }
+
+    private String lacks(final Placement group) {
+        final List<String> lacks = Arrays.stream(staying)
+                .filter(id -> canTake(group, id))
+                .limit(NAMED_HOSTS)
+                .mapToObj(id -> "host " + id + " lacks " + room.lack(group.replicas, id))
+                .toList();
+        if (!lacks.isEmpty()) {
+            return ", because " + String.join(" and ", lacks) + ": sizeBytes=" + group.now.sizeBytes()
+                    + "; make room, or add a host";
+        }
+        final boolean hasOthers =
+                survey.hosts().keySet().stream().anyMatch(id -> !leaving.contains(id) && !group.voters.contains(id));
+        return "; add a host" + (hasOthers ? ", mend or make room on another one, or readmit a drained one" : "");
+    }
+
+    /** A host cannot take a group while it keeps a replica of it that the plan cannot delete, or that it has just given up. */
+    private boolean canTake(final Placement group, final int hostId) {
+        return !group.voters.contains(hostId)
+                && !group.has(
+                        hostId,
+                        replica -> Faults.hangs(replica)
+                                || Leftovers.isOfOtherLog(replica, group.now)
+                                || (group.now.voters().contains(hostId) && mustGo(group, hostId)));
     }
 
     /** First takes only from hosts above the average. Otherwise a host could give away what it must later get back. */
@@ -173,7 +235,9 @@ public final class BalancePlan {
     /** Moves a voter to the best of the acceptable hosts. Returns false if there is none. */
     private boolean moveVoter(final Placement group, final int fromId, final IntPredicate isAcceptable) {
         final Optional<Integer> best = Arrays.stream(staying)
-                .filter(id -> isAcceptable.test(id) && !group.voters.contains(id))
+                .filter(id -> isAcceptable.test(id)
+                        && canTake(group, id)
+                        && room.lack(group.replicas, id).isEmpty())
                 .boxed()
                 .min(Comparator.<Integer>comparingInt(id -> neighbours(group, fromId, id))
                         .thenComparing(id -> !group.now.hasMember(id))
@@ -181,16 +245,20 @@ public final class BalancePlan {
         best.ifPresent(toId -> {
             group.voters.set(group.voters.indexOf(fromId), toId);
             voterShares.move(group.weight, fromId, toId);
+            room.add(group.replicas, fromId, -1);
+            room.add(group.replicas, toId, 1);
         });
         return best.isPresent();
     }
 
-    /** Returns how many voters that stay, other than {@code exceptId}, are in the zone of a host. */
+    /** Returns how many voters that stay, other than {@code exceptId}, are in the zone of a host, or cut off from it. */
     private int neighbours(final Placement group, final int exceptId, final int hostId) {
         final int zone = zones.get(hostId);
         int count = 0;
         for (final int id : group.voters) {
-            count += zone != 0 && id != exceptId && zones.get(id) == zone && !leaving.contains(id) ? 1 : 0;
+            if (id != exceptId && !leaving.contains(id)) {
+                count += (zone != 0 && zones.get(id) == zone ? 1 : 0) + (faults.isCut(id, hostId) ? 1 : 0);
+            }
         }
         return count;
     }
@@ -215,14 +283,14 @@ public final class BalancePlan {
 
     /** Returns 0 for a host that should lead a group, 1 for one that cannot serve it, and 2 for one that leaves. */
     private int unfitness(final Placement group, final int hostId) {
-        if (leaving.contains(hostId)) {
+        if (leaving.contains(hostId) || (group.now.voters().contains(hostId) && mustGo(group, hostId))) {
             return 2;
         }
         // A replica that is no voter yet catches up before its move ends.
-        final boolean isImpaired = group.now.voters().contains(hostId)
-                && group.replicas.stream()
-                        .anyMatch(replica -> replica.hostId() == hostId && replica.impairment() != null);
-        return isImpaired || full.contains(hostId) ? 1 : 0;
+        final boolean isImpaired = group.now.voters().contains(hostId) && !works(group, hostId);
+        return isImpaired || full.contains(hostId) || group.voters.stream().anyMatch(id -> faults.isCut(id, hostId))
+                ? 1
+                : 0;
     }
 
     private void lead(final Placement group, final int toId) {
@@ -241,28 +309,31 @@ public final class BalancePlan {
                 .toList()
                 .iterator();
         int leaderId = group.now.hostId();
-        for (final int id : group.now.learners()) {
-            if (leaving.contains(id)
-                    || (survey.hosts().containsKey(id) && !isOn(id, group.replicas) && !group.voters.contains(id))) {
-                steps.add(BalanceStep.replace(groupId, leaderId, voters, id, 0));
-            }
-        }
-        // Dead voters go first, because the group needs the others. The leader goes last, because it then has a
+        group.now.learners().stream()
+                .filter(id -> isSpareLearner(group, id))
+                .forEach(id -> steps.add(BalanceStep.replace(groupId, group.now.hostId(), voters, id, 0)));
+        // Voters that do not work go first, because the group needs the others. The leader goes last, because it then
+        // has a
         // successor that stays.
-        final Comparator<Integer> order = Comparator.<Integer, Boolean>comparing(id -> isOn(id, group.replicas))
+        final Comparator<Integer> order = Comparator.<Integer, Boolean>comparing(id -> works(group, id))
                 .thenComparing(id -> id == group.now.hostId());
         for (final int fromId : voters.stream()
                 .filter(id -> !group.voters.contains(id))
                 .sorted(order)
                 .toList()) {
             final int toId = targets.next();
-            final List<Integer> successors =
-                    group.voters.stream().filter(voters::contains).toList();
-            if (fromId == leaderId && !successors.isEmpty()) {
+            final int oldId = leaderId;
+            final List<Integer> successors = group.voters.stream()
+                    .filter(id -> voters.contains(id) && !faults.isCut(id, oldId) && !faults.isCut(id, toId))
+                    .toList();
+            if ((fromId == oldId || faults.isCut(oldId, toId)) && !successors.isEmpty()) {
                 leaderId = successors.contains(group.leaderId) ? group.leaderId : idlest(group, successors);
-                steps.add(BalanceStep.lead(groupId, fromId, leaderId));
+                steps.add(BalanceStep.lead(groupId, oldId, leaderId));
             }
-            if (!isOn(toId, group.replicas)) {
+            if (group.hasStopped(toId)) {
+                steps.add(BalanceStep.discard(group.now, toId, group.now.appliedIndex()));
+            }
+            if (!isOn(toId, group.replicas) || group.hasStopped(toId)) {
                 steps.add(new BalanceStep(toId, HostCall.join(group.now)));
             }
             steps.add(BalanceStep.replace(groupId, leaderId, voters, fromId, toId));
@@ -273,10 +344,19 @@ public final class BalancePlan {
             steps.add(BalanceStep.lead(groupId, leaderId, group.leaderId));
         }
         group.replicas.stream()
+                .filter(replica -> !Faults.hangs(replica) && !Leftovers.isOfOtherLog(replica, group.now))
                 .map(ReplicaReport::hostId)
                 .filter(id -> !group.now.hasMember(id) && !voters.contains(id))
-                .forEach(id -> steps.add(BalanceStep.discard(groupId, id, group.now.appliedIndex())));
+                .forEach(id -> steps.add(BalanceStep.discard(group.now, id, group.now.appliedIndex())));
         return steps;
+    }
+
+    /** A stopped learner goes only if a move has left it, or needs its place. An operator's learner may run again after a restart. */
+    private boolean isSpareLearner(final Placement group, final int hostId) {
+        final boolean isTarget = group.voters.contains(hostId);
+        return leaving.contains(hostId)
+                || (survey.hosts().containsKey(hostId) && !isOn(hostId, group.replicas) && !isTarget)
+                || (group.hasStopped(hostId) && (isTarget || faults.hasFailed(group.now.groupId(), hostId)));
     }
 
     /** A group as its leader reports it, and its planned voters and leader. */
@@ -297,6 +377,15 @@ public final class BalancePlan {
             now = replicas.get(0);
             voters = new ArrayList<>(now.voters());
             leaderId = now.hostId();
+        }
+
+        boolean has(final int hostId, final Predicate<ReplicaReport> condition) {
+            return replicas.stream().anyMatch(replica -> replica.hostId() == hostId && condition.test(replica));
+        }
+
+        /** A replica that only starts has a problem too, but no impairment. */
+        boolean hasStopped(final int hostId) {
+            return has(hostId, replica -> !replica.problem().isEmpty() && replica.impairment() != null);
         }
     }
 }

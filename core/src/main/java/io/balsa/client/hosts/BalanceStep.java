@@ -1,5 +1,6 @@
 package io.balsa.client.hosts;
 
+import io.balsa.client.ReplicaReport;
 import java.util.Collection;
 import java.util.List;
 
@@ -16,9 +17,19 @@ public record BalanceStep(int hostId, HostCall call) {
                 leaderId, new HostCall(HostCall.Operation.REPLACE, groupId, 1, fromId, toId, 0, List.copyOf(voters)));
     }
 
-    /** @param index the host keeps its replica if that has later entries */
-    static BalanceStep discard(final int groupId, final int hostId, final long index) {
-        return new BalanceStep(hostId, new HostCall(HostCall.Operation.DISCARD, groupId, 1, 0, 0, index, List.of()));
+    /** @param first the best informed replica of the group */
+    static BalanceStep discard(final ReplicaReport first, final int hostId, final long index) {
+        return new BalanceStep(
+                hostId, new HostCall(HostCall.Operation.DISCARD, first.groupId(), 1, 0, 0, index, first.voters()));
+    }
+
+    /** Returns the host that gets a replica or a voter by this step, 0 for none. */
+    public int targetId() {
+        return switch (call.operation()) {
+            case JOIN -> hostId;
+            case REPLACE -> call.toId();
+            default -> 0;
+        };
     }
 
     /** Returns whether the step moves a leader or a voter, instead of preparing that or cleaning up. */

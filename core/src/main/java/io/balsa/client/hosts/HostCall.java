@@ -40,14 +40,19 @@ public record HostCall(
         JOIN,
         /** Deletes replicas. With {@code origins}, it dissolves their groups: no host may have them again. */
         REMOVE,
-        /** Deletes a replica that was no member at {@code index}, unless it has got later entries. */
+        /**
+         * Deletes a replica if its host finds a proof that the group does not need it. The host also asks {@code memberIds}. Older releases
+         * trust the caller that the replica was no member at {@code index}.
+         */
         DISCARD,
         /** Transfers leadership to {@code toId}. */
         LEAD,
         /** Removes {@code fromId}, and makes {@code toId} a voter unless that is 0. Fails unless the voters are {@code memberIds}. */
         REPLACE,
         /** Exchanges {@link PlacementMarks}, which take the place of {@code origins}. From a host, it is also a claim for {@code index} ms. */
-        MARK
+        MARK,
+        /** Reports the {@link Standing} of the host in one group. */
+        STANDING
     }
 
     public HostCall(
@@ -59,6 +64,16 @@ public record HostCall(
             final long index,
             final List<Integer> memberIds) {
         this(operation, groupId, count, fromId, toId, index, memberIds, List.of());
+    }
+
+    /** Returns the call that lists a host with all details. */
+    public static HostCall list(final int firstGroupId, final int count) {
+        return new HostCall(Operation.LIST, firstGroupId, count, 0, 1, 0, List.of());
+    }
+
+    /** Returns false for the {@code LIST} of an older release, which would take the details of a {@link HostPage} for other fields. */
+    public boolean wantsDetails() {
+        return toId != 0;
     }
 
     /** Returns the call that joins the group of a replica. */

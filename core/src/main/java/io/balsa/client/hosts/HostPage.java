@@ -9,7 +9,10 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +20,12 @@ import org.jspecify.annotations.Nullable;
  * gain fields. A list of ids has its size in one byte, and a text has its length in two.
  *
  * <pre>
- *   host     | length 2 | hostId 4 | zone 4 | uptimeMs 8 | cpuNs 8 | takes groups 1 |
- *            | acting hostId 4 | activity |      only with placement
+ *   host     | length 2 | hostId 4 | zone 4 | uptimeMs 8 | cpuNs 8 | flags 1 |
+ *            | spare disk 8 | spare heap 8 |                               only with the flag DETAILS
+ *            | acting hostId 4 | activity |                                only with placement
+ *            | number of missed hosts 1 | hostId 4 | missedMs 8 | ...      only with both, and a majority
  *   replica  | length 2 | groupId 4 | leaderId 4 | term 8 | commit 8 | applied 8 | origin 8 | voters | learners | joint 1 | first | problem |
- *            | cause 1, -1 for none | durationMs 8 | size 8 | queries 8 | command version 4 | newest command version 4 |
+ *            | cause 1, -1 for none | durationMs 8 | size 8 | queries 8 | command version 4 | newest command version 4 | heap 8 |
  * </pre>
  */
 public final class HostPage {
@@ -29,20 +34,39 @@ public final class HostPage {
     /** More than the longest record: three lists of 64 ids, and three bytes for each character. */
     private static final int MAX_RECORD_BYTES = 2048;
 
+    /** With more, the record of a host could be too long. */
+    private static final int MAX_MISSED_HOSTS = 64;
+
+    private static final int TAKES_GROUPS = 1;
+    private static final int DETAILS = 2;
+
     private HostPage() {}
 
-    /** Writes as many replicas as fit. The limit must be at least 4096 bytes. */
-    public static byte[] encode(final HostStatus host, final int maxBytes) {
+    /**
+     * Writes as many replicas as fit. The limit must be at least 4096 bytes.
+     *
+     * @param hasDetails see {@link HostCall#wantsDetails}
+     */
+    public static byte[] encode(final HostStatus host, final int maxBytes, final boolean hasDetails) {
         final ByteBuffer out = ByteBuffer.allocate(maxBytes).order(ByteOrder.LITTLE_ENDIAN);
         out.putShort((short) 0)
                 .putInt(host.hostId())
                 .putInt(host.zone())
                 .putLong(host.uptimeMs())
                 .putLong(host.cpuNs())
-                .put((byte) (host.takesGroups() ? 1 : 0));
+                .put((byte) ((host.takesGroups() ? TAKES_GROUPS : 0) | (hasDetails ? DETAILS : 0)));
+        if (hasDetails) {
+            out.putLong(host.spareDiskBytes()).putLong(host.spareHeapBytes());
+        }
         final PlacementReport placement = host.placement();
         if (placement != null) {
             putText(out.putInt(placement.actingHostId()), placement.activity());
+            final Map<Integer, Long> missedMs = placement.missedMs();
+            if (hasDetails && missedMs != null) {
+                out.put((byte) Math.min(MAX_MISSED_HOSTS, missedMs.size()));
+                missedMs.entrySet().stream().limit(MAX_MISSED_HOSTS).forEach(each -> out.putInt(each.getKey())
+                        .putLong(each.getValue()));
+            }
         }
         out.putShort(0, (short) out.position());
         for (int i = 0; i < host.replicas().size() && out.remaining() >= MAX_RECORD_BYTES; i++) {
@@ -62,7 +86,9 @@ public final class HostPage {
             out.put((byte) (impairment == null ? -1 : impairment.cause().ordinal()))
                     .putLong(impairment == null ? 0 : impairment.durationMs());
             out.putLong(replica.sizeBytes()).putLong(replica.queryCount());
-            out.putInt(replica.commandVersion()).putInt(replica.newestCommandVersion());
+            out.putInt(replica.commandVersion())
+                    .putInt(replica.newestCommandVersion())
+                    .putLong(replica.heapBytes());
             out.putShort(start, (short) (out.position() - start));
         }
         return Arrays.copyOf(out.array(), out.position());
@@ -93,17 +119,39 @@ public final class HostPage {
                     in.hasRemaining() ? in.getLong() : 0,
                     in.hasRemaining() ? in.getLong() : 0,
                     in.hasRemaining() ? in.getInt() : -1,
-                    in.hasRemaining() ? in.getInt() : -1));
+                    in.hasRemaining() ? in.getInt() : -1,
+                    in.hasRemaining() ? in.getLong() : 0));
         }
+        final int zone = host.getInt();
+        final long uptimeMs = host.getLong();
+        final long cpuNs = host.getLong();
+        final int flags = host.hasRemaining() ? host.get() : TAKES_GROUPS;
+        final long diskBytes = (flags & DETAILS) == 0 ? Long.MAX_VALUE : host.getLong();
+        final long heapBytes = (flags & DETAILS) == 0 ? Long.MAX_VALUE : host.getLong();
+        final PlacementReport placement =
+                host.hasRemaining() ? new PlacementReport(host.getInt(), getText(host), getMissed(host)) : null;
         return new HostStatus(
                 hostId,
                 address,
-                host.getInt(),
-                host.getLong(),
-                host.getLong(),
+                zone,
+                uptimeMs,
+                cpuNs,
                 replicas,
-                !host.hasRemaining() || host.get() != 0,
-                host.hasRemaining() ? new PlacementReport(host.getInt(), getText(host)) : null);
+                (flags & TAKES_GROUPS) != 0,
+                placement,
+                diskBytes,
+                heapBytes);
+    }
+
+    private static @Nullable Map<Integer, Long> getMissed(final ByteBuffer in) {
+        if (!in.hasRemaining()) {
+            return null;
+        }
+        final Map<Integer, Long> missedMs = new TreeMap<>();
+        for (int left = in.get(); left > 0; left--) {
+            missedMs.put(in.getInt(), in.getLong());
+        }
+        return Collections.unmodifiableMap(missedMs);
     }
 
     private static ByteBuffer nextRecord(final ByteBuffer page) {

@@ -28,6 +28,7 @@ final class DiskWork {
     private final LoopStorage storage;
     private final LoopStorage.Listener listener;
     private final LogSyncAgent sync;
+    private final DiskStall stall;
     private final Agent otherWork;
     private final long syncStallNs;
     private final boolean worksInline;
@@ -42,7 +43,9 @@ final class DiskWork {
             final NanoClock clock,
             final Replicas replicas,
             final LoopStorage storage,
+            final DiskStall stall,
             final Agent otherWork) {
+        this.stall = stall;
         nodeId = config.nodeId();
         this.clock = clock;
         this.replicas = replicas;
@@ -90,16 +93,14 @@ final class DiskWork {
 
     void tick(final long nowNs) {
         storage.tick(nowNs);
-        final long syncStartNs = sync.syncStartNs();
         final boolean hadRoom = !isOutOfRoom;
         isOutOfRoom = storage.isOutOfRoom();
+        final long waitedNs = stall.tick(nowNs, isOutOfRoom);
         if (isOutOfRoom && hadRoom) {
             outOfRoomSinceNs = nowNs;
             NodeEvents.diskFull(nodeId, storage.files().whyNoRoom() + "; until then, it cannot store votes either");
-        } else if (isOutOfRoom) {
-            checkSyncTime(nowNs - outOfRoomSinceNs);
-        } else if (syncStartNs != 0) {
-            checkSyncTime(nowNs - syncStartNs);
+        } else {
+            checkSyncTime(isOutOfRoom ? nowNs - outOfRoomSinceNs : waitedNs);
         }
     }
 

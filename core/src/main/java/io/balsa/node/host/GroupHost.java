@@ -12,6 +12,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.NodeEvents;
+import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
@@ -82,10 +83,16 @@ public final class GroupHost {
             openPorts();
             final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));
             restores = resources.add(new RestoreDesk(host, groups.restores()));
-            desk = new RemoteAdmin(config, groups, restores, process, environment.clock());
+            final PeerCalls calls = new PeerCalls(
+                    config,
+                    loops.get(0).router().placement(),
+                    host.addresses()::addressedIds,
+                    loops.get(0),
+                    environment.timeMs());
+            desk = new RemoteAdmin(groups, restores, process, host, calls);
             host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);
-            NodeMetrics.addTo(metrics, PlacementSurroundings.connect(host, loops.get(0), tasks, desk));
+            NodeMetrics.addTo(metrics, PlacementSurroundings.connect(host, loops.get(0), tasks, desk, calls));
             resources.add(environment.openMonitoringPort(config, new GroupPages(host, groups, metrics).all()));
         } catch (final Throwable e) {
             resources.abandon();

@@ -91,7 +91,8 @@ final class GroupLoop implements Chores, Executor {
         final BlockedCalls calls = host.watch(
                 loop.services().applyMemory().scratch().running(),
                 isFirst ? connectionId -> host.clientPort().tellBusy(connectionId) : connectionId -> {});
-        fitness = new LoopFitness(host.environment().clock(), calls, PartSettings.electionTimeoutNs(config));
+        fitness = new LoopFitness(
+                host.environment().clock(), calls, loop.stall(), PartSettings.electionTimeoutNs(config));
         router = new PeerRouter(
                 config,
                 number,
@@ -129,7 +130,7 @@ final class GroupLoop implements Chores, Executor {
 
     /** Passes on the time of each tick. Only for the first loop. */
     void tickAlso(final LongConsumer listener) {
-        onTick = listener;
+        onTick = onTick.andThen(listener);
     }
 
     /** Returns a refusal if the groups and tombstones of all loops take three quarters of the heap, or else null. */

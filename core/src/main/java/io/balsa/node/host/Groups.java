@@ -231,7 +231,9 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     boolean takesGroups() {
         return GroupLoop.whyNoMemory(loops) == null
-                && loops.stream().noneMatch(loop -> loop.fitness().isFull());
+                && loops.stream()
+                        .noneMatch(loop ->
+                                loop.fitness().isFull() || loop.fitness().hangs());
     }
 
     void checkRoom(final GroupLoop loop, final int groupId) {

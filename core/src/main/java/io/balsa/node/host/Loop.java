@@ -14,6 +14,7 @@ import io.balsa.node.replica.HostServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ public final class Loop {
     private final LoopStorage storage;
     private final Doorbell bell;
     private final SegmentAgent segmentAgent;
+    private final DiskStall stall;
     private final IngressRing ingress;
     private final TimeHistogram queueTimes = new TimeHistogram();
     private @Nullable DutyCycle dutyCycle;
@@ -46,6 +48,8 @@ public final class Loop {
         this.storage = storage;
         this.bell = bell;
         segmentAgent = new SegmentAgent(storage.files(), services.clock());
+        stall = new DiskStall(
+                services.clock(), storage.sync(), TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.SYNC_STALL_MS)));
         ingress = new IngressRing(config.getInt(NodeSetting.INGRESS_RING_BYTES));
         bell.runAfterSyncs(segmentAgent::wake);
     }
@@ -66,7 +70,7 @@ public final class Loop {
         final List<ParkUntil> threads = new ArrayList<>(sharedThreads);
         threads.addAll(List.of(syncAgent().idleStrategy(), segmentAgent.idleStrategy()));
         final HostRest rest = new HostRest(config, clock.nanoTime(), replicas, threads.toArray(ParkUntil[]::new));
-        final DiskWork disk = new DiskWork(config, clock, replicas, storage, diskAgent);
+        final DiskWork disk = new DiskWork(config, clock, replicas, storage, stall, diskAgent);
         dutyCycle = new DutyCycle(
                 new CyclePace(config, clock, bell.arrivals()), rest, peers, chores, clients, disk, replicas);
     }
@@ -81,6 +85,10 @@ public final class Loop {
 
     public LoopStorage storage() {
         return storage;
+    }
+
+    DiskStall stall() {
+        return stall;
     }
 
     Doorbell bell() {

@@ -7,7 +7,6 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.peers.GroupNotices;
 import io.balsa.node.replica.peers.Invitation;
-import io.balsa.node.status.PublishedStatus;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -68,7 +67,8 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
                 && groupId >= 0
                 && (groups.find(groupId) != null || groups.isChanging(groupId))) {
             final CompletableFuture<Void> unused = groups.inTurn(groupId, () -> {
-                if (!isSameGroup(groupId, origin)) {
+                final HostedGroup group = groups.find(groupId);
+                if (group == null || !DeletionGuard.isDissolved(group, origin)) {
                     return CompletableFuture.completedFuture(null);
                 }
                 groups.loopOf(groupId).events().enter(groupId);
@@ -76,17 +76,6 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
                 return groups.dissolveNow(groupId, origin);
             });
         }
-    }
-
-    /** Returns whether this host has a replica that has this origin, or that has neither an origin nor entries. */
-    private boolean isSameGroup(final int groupId, final long origin) {
-        final HostedGroup group = groups.find(groupId);
-        if (group == null) {
-            return false;
-        }
-        final long marked = group.loop.log().originOf(groupId);
-        final long own = marked != 0 ? marked : group.published.get(PublishedStatus.Figure.LOG_ORIGIN);
-        return own != 0 ? own == origin : group.loop.log().open(groupId).log().lastIndex() == 0;
     }
 
     @Override

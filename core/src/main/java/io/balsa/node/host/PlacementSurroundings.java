@@ -4,6 +4,7 @@ import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
 import io.balsa.monitoring.Metric;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.placement.Placement;
 import java.util.List;
 import java.util.Set;
@@ -12,14 +13,22 @@ import java.util.concurrent.Executor;
 
 /** Connects the {@link Placement} of a host with its other parts. Threading: the first loop. */
 record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin) implements Placement.Surroundings {
-    /** Starts placement, if the settings ask for it. Returns its metrics. */
+    /** Starts the calls between hosts, and placement if the settings ask for it. Returns its metrics. */
     static List<Metric> connect(
-            final Host host, final GroupLoop first, final Executor worker, final RemoteAdmin admin) {
+            final Host host,
+            final GroupLoop first,
+            final Executor worker,
+            final RemoteAdmin admin,
+            final PeerCalls calls) {
+        calls.answerWith(admin::answerHost);
+        first.router().placement().connect(calls);
+        first.tickAlso(calls::tick);
         if (host.config().isOn(NodeSetting.PLACEMENT)) {
             final Placement placement = new Placement(
                     host.config(),
                     host.environment(),
                     first.router(),
+                    calls,
                     new PlacementSurroundings(host.addresses(), admin),
                     first,
                     worker);

@@ -13,11 +13,11 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
+import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.placement.Placement;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
-import io.balsa.snapshot.SnapshotStore;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -45,26 +45,44 @@ final class RemoteAdmin implements HostDesk {
     private final RestoreDesk restores;
     private final NodeStatus process;
     private final NanoClock clock;
+    private final SpareRoom room;
+    private final DeletionGuard guard;
     private final long startNs;
     private @Nullable Placement placement;
 
     /** @param process provides the figures that belong to no group */
     RemoteAdmin(
-            final NodeConfig config,
             final Groups groups,
             final RestoreDesk restores,
             final NodeStatus process,
-            final NanoClock clock) {
-        this.config = config;
+            final Host host,
+            final PeerCalls calls) {
+        config = host.config();
         this.groups = groups;
         this.restores = restores;
         this.process = process;
-        this.clock = clock;
+        clock = host.environment().clock();
+        room = new SpareRoom(config, host.environment(), groups);
+        guard = new DeletionGuard(config.nodeId(), groups, calls, () -> IntStream.of(
+                        host.addresses().addressedIds())
+                .filter(id -> !isDrained(id)));
         startNs = clock.nanoTime();
     }
 
     void use(final Placement ofHost) {
         placement = ofHost;
+    }
+
+    private boolean isDrained(final int hostId) {
+        return placement != null && placement.isDrained(hostId);
+    }
+
+    /** Answers the call of another host. Only placement makes changes in that way. */
+    CompletableFuture<Answer> answerHost(final int callerId, final HostCall call) {
+        if (call.operation() == HostCall.Operation.STANDING) {
+            return obey(call, 0, () -> 0);
+        }
+        return placement == null ? new CompletableFuture<>() : placement.answer(callerId, call);
     }
 
     @Override
@@ -129,7 +147,10 @@ final class RemoteAdmin implements HostDesk {
                         groupId -> call.origins().isEmpty()
                                 ? groups.remove(groupId)
                                 : groups.dissolve(groupId, call.originOf(groupId)));
-            case DISCARD -> forEach(call, groupId -> groups.remove(groupId, group -> checkUnused(group, call)));
+            case DISCARD -> forEach(call, groupId -> guard.discard(groupId, call.memberIds()));
+            case STANDING ->
+                guard.standingIn(call.groupId())
+                        .thenApply(standing -> new Answer(ResponseStatus.OK, standing.encode()));
             case LEAD -> onReplica(call, replica -> lead(replica, call.toId()));
             case REPLACE -> onReplica(call, replica -> replace(replica, call, memberIds));
             case MARK ->
@@ -139,6 +160,9 @@ final class RemoteAdmin implements HostDesk {
     }
 
     private Answer list(final HostCall call, final int maxBytes, final long cpuNs) {
+        if (call.groupId() == 0 && call.count() == HostCall.MAX_COUNT) {
+            room.measure();
+        }
         final List<ReplicaReport> replicas = groups.from(call.groupId())
                 .limit(call.count())
                 .map(this::report)
@@ -150,14 +174,17 @@ final class RemoteAdmin implements HostDesk {
                 TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNs),
                 cpuNs,
                 replicas,
-                groups.takesGroups() && (placement == null || !placement.isDrained()),
-                placement == null ? null : placement.report());
-        return new Answer(ResponseStatus.OK, HostPage.encode(host, maxBytes));
+                groups.takesGroups() && !isDrained(config.nodeId()),
+                placement == null ? null : placement.report(),
+                room.diskBytes(),
+                room.heapBytes());
+        return new Answer(ResponseStatus.OK, HostPage.encode(host, maxBytes, call.wantsDetails()));
     }
 
     private ReplicaReport report(final HostedGroup group) {
         final PublishedStatus status = group.published;
-        // Read the index before the members. A newer index with older members could make DISCARD delete a new voter.
+        // Read the index before the members. A newer index with older members could make an older release delete a new
+        // voter.
         final long appliedIndex = status.get(Figure.APPLIED_INDEX);
         final Membership members = status.membership();
         final Replica replica = group.isRunning() ? group.replica() : null;
@@ -175,15 +202,11 @@ final class RemoteAdmin implements HostDesk {
                 IntStream.of(group.firstMembers().voters()).boxed().toList(),
                 group.isRunning() ? "" : problemOf(group),
                 status.impairment(),
-                replica == null ? 0 : sizeOf(replica),
+                replica == null ? 0 : SpareRoom.sizeOf(replica),
                 replica == null ? 0 : replica.applier().queryCount(),
                 replica == null ? -1 : (int) status.get(Figure.COMMAND_VERSION),
-                replica == null ? -1 : replica.features().ownCommandVersion());
-    }
-
-    private static long sizeOf(final Replica replica) {
-        final SnapshotStore snapshots = replica.local().store();
-        return snapshots.newestBytes() + replica.log().sharedBytesAfter(snapshots.newestIndex());
+                replica == null ? -1 : replica.features().ownCommandVersion(),
+                replica == null ? 0 : room.heapBytesOf(replica));
     }
 
     private static CompletableFuture<Answer> forEach(
@@ -192,27 +215,6 @@ final class RemoteAdmin implements HostDesk {
                         .mapToObj(i -> change.apply(call.groupId() + i))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenApply(none -> DONE);
-    }
-
-    /**
-     * Checks that a replica has not become a voter since the caller's survey. For that, it must have stored a later entry. Also waits for the
-     * entries that the replica can still apply, because one of them may hand this host the state of a child.
-     */
-    private void checkUnused(final HostedGroup group, final HostCall call) {
-        final Replica replica = group.replica();
-        if (replica == null) {
-            throw new IllegalStateException("the replica could not start, so it is kept; remove it explicitly");
-        }
-        final Raft raft = replica.raft();
-        // Without an index, the caller has seen no leader, only that this replica was no voter.
-        final boolean hasBecomeVoter =
-                call.index() == Long.MAX_VALUE && raft.membership().isVoter(config.nodeId());
-        if (hasBecomeVoter
-                || raft.lastIndex() > call.index()
-                || (group.isRunning() && group.published.get(Figure.APPLIED_INDEX) < raft.commitIndex())) {
-            throw new IllegalStateException("the replica may be in use: lastIndex=" + raft.lastIndex()
-                    + ", no member at index=" + call.index() + "; if it stays no member, remove it explicitly");
-        }
     }
 
     private CompletableFuture<Answer> onReplica(

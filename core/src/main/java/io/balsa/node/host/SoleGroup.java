@@ -90,6 +90,7 @@ public final class SoleGroup {
             replica = builder.start(host.addresses());
             resources.<AutoCloseable>add(replica::closeTurns);
             loop.replicas().add(slot, replica);
+            published.share(loop.stall());
             published.useSync(storage.sync());
 
             sockets.open(host::openTransport);

@@ -6,14 +6,13 @@ import io.balsa.client.ReplicaReport;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostPage;
 import io.balsa.client.hosts.PlacementMarks;
+import io.balsa.client.hosts.Targets;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.placement.PlacementPolicy.Decision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
@@ -52,9 +51,10 @@ final class ActingHost {
     private final long electionMs;
     private final int leastElections;
     private String activity = SURVEYS;
-    private Set<Integer> seenSilentIds = Set.of();
+    private List<Integer> seenSilentIds = List.of();
     private PlacementMarks seenMarks = PlacementMarks.NONE;
     private int surveyElections;
+    private int groupsWithoutTarget;
     private int looksLeft;
     private int claimLooksLeft;
     private int planLooksLeft;
@@ -77,8 +77,9 @@ final class ActingHost {
         this.marks = marks;
         this.loop = loop;
         this.worker = worker;
-        policy = new PlacementPolicy(config.get(NodeSetting.PLACEMENT_REPLACE_MS));
-        moves = new Moves(calls, config.getInt(NodeSetting.PLACEMENT_MOVES));
+        final Targets targets = new Targets();
+        policy = new PlacementPolicy(config.get(NodeSetting.PLACEMENT_REPLACE_MS), targets);
+        moves = new Moves(calls, targets, config.getInt(NodeSetting.PLACEMENT_MOVES));
         electionMs = electionMs(config);
         leastElections = surveyElections(config);
         surveyElections = leastElections;
@@ -103,7 +104,7 @@ final class ActingHost {
         planLooksLeft = Math.max(0, planLooksLeft - 1);
         if (watch.hasMajority() && !hangs() && --claimLooksLeft < 0) {
             final HostCall claim = nextClaim();
-            for (final int hostId : watch.heardIds()) {
+            for (final int hostId : watch.knownIds()) {
                 // The next survey reports a host that refuses.
                 final CompletableFuture<Void> unused = claim(hostId, claim);
             }
@@ -116,7 +117,7 @@ final class ActingHost {
 
     /** In a large cluster, the next survey may be far off. Until then, an outdated plan would spread groups during a rolling restart. */
     private void noteNews() {
-        final Set<Integer> silentIds = watch.silent().keySet();
+        final List<Integer> silentIds = watch.silentIds();
         hasNews |= !silentIds.equals(seenSilentIds) || !marks.get().equals(seenMarks);
         seenSilentIds = silentIds;
         seenMarks = marks.get();
@@ -136,19 +137,27 @@ final class ActingHost {
         isSurveying = true;
         hasNews = false;
         moves.onSurveyBegun();
-        final SortedMap<Integer, Long> silentMs = watch.silent();
+        final int[] hostIds = watch.knownIds();
         final HostCall claim = nextClaim();
         final List<HostStatus> hosts = new ArrayList<>();
-        final CompletableFuture<Decision> unused = CompletableFuture.allOf(IntStream.of(watch.heardIds())
+        final CompletableFuture<Decision> unused = CompletableFuture.allOf(IntStream.of(hostIds)
                         .mapToObj(hostId -> claim(hostId, claim)
                                 .thenCompose(none -> list(hostId, 0, new ArrayList<>()))
-                                .thenAccept(hosts::add))
+                                .thenAccept(hosts::add)
+                                .exceptionallyCompose(error -> excuse(hostId, error)))
                         .toArray(CompletableFuture<?>[]::new))
-                .thenCompose(none -> plan(hosts, silentMs))
+                .thenCompose(none -> plan(hosts, hostIds))
                 .whenCompleteAsync(this::onDecided, loop);
     }
 
-    private CompletableFuture<Decision> plan(final List<HostStatus> hosts, final SortedMap<Integer, Long> silentMs) {
+    /** A survey goes on without a host in trouble. Any other host that refuses may have placement off, or obey another host. */
+    private CompletableFuture<Void> excuse(final int hostId, final Throwable error) {
+        return PeerCalls.causeOf(error) instanceof PeerCalls.SilentHost || watch.isRestless(hostId)
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(error);
+    }
+
+    private CompletableFuture<Decision> plan(final List<HostStatus> hosts, final int[] hostIds) {
         surveyElections = leastElections
                 + hosts.stream().mapToInt(host -> host.replicas().size()).sum() / REPLICAS_PER_ELECTION;
         isPlanning = true;
@@ -156,7 +165,7 @@ final class ActingHost {
         final PlacementMarks merged = marks.get();
         final boolean isDone = moves.isDone();
         return CompletableFuture.supplyAsync(
-                () -> policy.decide(new HostSurvey(hosts, List.of()), silentMs, merged, isDone), worker);
+                () -> policy.decide(new HostSurvey(hosts, List.of()), hostIds, merged, isDone), worker);
     }
 
     /** The renewal comes after the next survey of a small cluster, and before a host that has just started tries to act. */
@@ -173,17 +182,16 @@ final class ActingHost {
 
     private CompletableFuture<HostStatus> list(
             final int hostId, final int firstId, final List<ReplicaReport> replicas) {
-        return calls.call(hostId, HostCall.of(HostCall.Operation.LIST, firstId, HostCall.MAX_COUNT, List.of()))
-                .thenCompose(body -> {
-                    final HostStatus page = HostPage.decode("", body);
-                    replicas.addAll(page.replicas());
-                    final int lastId = page.replicas().isEmpty()
-                            ? Integer.MAX_VALUE
-                            : replicas.get(replicas.size() - 1).groupId();
-                    return lastId == Integer.MAX_VALUE
-                            ? CompletableFuture.completedFuture(page.with("", replicas))
-                            : list(hostId, lastId + 1, replicas);
-                });
+        return calls.call(hostId, HostCall.list(firstId, HostCall.MAX_COUNT)).thenCompose(body -> {
+            final HostStatus page = HostPage.decode("", body);
+            replicas.addAll(page.replicas());
+            final int lastId = page.replicas().isEmpty()
+                    ? Integer.MAX_VALUE
+                    : replicas.get(replicas.size() - 1).groupId();
+            return lastId == Integer.MAX_VALUE
+                    ? CompletableFuture.completedFuture(page.with("", replicas))
+                    : list(hostId, lastId + 1, replicas);
+        });
     }
 
     private void onDecided(final @Nullable Decision decision, final @Nullable Throwable error) {
@@ -198,6 +206,7 @@ final class ActingHost {
             moves.stop();
         } else {
             activity = decision.activity();
+            groupsWithoutTarget = decision.groupsWithoutTarget();
             moves.replace(decision);
         }
         looksLeft = surveyElections * Placement.LOOKS_PER_ELECTION;
@@ -205,6 +214,10 @@ final class ActingHost {
 
     String activity() {
         return activity.equals(PlacementPolicy.PAUSED) && !marks.get().isSet(PlacementMarks.PAUSE) ? SURVEYS : activity;
+    }
+
+    int groupsWithoutTarget() {
+        return groupsWithoutTarget;
     }
 
     boolean isAtRest() {

@@ -1,18 +1,17 @@
 package io.balsa.node.placement;
 
-import io.balsa.client.HostSurvey;
 import io.balsa.client.hosts.BalanceStep;
 import io.balsa.client.hosts.HostCall;
-import io.balsa.client.hosts.Leftovers;
+import io.balsa.client.hosts.Targets;
 import io.balsa.node.placement.PlacementPolicy.Decision;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +27,7 @@ final class Moves {
     private final Set<Integer> outdated = new HashSet<>();
 
     private final Set<Integer> failed = new HashSet<>();
-    private final Leftovers leftovers = new Leftovers();
+    private final Targets targets;
     private final PeerCalls calls;
     private final int mostGroups;
     private @Nullable Decision decision;
@@ -36,7 +35,8 @@ final class Moves {
     private long movedVoters;
     private long movedLeaders;
 
-    Moves(final PeerCalls calls, final int mostGroups) {
+    Moves(final PeerCalls calls, final Targets targets, final int mostGroups) {
+        this.targets = targets;
         this.calls = calls;
         this.mostGroups = mostGroups;
     }
@@ -49,13 +49,15 @@ final class Moves {
     void replace(final Decision next) {
         decision = next;
         waiting.clear();
-        leftovers.find(next.survey(), outdated::contains).forEach(step -> waiting.add(List.of(step)));
         // Groups whose steps keep failing must not hold up the others.
         next.groups().stream()
                 .filter(steps -> !outdated.contains(groupOf(steps)))
                 .sorted(Comparator.comparing(steps -> failed.contains(groupOf(steps))))
                 .forEach(waiting::add);
-        failed.retainAll(next.groups().stream().map(Moves::groupOf).collect(Collectors.toSet()));
+        if (next.isAtRest()) {
+            failed.clear();
+            lastFailure = "";
+        }
     }
 
     /** Takes no further step before the next decision. */
@@ -86,36 +88,48 @@ final class Moves {
 
     /** Begins as many groups as the budget allows. Unless the decision is urgent, a finished group has no successor before the next call. */
     void begin() {
-        while (decision != null && running.size() < mostGroups && !waiting.isEmpty()) {
-            final List<BalanceStep> steps = waiting.remove();
-            running.add(groupOf(steps));
-            outdated.add(groupOf(steps));
-            take(decision.survey(), steps);
+        final Iterator<List<BalanceStep>> next = waiting.iterator();
+        while (running.size() < mostGroups && next.hasNext()) {
+            final List<BalanceStep> steps = next.next();
+            if (!running.contains(groupOf(steps)) && targets.tryBegin(steps)) {
+                next.remove();
+                running.add(groupOf(steps));
+                outdated.add(groupOf(steps));
+                take(steps, 0);
+            }
         }
     }
 
-    private void take(final HostSurvey survey, final List<BalanceStep> steps) {
-        final BalanceStep step = steps.get(0);
-        leftovers.onStep(survey, step);
+    private void take(final List<BalanceStep> steps, final int number) {
+        final BalanceStep step = steps.get(number);
         final CompletableFuture<byte[]> unused = calls.call(step.hostId(), step.call())
                 .whenComplete((body, error) -> {
-                    if (error != null) {
-                        failed.add(groupOf(steps));
-                        lastFailure = step + ": " + PeerCalls.reasonOf(error);
-                    } else if (step.isMove() && step.call().operation() == HostCall.Operation.LEAD) {
-                        movedLeaders++;
-                    } else if (step.isMove()) {
-                        movedVoters++;
-                    }
-                    if (error == null && steps.size() > 1 && decision != null) {
-                        take(survey, steps.subList(1, steps.size()));
+                    onStep(step, error);
+                    if (error == null && number + 1 < steps.size() && decision != null) {
+                        take(steps, number + 1);
                         return;
                     }
+                    targets.onEnd(steps);
                     running.remove(groupOf(steps));
                     if (decision != null && decision.isUrgent()) {
                         begin();
                     }
                 });
+    }
+
+    private void onStep(final BalanceStep step, final @Nullable Throwable error) {
+        if (error != null) {
+            failed.add(step.call().groupId());
+            lastFailure = step + ": " + PeerCalls.reasonOf(error);
+        } else if (step.isMove() && step.call().operation() == HostCall.Operation.LEAD) {
+            movedLeaders++;
+        } else if (step.isMove()) {
+            movedVoters++;
+        }
+        // The silence of a leader is not the fault of the target.
+        if (!(error instanceof PeerCalls.SilentHost) || step.hostId() == step.targetId()) {
+            targets.onStep(step, error == null ? null : lastFailure);
+        }
     }
 
     private static int groupOf(final List<BalanceStep> steps) {
@@ -125,6 +139,6 @@ final class Moves {
     @Override
     public String toString() {
         return "moved so far: voters=" + movedVoters + ", leaders=" + movedLeaders
-                + (failed.isEmpty() ? "" : "; last failure: " + lastFailure);
+                + (lastFailure.isEmpty() ? "" : "; last failure: " + lastFailure);
     }
 }

@@ -8,8 +8,8 @@ import io.balsa.client.hosts.PlacementMarks;
 import io.balsa.monitoring.Metric;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.peers.PeerRouter;
-import io.balsa.node.replica.peers.PlacementMessages;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -47,7 +47,6 @@ public final class Placement {
     private final Surroundings host;
     private final HostWatch watch;
     private final MarkFile marks;
-    private final PeerCalls calls;
     private final Supplier<ActingHost> newActing;
     private final long lookMs;
     private @Nullable ActingHost acting;
@@ -65,6 +64,7 @@ public final class Placement {
 
     private volatile long moveCount;
     private volatile int groupsLeft;
+    private volatile int groupsWithoutTarget;
     private volatile boolean isPaused;
     private volatile boolean isAtRest;
 
@@ -73,20 +73,28 @@ public final class Placement {
             final NodeConfig config,
             final Environment environment,
             final PeerRouter router,
+            final PeerCalls calls,
             final Surroundings host,
             final Executor loop,
             final Executor worker) {
         this.config = config;
         this.host = host;
-        watch = new HostWatch(config.nodeId(), host::knownIds, router::hears);
+        watch = new HostWatch(
+                config.nodeId(),
+                host::knownIds,
+                router::hears,
+                router::isConnected,
+                config.get(NodeSetting.PLACEMENT_REPLACE_MS));
         marks = new MarkFile(environment.disk(), config.dataDirectory(), worker);
-        calls = new PeerCalls(config.nodeId(), router.placement()::send, loop, this::answer, environment.nextRandom());
-        router.placement().connect(calls);
         newActing = () -> new ActingHost(config, calls, watch, marks, loop, worker);
-        lookMs = Math.max(1, ActingHost.electionMs(config) / LOOKS_PER_ELECTION);
+        lookMs = lookMs(config);
         lookedAtNs = environment.clock().nanoTime();
         // Time to connect, and to get the claim of a host that already acts.
         claimLeftMs = 2L * ActingHost.surveyElections(config) * ActingHost.electionMs(config);
+    }
+
+    static long lookMs(final NodeConfig config) {
+        return Math.max(1, ActingHost.electionMs(config) / LOOKS_PER_ELECTION);
     }
 
     public void tick(final long nowNs) {
@@ -97,8 +105,7 @@ public final class Placement {
         lookedAtNs = nowNs;
         final long countedMs = Math.min(passedMs, LOOKS_PER_ELECTION * lookMs);
         watch.look(countedMs, marks.get());
-        calls.look(watch);
-        host.forget(watch.silent().keySet().stream().filter(marks.get()::isSet).collect(Collectors.toSet()));
+        host.forget(watch.silentIds().stream().filter(marks.get()::isSet).collect(Collectors.toSet()));
         claimLeftMs = watch.hasMajority() ? claimLeftMs - countedMs : Math.max(claimLeftMs, 0);
         if (acting != null && actingId != config.nodeId()) {
             acting.stop();
@@ -116,6 +123,7 @@ public final class Placement {
             groupsLeft = acting.moves().groupsLeft();
         }
         isPaused = marks.get().isSet(PlacementMarks.PAUSE);
+        groupsWithoutTarget = acting == null ? 0 : acting.groupsWithoutTarget();
         isAtRest = acting != null && acting.isAtRest();
     }
 
@@ -128,6 +136,10 @@ public final class Placement {
                         "balsa_placement_groups_left",
                         "Groups that this host's plan has still to change.",
                         () -> groupsLeft),
+                new Metric.Gauge(
+                        "balsa_placement_groups_without_target",
+                        "Groups with a voter that must be replaced, but that no host can take.",
+                        () -> groupsWithoutTarget),
                 new Metric.Gauge("balsa_placement_paused", "1 while placement is paused.", () -> isPaused ? 1 : 0),
                 new Metric.Gauge(
                         "balsa_placement_at_rest",
@@ -152,15 +164,9 @@ public final class Placement {
         loggedState = activity;
     }
 
-    private CompletableFuture<Answer> answer(final int callerId, final byte[] bytes) {
-        return CompletableFuture.completedFuture(bytes)
-                .thenApply(HostCall::decode)
-                .thenCompose(call -> answer(callerId, call))
-                .exceptionally(error -> Answer.of(ResponseStatus.QUERY_FAILED, PeerCalls.reasonOf(error)));
-    }
-
-    private CompletableFuture<Answer> answer(final int callerId, final HostCall call) {
-        final boolean isClaim = call.operation() == HostCall.Operation.MARK;
+    /** Answers the call of a host that acts, or wants to. A restless host would begin again and again, and finish nothing. */
+    public CompletableFuture<Answer> answer(final int callerId, final HostCall call) {
+        final boolean isClaim = call.operation() == HostCall.Operation.MARK && !watch.isRestless(callerId);
         if (isClaim && (actingId == 0 || callerId <= actingId || claimLeftMs < 0)) {
             actingId = callerId;
             claimLeftMs = call.index();
@@ -175,12 +181,12 @@ public final class Placement {
                 yield CompletableFuture.completedFuture(
                         new Answer(ResponseStatus.OK, marks.get().encode()));
             }
-            case LIST -> host.obey(call, PlacementMessages.MAX_BODY_BYTES);
+            case LIST -> host.obey(call, PeerCalls.MAX_ANSWER_BYTES);
             case JOIN, DISCARD, LEAD, REPLACE -> {
                 if (marks.get().isSet(PlacementMarks.PAUSE)) {
                     throw new IllegalStateException("placement is paused");
                 }
-                yield host.obey(call, PlacementMessages.MAX_BODY_BYTES);
+                yield host.obey(call, PeerCalls.MAX_ANSWER_BYTES);
             }
             default -> throw new IllegalArgumentException("not a call of placement: operation=" + call.operation());
         };
@@ -193,20 +199,18 @@ public final class Placement {
         return call.count() == 0 ? CompletableFuture.completedFuture(merged) : written.thenApply(none -> merged);
     }
 
-    public boolean isDrained() {
-        return marks.get().isSet(config.nodeId());
+    public boolean isDrained(final int hostId) {
+        return marks.get().isSet(hostId);
     }
 
     public PlacementReport report() {
-        if (!watch.hasMajority() && !watch.silent().isEmpty()) {
-            return new PlacementReport(
-                    0,
-                    "moves nothing, because half of the hosts are silent: "
-                            + watch.silent().keySet());
+        if (!watch.hasMajority() && !watch.silentIds().isEmpty()) {
+            return new PlacementReport(0, "moves nothing, because half of the hosts are silent: " + watch.silentIds());
         }
         final String own = marks.get().isSet(PlacementMarks.PAUSE)
                 ? PlacementPolicy.PAUSED
                 : acting == null ? "" : acting.activity();
-        return new PlacementReport(actingId, acting == null ? own : own + "; " + acting.moves());
+        return new PlacementReport(
+                actingId, acting == null ? own : own + "; " + acting.moves(), watch.missed(marks.get()));
     }
 }

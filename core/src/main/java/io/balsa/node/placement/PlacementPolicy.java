@@ -4,8 +4,12 @@ import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.hosts.BalancePlan;
 import io.balsa.client.hosts.BalanceStep;
+import io.balsa.client.hosts.Faults;
 import io.balsa.client.hosts.GroupWeights;
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.PlacementMarks;
+import io.balsa.client.hosts.Targets;
 import io.balsa.client.hosts.Tolerance;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,124 +38,161 @@ final class PlacementPolicy {
 
     /**
      * @param groups the steps of each group
-     * @param isUrgent whether they empty a host
+     * @param isUrgent whether they empty a host, or replace lost voters
      * @param isAtRest whether every group is in its place
      * @param activity what an operator sees
      */
     record Decision(
-            HostSurvey survey, List<List<BalanceStep>> groups, boolean isUrgent, boolean isAtRest, String activity) {}
+            List<List<BalanceStep>> groups,
+            boolean isUrgent,
+            boolean isAtRest,
+            int groupsWithoutTarget,
+            String activity) {}
 
     private enum Aim {
-        EMPTY,
+        REPAIR,
         REST,
         OTHER
     }
 
     private final GroupWeights weights = new GroupWeights();
     private final long replaceMs;
+    private final Targets targets;
     private int unevenSurveys;
 
-    PlacementPolicy(final long replaceMs) {
+    PlacementPolicy(final long replaceMs, final Targets targets) {
         this.replaceMs = replaceMs;
+        this.targets = targets;
     }
 
     /**
-     * @param silentMs the silent hosts, with the time of their silence
+     * @param hostIds the hosts that the survey has asked
      * @param isDone whether all steps of the last decision were begun
      */
-    Decision decide(
-            final HostSurvey survey,
-            final SortedMap<Integer, Long> silentMs,
-            final PlacementMarks marks,
-            final boolean isDone) {
+    Decision decide(final HostSurvey survey, final int[] hostIds, final PlacementMarks marks, final boolean isDone) {
         weights.add(survey);
         final int unevenBefore = isDone && unevenSurveys >= UNEVEN_SURVEYS ? 0 : unevenSurveys;
         unevenSurveys = 0;
         if (marks.isSet(PlacementMarks.PAUSE)) {
-            return new Decision(survey, List.of(), false, false, PAUSED);
+            return new Decision(List.of(), false, false, 0, PAUSED);
         }
-        final Set<Integer> leaving = Stream.concat(survey.hosts().keySet().stream(), silentMs.keySet().stream())
-                .filter(id -> marks.isSet(id) || silentMs.getOrDefault(id, -1L) >= replaceMs)
-                .collect(Collectors.toCollection(TreeSet::new));
-        final BalancePlan repair = new BalancePlan(survey, leaving, false, weights, Tolerance.NARROW);
+        final Round round = new Round(survey, HostWatch.missedByMost(survey, hostIds), marks);
+        final BalancePlan repair = round.plan(false, Tolerance.NARROW);
         final List<List<BalanceStep>> repairs = repair.steps();
-        final String wait = whyToWait(survey, silentMs, leaving);
-        if (!repairs.isEmpty()) {
-            return decision(survey, repairs, Aim.EMPTY, "empties " + describe(leaving, marks), repair);
+        final String state = round.leaving.isEmpty()
+                ? "replaces voters that cannot serve"
+                : "empties " + round.describe(round.leaving);
+        // A deletion that a host keeps refusing must not hold up the spreading.
+        if (repairs.stream()
+                .flatMap(List::stream)
+                .anyMatch(step -> step.call().operation() != HostCall.Operation.DISCARD)) {
+            return round.decision(repairs, Aim.REPAIR, state, repair);
         }
-        final List<Integer> remembered = leaving.stream()
-                .filter(id -> !marks.isSet(id) || !silentMs.containsKey(id))
+        final List<Integer> remembered = round.leaving.stream()
+                .filter(id -> !marks.isSet(id) || survey.hosts().containsKey(id))
                 .toList();
-        final String emptied = remembered.isEmpty() ? "" : "; leaves out " + describe(remembered, marks);
+        final String emptied = remembered.isEmpty() ? "" : "; leaves out " + round.describe(remembered);
+        final String wait = round.whyToWait();
         if (wait != null) {
-            return decision(survey, List.of(), Aim.OTHER, wait + emptied, repair);
+            return round.decision(repairs, Aim.OTHER, wait + emptied, repair);
         }
         if (unevenBefore < UNEVEN_SURVEYS) {
-            final BalancePlan wide = new BalancePlan(survey, leaving, true, weights, Tolerance.WIDE);
+            final BalancePlan wide = round.plan(true, Tolerance.WIDE);
             final Map<Boolean, List<List<BalanceStep>>> byMove = wide.steps().stream()
                     .collect(Collectors.partitioningBy(steps -> steps.stream().anyMatch(BalanceStep::isMove)));
             unevenSurveys = byMove.getOrDefault(true, List.of()).isEmpty() ? 0 : unevenBefore + 1;
             if (unevenSurveys < UNEVEN_SURVEYS) {
-                final Aim aim = unevenSurveys == 0 ? Aim.REST : Aim.OTHER;
-                final String state = aim == Aim.REST
+                final Aim aim = unevenSurveys == 0 && round.failures.avoided().isEmpty() ? Aim.REST : Aim.OTHER;
+                final String activity = aim == Aim.REST
                         ? "rests, because the hosts are even"
-                        : "watches, because the hosts have become uneven";
-                return decision(survey, byMove.getOrDefault(false, List.of()), aim, state + emptied, wide);
+                        : unevenSurveys == 0 ? "waits" : "watches, because the hosts have become uneven";
+                return round.decision(byMove.getOrDefault(false, List.of()), aim, activity + emptied, wide);
             }
         }
         unevenSurveys = UNEVEN_SURVEYS;
-        final BalancePlan narrow = new BalancePlan(survey, leaving, true, weights, Tolerance.NARROW);
-        return decision(
-                survey,
+        final BalancePlan narrow = round.plan(true, Tolerance.NARROW);
+        return round.decision(
                 narrow.steps(),
                 Aim.OTHER,
                 "spreads voters and leaders, because the hosts are uneven" + emptied,
                 narrow);
     }
 
-    private @Nullable String whyToWait(
-            final HostSurvey survey, final SortedMap<Integer, Long> silentMs, final Set<Integer> leaving) {
-        for (final Map.Entry<Integer, Long> host : silentMs.entrySet()) {
-            if (!leaving.contains(host.getKey())) {
-                return "waits for the silent host " + host.getKey() + ", and replaces it in "
-                        + seconds(replaceMs - host.getValue());
-            }
-        }
-        return survey.hosts().values().stream()
-                .filter(host -> host.uptimeMs() < replaceMs / SETTLING_DIVISOR)
-                .min(Comparator.comparingLong(HostStatus::uptimeMs))
-                .map(host -> "waits " + seconds(replaceMs / SETTLING_DIVISOR - host.uptimeMs()) + ", because host "
-                        + host.hostId() + " has just started")
-                .orElse(null);
-    }
-
-    private static String describe(final Collection<Integer> leaving, final PlacementMarks marks) {
-        return leaving.stream()
-                .map(id ->
-                        "host " + id + (marks.isSet(id) ? " (drained)" : " (silent; drain it if it is gone for good)"))
-                .collect(Collectors.joining(", "));
-    }
-
     private static String seconds(final long ms) {
         return (ms + 999) / 1000 + " s";
     }
 
-    private static Decision decision(
-            final HostSurvey survey,
-            final List<List<BalanceStep>> groups,
-            final Aim aim,
-            final String state,
-            final BalancePlan plan) {
-        final List<String> problems = plan.problems();
-        return new Decision(
-                survey,
-                groups,
-                aim == Aim.EMPTY,
-                aim == Aim.REST && groups.isEmpty() && problems.isEmpty(),
-                state
-                        + (groups.isEmpty() ? "" : "; groups left=" + groups.size())
-                        + (problems.isEmpty()
-                                ? ""
-                                : "; groups that cannot move=" + problems.size() + ", such as " + problems.get(0)));
+    /** What one survey shows. */
+    private final class Round {
+        private final HostSurvey survey;
+        private final SortedMap<Integer, Long> missedMs;
+        private final PlacementMarks marks;
+        private final Set<Integer> leaving;
+        private final Targets.Failures failures;
+        private final Faults faults;
+
+        Round(final HostSurvey survey, final SortedMap<Integer, Long> missedMs, final PlacementMarks marks) {
+            this.survey = survey;
+            this.missedMs = missedMs;
+            this.marks = marks;
+            leaving = Stream.concat(survey.hosts().keySet().stream(), missedMs.keySet().stream())
+                    .filter(id -> marks.isSet(id) || missedMs.getOrDefault(id, -1L) >= replaceMs)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            failures = targets.onSurvey(survey.groups().keySet());
+            faults = new Faults(survey, failures, missedMs.keySet(), replaceMs);
+        }
+
+        BalancePlan plan(final boolean spreads, final Tolerance tolerance) {
+            return new BalancePlan(survey, leaving, spreads, weights, tolerance, faults);
+        }
+
+        @Nullable
+        String whyToWait() {
+            for (final Map.Entry<Integer, Long> host : missedMs.entrySet()) {
+                if (!leaving.contains(host.getKey())) {
+                    return "waits for the " + (survey.hosts().containsKey(host.getKey()) ? "unsteady" : "silent")
+                            + " host " + host.getKey() + ", and replaces it in " + seconds(replaceMs - host.getValue());
+                }
+            }
+            return survey.hosts().values().stream()
+                    .filter(host ->
+                            host.uptimeMs() < replaceMs / SETTLING_DIVISOR && !missedMs.containsKey(host.hostId()))
+                    .min(Comparator.comparingLong(HostStatus::uptimeMs))
+                    .map(host -> "waits " + seconds(replaceMs / SETTLING_DIVISOR - host.uptimeMs()) + ", because host "
+                            + host.hostId() + " has just started")
+                    .orElse(null);
+        }
+
+        String describe(final Collection<Integer> hostIds) {
+            return hostIds.stream()
+                    .map(id -> "host " + id
+                            + (marks.isSet(id)
+                                    ? " (drained)"
+                                    : survey.hosts().containsKey(id)
+                                            ? " (restarts or hangs)"
+                                            : " (silent; drain it if it is gone for good)"))
+                    .collect(Collectors.joining(", "));
+        }
+
+        Decision decision(
+                final List<List<BalanceStep>> groups, final Aim aim, final String state, final BalancePlan plan) {
+            final List<String> problems = plan.problems();
+            return new Decision(
+                    Stream.concat(
+                                    groups.stream(),
+                                    Leftovers.find(survey).stream().map(List::of))
+                            .toList(),
+                    aim == Aim.REPAIR,
+                    aim == Aim.REST && groups.isEmpty() && problems.isEmpty(),
+                    plan.groupsWithoutTarget(),
+                    state
+                            + (groups.isEmpty() ? "" : "; groups left=" + groups.size())
+                            + (failures.avoided().isEmpty()
+                                    ? ""
+                                    : "; avoids the hosts " + failures.avoided().keySet() + " after failed moves")
+                            + (problems.isEmpty()
+                                    ? ""
+                                    : "; groups that cannot move=" + problems.size() + ", such as " + problems.get(0)));
+        }
     }
 }

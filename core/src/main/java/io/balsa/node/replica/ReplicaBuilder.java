@@ -19,6 +19,7 @@ import io.balsa.node.replica.leadership.MissingLeader;
 import io.balsa.node.replica.leadership.StuckCommits;
 import io.balsa.node.replica.members.AdminRequests;
 import io.balsa.node.replica.members.ChangeRequests;
+import io.balsa.node.replica.members.PeerFacts;
 import io.balsa.node.replica.members.WitnessRule;
 import io.balsa.node.replica.peers.AnnouncementHandler;
 import io.balsa.node.replica.peers.Features;
@@ -164,8 +165,10 @@ public final class ReplicaBuilder {
                 seat.status(),
                 log,
                 host.addresses(),
-                peers::isConnected,
-                peerId -> peers.isTooOld(peerId, agent.commandVersion()),
+                new PeerFacts(
+                        peers::isConnected,
+                        peerId -> peers.isTooOld(peerId, agent.commandVersion()),
+                        peers::askApplied),
                 witnessRule,
                 seat.schedule());
     }
@@ -261,6 +264,7 @@ public final class ReplicaBuilder {
     public Replica start(final AnnouncementHandler announcements) {
         reports.exchangeKeysOf(apply.rights().machine());
         reports.connect(output);
+        reports.reportApplied(apply::appliedIndex);
         states.connect(output);
         addAvailability();
         agenda.add(Topic.REPORTS, reports);

@@ -99,8 +99,10 @@ public final class PublishedStatus {
 
     public @Nullable Impairment impairment() {
         final Impairment.Cause current = cause;
-        return current == null
-                ? shared.get()
+        final Impairment ofLoop = current == Impairment.Cause.FAILED ? null : shared.get();
+        // A loop that hangs is the reason why its replicas are behind.
+        return current == null || (ofLoop != null && ofLoop.cause() != Impairment.Cause.FULL_DISK)
+                ? ofLoop
                 : new Impairment(current, TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - impairedSinceNs));
     }
 

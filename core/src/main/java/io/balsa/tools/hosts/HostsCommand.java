@@ -5,6 +5,7 @@ import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.hosts.BalancePlan;
 import io.balsa.client.hosts.BalanceStep;
+import io.balsa.client.hosts.Faults;
 import io.balsa.client.hosts.GroupWeights;
 import io.balsa.client.hosts.Tolerance;
 import java.io.PrintStream;
@@ -162,7 +163,7 @@ public final class HostsCommand {
 
     private static BalancePlan plan(final HostAdmin admin, final Set<Integer> leaving, final boolean spreads) {
         final GroupWeights weights = GroupWeights.measure(admin::survey);
-        return new BalancePlan(admin.survey(), leaving, spreads, weights, Tolerance.NARROW);
+        return new BalancePlan(admin.survey(), leaving, spreads, weights, Tolerance.NARROW, Faults.NONE);
     }
 
     private HostAdmin admin(final HostAddresses at) {

@@ -104,7 +104,7 @@ class BalancePlanTest {
 
         final GroupWeights weights = measure();
         for (int round = 0; round < 2; round++) {
-            new BalancePlan(survey(), Set.of(), true, weights, Tolerance.NARROW)
+            new BalancePlan(survey(), Set.of(), true, weights, Tolerance.NARROW, Faults.NONE)
                     .steps()
                     .forEach(this::run);
         }
@@ -118,10 +118,10 @@ class BalancePlanTest {
         assertThat(moves)
                 .as("240 large replicas must move, and as many small ones make room")
                 .isLessThan(600);
-        assertThat(new BalancePlan(survey(), Set.of(), true, weights, Tolerance.NARROW).steps())
+        assertThat(new BalancePlan(survey(), Set.of(), true, weights, Tolerance.NARROW, Faults.NONE).steps())
                 .isEmpty();
         groups.forEach(group -> group.load += Math.round(group.load * (random.nextDouble() - 0.5) / 5));
-        assertThat(new BalancePlan(survey(), Set.of(), true, measure(), Tolerance.WIDE).steps())
+        assertThat(new BalancePlan(survey(), Set.of(), true, measure(), Tolerance.WIDE, Faults.NONE).steps())
                 .isEmpty();
     }
 

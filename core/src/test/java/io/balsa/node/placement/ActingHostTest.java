@@ -13,6 +13,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.peers.HostWire;
 import io.balsa.node.replica.peers.PlacementMessages;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -36,7 +37,8 @@ class ActingHostTest {
     private final Queue<Runnable> loop = new ArrayDeque<>();
     private final Queue<Runnable> worker = new ArrayDeque<>();
     private final Set<Integer> silentIds = new HashSet<>();
-    private final HostWatch watch = new HostWatch(1, () -> new int[] {1, 2, 3}, id -> !silentIds.contains(id));
+    private final HostWatch watch =
+            new HostWatch(1, () -> new int[] {1, 2, 3}, id -> !silentIds.contains(id), id -> false, 4_000);
     private PeerCalls calls;
     private MarkFile marks;
     private ActingHost acting;
@@ -54,13 +56,21 @@ class ActingHostTest {
                 .set(NodeSetting.PLACEMENT_REPLACE_MS, 4_000)
                 .build();
         marks = new MarkFile(new FileDisk(), directory, task -> {});
-        calls = new PeerCalls(
-                1,
-                (hostId, callId, status, body) ->
-                        loop.add(() -> calls.onMessage(hostId, callId, ResponseStatus.OK.code(), answer(hostId, body))),
-                loop::add,
-                (callerId, body) -> CompletableFuture.completedFuture(new Answer(ResponseStatus.OK, answer(1, body))),
-                0);
+        final HostWire wire = new HostWire() {
+            @Override
+            public boolean reaches(final int hostId) {
+                return hostId != 1 && silentIds.isEmpty();
+            }
+
+            @Override
+            public void send(final int hostId, final long callId, final int status, final byte[] body) {
+                loop.add(() -> calls.onMessage(
+                        hostId, callId, ResponseStatus.OK.code(), answer(hostId, HostCall.decode(body))));
+            }
+        };
+        calls = new PeerCalls(config, wire, watch::knownIds, loop::add, 0);
+        calls.answerWith(
+                (callerId, call) -> CompletableFuture.completedFuture(new Answer(ResponseStatus.OK, answer(1, call))));
         acting = new ActingHost(config, calls, watch, marks, loop::add, worker::add);
     }
 
@@ -71,9 +81,9 @@ class ActingHostTest {
             return steps > 0;
         });
 
-        silentIds.add(3);
+        silentIds.add(2);
         final int stepsBefore = steps;
-        lookUntil(SHORTEST_SURVEY_LOOKS, () -> acting.activity().startsWith("waits for the silent host 3"));
+        lookUntil(SHORTEST_SURVEY_LOOKS, () -> acting.activity().startsWith("waits for the silent host 2"));
 
         assertThat(steps).isEqualTo(stepsBefore);
     }
@@ -115,8 +125,7 @@ class ActingHostTest {
         } while (!isDone.getAsBoolean());
     }
 
-    private byte[] answer(final int hostId, final byte[] body) {
-        final HostCall call = HostCall.decode(body);
+    private byte[] answer(final int hostId, final HostCall call) {
         if (call.operation() == HostCall.Operation.LIST) {
             final List<ReplicaReport> replicas = IntStream.range(call.groupId(), hostId == 1 ? GROUPS : 0)
                     .limit(call.count())
@@ -124,7 +133,7 @@ class ActingHostTest {
                             id -> new ReplicaReport(id, 1, 1, 1, 1, 1, 1, List.of(1), List.of(), false, List.of(1), ""))
                     .toList();
             return HostPage.encode(
-                    new HostStatus(hostId, "", 0, 60_000, 0, replicas), PlacementMessages.MAX_BODY_BYTES);
+                    new HostStatus(hostId, "", 0, 60_000, 0, replicas), PlacementMessages.MAX_BODY_BYTES, true);
         }
         if (call.operation() != HostCall.Operation.MARK) {
             steps++;

@@ -49,6 +49,7 @@ public final class FaultPlan {
     private boolean hasStories;
     private boolean hasGroups;
     private boolean hasPlacement;
+    private boolean hasBadHosts;
     private boolean mixesAll;
     private boolean beginsSmall;
     private boolean isUpgrade;
@@ -210,6 +211,11 @@ public final class FaultPlan {
         return this;
     }
 
+    FaultPlan withBadHosts() {
+        hasBadHosts = true;
+        return withPlacement();
+    }
+
     FaultPlan withStories() {
         hasStories = true;
         return this;
@@ -275,6 +281,7 @@ public final class FaultPlan {
         plan.hasStories = hasStories;
         plan.hasGroups = hasGroups;
         plan.hasPlacement = hasPlacement;
+        plan.hasBadHosts = hasBadHosts;
         plan.nodes = nodes;
         plan.mixesAll = mixesAll;
         plan.beginsSmall = beginsSmall;
@@ -411,6 +418,11 @@ public final class FaultPlan {
     /** Returns whether hosts place their replicas by themselves. Without {@link #hasGroups}, the events follow a script. */
     public boolean hasPlacement() {
         return hasPlacement;
+    }
+
+    /** Returns whether that script is {@link io.balsa.simulation.scale.TroubleRun}. */
+    public boolean hasBadHosts() {
+        return hasBadHosts;
     }
 
     /** Returns whether the events follow scripts, see {@link io.balsa.simulation.story.StoryRun}. */

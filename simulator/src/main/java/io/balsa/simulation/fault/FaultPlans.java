@@ -479,6 +479,7 @@ public final class FaultPlans {
                     .with(LOST_FILE, 0.03)
                     .withPlacement(),
             new FaultPlan("fleet", 0).withPlacement().withNodes(6),
+            new FaultPlan("trouble", 0).withBadHosts().withNodes(7),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3),

@@ -5,6 +5,7 @@ import io.balsa.simulation.fault.Fault;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.fault.RunResult;
 import io.balsa.simulation.scale.FleetRun;
+import io.balsa.simulation.scale.TroubleRun;
 import io.balsa.simulation.story.StoryRun;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,7 +66,7 @@ public record RunSpec(long seed, FaultPlan plan, int nodeCount, List<Integer> ke
             return new GroupsRun(this).run();
         }
         if (plan.hasPlacement()) {
-            return new FleetRun(seed, nodeCount).run(line -> {});
+            return plan.hasBadHosts() ? new TroubleRun(seed).run() : new FleetRun(seed, nodeCount).run(line -> {});
         }
         if (plan.hasStories()) {
             return new StoryRun(seed).run();

@@ -10,7 +10,6 @@ import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.node.NodeSetting;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
-import io.balsa.simulation.fault.Effects;
 import io.balsa.simulation.fault.RunResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,14 +17,13 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Takes hosts with placement through growth, restarts, a pause, failures and a drain. Checks that placement does its work, and that it does
@@ -86,27 +84,11 @@ public final class FleetRun {
         steps.put("random faults", this::storm);
         steps.put("pause, restart all hosts, and replace a lost one", this::pauseAndReplace);
         steps.put("drain a host", this::drain);
-        SimViolation violation = null;
-        try {
-            steps.forEach((name, step) -> {
-                final long beganNs = cluster.nowNs();
-                step.run();
-                progress.accept(name + ": simulated ms=" + (cluster.nowNs() - beganNs) / 1_000_000);
-            });
-        } catch (final SimViolation found) {
-            violation = found;
-        } catch (final RuntimeException e) {
-            violation = SimViolation.unexpected(e);
-        }
-        return new RunResult(
-                violation,
-                cluster.nowNs() * 31 + cluster.sentInAll(),
-                cluster.nowNs(),
-                cluster.sentInAll(),
-                0,
-                (int) sumOfGroups(ReplicaReport::term),
-                sumOfGroups(ReplicaReport::commitIndex),
-                new Effects());
+        return cluster.resultOf(() -> steps.forEach((name, step) -> {
+            final long beganNs = cluster.nowNs();
+            step.run();
+            progress.accept(name + ": simulated ms=" + (cluster.nowNs() - beganNs) / 1_000_000);
+        }));
     }
 
     /** The first hosts get more groups, and the zones do not matter. */
@@ -132,9 +114,12 @@ public final class FleetRun {
         final long heartbeats = cluster.sent(HeartbeatDecoder.TEMPLATE_ID);
         cluster.passMs(QUIET_MS);
         SimViolation.require(
-                before.equals(ofGroups(ReplicaReport::commitIndex)), RESTS, "a log has grown: %s", activity());
+                before.equals(ofGroups(ReplicaReport::commitIndex)), RESTS, "a log has grown: %s", cluster.activity());
         SimViolation.require(
-                heartbeats == cluster.sent(HeartbeatDecoder.TEMPLATE_ID), RESTS, "a group was woken: %s", activity());
+                heartbeats == cluster.sent(HeartbeatDecoder.TEMPLATE_ID),
+                RESTS,
+                "a group was woken: %s",
+                cluster.activity());
         progress.accept("messages of placement per second: "
                 + (cluster.sent(PlacementCallDecoder.TEMPLATE_ID) - calls) * 1000 / QUIET_MS);
     }
@@ -186,7 +171,7 @@ public final class FleetRun {
                 mends.add(() -> others.forEach(other -> cluster.deafen(id, other, false)));
             }
             for (int left = random.below(REPLACE_MS / LOOK_MS); left > 0; left--) {
-                cluster.trySubmit(random.below(groups), new byte[Long.BYTES]);
+                final CompletableFuture<byte[]> unused = cluster.command(random.below(groups), new byte[Long.BYTES]);
                 cluster.passMs(LOOK_MS);
             }
             if (mends.size() > 1) {
@@ -220,8 +205,10 @@ public final class FleetRun {
         final int left = cluster.host(id).agents().host().groups().length;
         SimViolation.require(left == 0, FORGETS, "host=%d, replicas=%d", id, left);
         cluster.cutPower(id);
-        for (int ms = 0; !activity().startsWith("rests") || activity().contains("host " + id + " "); ms += LOOK_MS) {
-            SimViolation.require(ms < PATIENCE_MS, FORGETS, "%s", activity());
+        for (int ms = 0;
+                !cluster.activity().startsWith("rests") || cluster.activity().contains("host " + id + " ");
+                ms += LOOK_MS) {
+            SimViolation.require(ms < PATIENCE_MS, FORGETS, "%s", cluster.activity());
             cluster.passMs(LOOK_MS);
         }
     }
@@ -246,10 +233,6 @@ public final class FleetRun {
                         voters));
     }
 
-    private long sumOfGroups(final Function<ReplicaReport, Long> figure) {
-        return ofGroups(figure).values().stream().mapToLong(value -> value).sum();
-    }
-
     private <T> Map<Integer, T> ofGroups(final Function<ReplicaReport, T> figure) {
         final Map<Integer, T> figures = new TreeMap<>();
         cluster.survey().groups().forEach((id, replicas) -> figures.put(id, figure.apply(replicas.get(0))));
@@ -263,7 +246,7 @@ public final class FleetRun {
             cluster.passMs(LOOK_MS);
             final String problem = problem(cluster.survey());
             SimViolation.require(
-                    problem.isEmpty() || ms < PATIENCE_MS, PLACES, "%s; placement %s", problem, activity());
+                    problem.isEmpty() || ms < PATIENCE_MS, PLACES, "%s; placement %s", problem, cluster.activity());
             quietMs = problem.isEmpty() ? quietMs + LOOK_MS : 0;
         }
     }
@@ -296,7 +279,7 @@ public final class FleetRun {
                 }
             }
         }
-        return activity().startsWith("rests") ? "" : "not at rest";
+        return cluster.activity().startsWith("rests") ? "" : "not at rest";
     }
 
     private static long voters(final HostStatus host) {
@@ -306,18 +289,7 @@ public final class FleetRun {
     }
 
     private int actingId() {
-        return acting().map(PlacementReport::actingHostId).orElse(0);
-    }
-
-    private String activity() {
-        return acting().map(PlacementReport::activity).orElse("has no acting host");
-    }
-
-    private Optional<PlacementReport> acting() {
-        return cluster.survey().hosts().values().stream()
-                .flatMap(host ->
-                        Stream.ofNullable(host.placement()).filter(report -> report.actingHostId() == host.hostId()))
-                .findFirst();
+        return cluster.acting().map(PlacementReport::actingHostId).orElse(0);
     }
 
     private List<Integer> shuffledIds() {

@@ -1,7 +1,10 @@
 package io.balsa.simulation.scale;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
+import io.balsa.client.PlacementReport;
+import io.balsa.client.ReplicaReport;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.SteppedClients;
 import io.balsa.client.SteppedClients.SteppedGroups;
@@ -18,6 +21,8 @@ import io.balsa.node.ThreadingMode;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.fault.Effects;
+import io.balsa.simulation.fault.RunResult;
 import io.balsa.simulation.settings.SimSettings;
 import io.balsa.simulation.tcp.SimProgram;
 import io.balsa.simulation.tcp.SimTcp;
@@ -26,14 +31,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -55,6 +63,8 @@ final class ScaleCluster {
     private final SimProgram program = new SimProgram(scheduler, this::serveClient);
     private final int listedHosts;
     private final BiFunction<Integer, NodeConfig.Builder, NodeConfig.Builder> settings;
+    private final IntFunction<HostFaults> faults;
+    private final long clientTurnNs;
     private final SimRandom random;
     private final SimTcp tcp;
     private final SteppedGroups client;
@@ -66,6 +76,18 @@ final class ScaleCluster {
             final long seed,
             final int listedHosts,
             final BiFunction<Integer, NodeConfig.Builder, NodeConfig.Builder> settings) {
+        this(seed, listedHosts, settings, id -> HostFaults.NONE, ScaleHost.CYCLE_NS);
+    }
+
+    /** @param clientTurnNs time between two cycles of the client */
+    ScaleCluster(
+            final long seed,
+            final int listedHosts,
+            final BiFunction<Integer, NodeConfig.Builder, NodeConfig.Builder> settings,
+            final IntFunction<HostFaults> faults,
+            final long clientTurnNs) {
+        this.faults = faults;
+        this.clientTurnNs = clientTurnNs;
         this.settings = settings;
         this.listedHosts = listedHosts;
         random = SimRandom.of(seed, "hosts", 0);
@@ -94,7 +116,7 @@ final class ScaleCluster {
     private void giveClientATurn() {
         program.pause(false);
         program.pause(true);
-        scheduler.after(ScaleHost.CYCLE_NS, this::giveClientATurn);
+        scheduler.after(clientTurnNs, this::giveClientATurn);
     }
 
     private void serveClient() {
@@ -108,7 +130,7 @@ final class ScaleCluster {
     }
 
     void start(final int id) {
-        final NodeConfig config = settings.apply(id, NodeConfig.builder())
+        final NodeConfig.Builder usual = NodeConfig.builder()
                 .clusterId(SimSettings.CLUSTER_ID)
                 .nodeId(id)
                 .members(IntStream.rangeClosed(1, listedHosts)
@@ -123,10 +145,18 @@ final class ScaleCluster {
                 .set(NodeSetting.SEGMENT_BYTES, 2 * SMALL_BYTES)
                 .set(NodeSetting.APPEND_BUFFER_BYTES, SMALL_BYTES)
                 .set(NodeSetting.INGRESS_RING_BYTES, SMALL_BYTES)
-                .set(NodeSetting.EGRESS_RING_BYTES, SMALL_BYTES)
-                .build();
+                .set(NodeSetting.EGRESS_RING_BYTES, SMALL_BYTES);
+        final NodeConfig config = settings.apply(id, usual).build();
         tcp.leave(SimSettings.hostOf(id));
-        hosts.put(id, new ScaleHost(config, disks.computeIfAbsent(id, any -> new SimDisk()), scheduler, tcp, random));
+        hosts.put(
+                id,
+                new ScaleHost(
+                        config,
+                        disks.computeIfAbsent(id, any -> new SimDisk()),
+                        scheduler,
+                        tcp,
+                        random,
+                        faults.apply(id)));
     }
 
     void cutPower(final int id) {
@@ -143,6 +173,17 @@ final class ScaleCluster {
     /** Starts or ends a time in which a host receives nothing from another one. */
     void deafen(final int id, final int otherId, final boolean begins) {
         tcp.deafen(SimSettings.hostOf(id), SimSettings.hostOf(otherId), begins);
+    }
+
+    /** Tells the other hosts that their connections to a host are broken. */
+    void resetConnections(final int id) {
+        disks.keySet().stream()
+                .filter(other -> other != id)
+                .forEach(other -> tcp.reset(SimSettings.hostOf(id), SimSettings.hostOf(other)));
+    }
+
+    void later(final int ms, final Runnable action) {
+        scheduler.after(TimeUnit.MILLISECONDS.toNanos(ms), action);
     }
 
     Set<Integer> runningIds() {
@@ -174,7 +215,7 @@ final class ScaleCluster {
 
     /** Sends a command; see {@link #awaitCalls}. */
     void submit(final int groupId, final byte[] command) {
-        calls.add(client.client().group(groupId).commandAsync(command));
+        calls.add(command(groupId, command));
     }
 
     /** Adds a call of a host; see {@link #awaitCalls}. */
@@ -183,8 +224,8 @@ final class ScaleCluster {
     }
 
     /** Sends a command that may fail. */
-    void trySubmit(final int groupId, final byte[] command) {
-        final CompletableFuture<byte[]> unused = client.client().group(groupId).commandAsync(command);
+    CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
+        return client.client().group(groupId).commandAsync(command);
     }
 
     /** Sends the call of an administrator; see {@link #awaitCalls}. */
@@ -270,13 +311,52 @@ final class ScaleCluster {
         return clientMessages;
     }
 
+    /** Runs a script to its end, or to the first violation. */
+    RunResult resultOf(final Runnable script) {
+        SimViolation violation = null;
+        try {
+            script.run();
+        } catch (final SimViolation found) {
+            violation = found;
+        } catch (final RuntimeException e) {
+            violation = e.getCause() instanceof SimViolation found ? found : SimViolation.unexpected(e);
+        }
+        final List<ReplicaReport> firsts = survey().groups().values().stream()
+                .map(replicas -> replicas.get(0))
+                .toList();
+        return new RunResult(
+                violation,
+                nowNs() * 31 + sentInAll,
+                nowNs(),
+                sentInAll,
+                0,
+                (int) firsts.stream().mapToLong(ReplicaReport::term).sum(),
+                firsts.stream().mapToLong(ReplicaReport::commitIndex).sum(),
+                new Effects());
+    }
+
+    /** Returns the report of the first running host that acts for placement. */
+    Optional<PlacementReport> acting() {
+        return hosts.entrySet().stream()
+                .flatMap(host -> Stream.ofNullable(list(host.getValue(), 0).placement())
+                        .filter(report -> report.actingHostId() == host.getKey()))
+                .findFirst();
+    }
+
+    String activity() {
+        return acting().map(PlacementReport::activity).orElse("has no acting host");
+    }
+
+    private static HostStatus list(final ScaleHost host, final int count) {
+        return HostPage.decode(
+                "", host.agents().ask(HostCall.list(0, count)).join().body());
+    }
+
     /** Returns where the voters and leaders are. A real survey blocks, and so cannot run in simulated time. */
     HostSurvey survey() {
-        final HostCall list = HostCall.of(HostCall.Operation.LIST, 0, HostCall.MAX_COUNT, List.of());
         return new HostSurvey(
                 hosts.values().stream()
-                        .map(host -> HostPage.decode(
-                                "", host.agents().ask(list).join().body()))
+                        .map(host -> list(host, HostCall.MAX_COUNT))
                         .toList(),
                 List.of());
     }

@@ -8,6 +8,7 @@ import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
 import io.balsa.network.Transport;
 import io.balsa.network.tcp.TcpTransport;
+import io.balsa.node.HeapUse;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftHost;
 import io.balsa.node.SteppedEnvironment;
@@ -30,6 +31,7 @@ final class ScaleHost {
     private final SimScheduler scheduler;
     private final SimDisk disk;
     private final SteppedHost agents;
+    private final HostFaults faults;
     private NetworkCounters counters = new NetworkCounters();
     private @Nullable TcpTransport transport;
     private @Nullable Throwable failure;
@@ -42,7 +44,10 @@ final class ScaleHost {
             final SimDisk disk,
             final SimScheduler scheduler,
             final SimTcp tcp,
-            final SimRandom random) {
+            final SimRandom random,
+            final HostFaults faults) {
+        this.faults = faults;
+        faults.onStart(disk);
         this.scheduler = scheduler;
         this.disk = disk;
         final SteppedEnvironment environment =
@@ -54,6 +59,11 @@ final class ScaleHost {
                     @Override
                     public long timeMs() {
                         return TimeUnit.NANOSECONDS.toMillis(scheduler.nowNs());
+                    }
+
+                    @Override
+                    public HeapUse heap() {
+                        return faults.heap();
                     }
 
                     @Override
@@ -70,7 +80,7 @@ final class ScaleHost {
                     }
                 };
         agents = new SteppedHost(
-                RaftHost.launch(environment, config, id -> new NoState(), (id, reason) -> failure = reason));
+                RaftHost.launch(environment, config, faults::newMachine, (id, reason) -> failure = reason));
         tick();
     }
 
@@ -110,7 +120,9 @@ final class ScaleHost {
 
     private void tick() {
         if (!hasEnded) {
-            agents.doSnapshotWork();
+            if (!faults.holdsOtherThreads(agents)) {
+                agents.doSnapshotWork();
+            }
             work();
             scheduler.after(Math.max(CYCLE_NS, agents.untilNextTickNs()), this::tick);
         }
@@ -135,7 +147,8 @@ final class ScaleHost {
         if (failure != null) {
             throw SimViolation.unexpected(failure);
         }
-        if (!isSyncPlanned && agents.isSyncRequested()) {
+        faults.afterCycle(agents);
+        if (!isSyncPlanned && !faults.holdsSyncs() && agents.isSyncRequested()) {
             isSyncPlanned = true;
             scheduler.after(SYNC_NS, () -> {
                 isSyncPlanned = false;

@@ -16,7 +16,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,20 +52,14 @@ public final class AdminRequests {
 
     private volatile boolean closed;
 
-    /**
-     * Creates the handler of a node.
-     *
-     * @param isConnected returns whether a node is connected
-     * @param isTooOld returns whether a node is known to be too old for the active command version
-     */
+    /** Creates the handler of a node. */
     public AdminRequests(
             final NodeConfig config,
             final HandOver handOver,
             final PublishedStatus status,
             final LogStore log,
             final Addresses addresses,
-            final IntPredicate isConnected,
-            final IntPredicate isTooOld,
+            final PeerFacts peers,
             final WitnessRule witnessRule,
             final Schedule schedule) {
         this.schedule = schedule;
@@ -76,7 +69,7 @@ public final class AdminRequests {
         this.status = status;
         this.config = config;
         this.addresses = addresses;
-        newMemberships = () -> new MembershipRequests(config, raft, log, isConnected, isTooOld, witnessRule);
+        newMemberships = () -> new MembershipRequests(config, raft, log, peers, witnessRule);
     }
 
     private MembershipRequests memberships() {

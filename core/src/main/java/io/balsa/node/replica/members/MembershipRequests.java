@@ -49,7 +49,7 @@ public final class MembershipRequests {
     private final Raft raft;
     private final LogStore log;
     private final IntPredicate isConnected;
-    private final IntPredicate isTooOld;
+    private final PeerFacts peers;
     private final ZoneRule zoneRule;
     private final WitnessRule witnessRule;
     private final List<Change> changes = new ArrayList<>();
@@ -57,32 +57,29 @@ public final class MembershipRequests {
     private final int electionTicks;
     /** A change fails if its new voter stores no further entries for this number of ticks. */
     private final int storeTicks;
+    /** A new voter that has the log gets this number of further ticks to load its state, or to apply the next entry. */
+    private final int applyTicks;
 
     private boolean confirmationOwed;
     private MembershipChange confirmation = VoterAdmission.NOTHING;
 
-    /**
-     * Creates the handler.
-     *
-     * @param isConnected returns whether a node is connected
-     * @param isTooOld returns whether a node is known to be too old for the active command version
-     */
+    /** Creates the handler. */
     public MembershipRequests(
             final NodeConfig config,
             final Raft raft,
             final LogStore log,
-            final IntPredicate isConnected,
-            final IntPredicate isTooOld,
+            final PeerFacts peers,
             final WitnessRule witnessRule) {
         this.witnessRule = witnessRule;
         nodeId = config.nodeId();
         this.raft = raft;
         this.log = log;
-        this.isConnected = isConnected;
-        this.isTooOld = isTooOld;
+        this.peers = peers;
+        isConnected = peers.isConnected();
         zoneRule = new ZoneRule(nodeId, raft, isConnected);
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         storeTicks = config.getInt(NodeSetting.SYNC_STALL_MS) / config.getInt(NodeSetting.TICK_MS) + 3 * electionTicks;
+        applyTicks = config.getInt(NodeSetting.APPLY_STALL_MS) / config.getInt(NodeSetting.TICK_MS);
     }
 
     /**
@@ -125,7 +122,7 @@ public final class MembershipRequests {
             done.completeExceptionally(ChangeFailures.tooOld(CHANGE, nodeId, tooOldId));
             return;
         }
-        final VoterAdmission admission = new VoterAdmission(wanted, done, newVoters(wanted), raft, isConnected);
+        final VoterAdmission admission = new VoterAdmission(wanted, done, newVoters(wanted), raft, peers);
         admission.expect(expectedVoters);
         if (!proceed(admission)) {
             admissions.add(admission);
@@ -149,7 +146,9 @@ public final class MembershipRequests {
     private int tooOldId(final MembershipChange wanted) {
         for (int i = 0; i < wanted.operationCount(); i++) {
             final int joiningId = wanted.nodeId(i);
-            if (joins(wanted.operation(i)) && !raft.membership().contains(joiningId) && isTooOld.test(joiningId)) {
+            if (joins(wanted.operation(i))
+                    && !raft.membership().contains(joiningId)
+                    && peers.isTooOld().test(joiningId)) {
                 return joiningId;
             }
         }
@@ -217,7 +216,7 @@ public final class MembershipRequests {
     private boolean proceed(final VoterAdmission admission) {
         // Check again whether a new voter runs a release that is too old. That voter may have connected only after the
         // request.
-        final int tooOldId = admission.newVoter(isTooOld);
+        final int tooOldId = admission.newVoter(peers.isTooOld());
         if (tooOldId != 0) {
             admission.done().completeExceptionally(ChangeFailures.tooOld(CHANGE, nodeId, tooOldId));
             return true;
@@ -255,7 +254,7 @@ public final class MembershipRequests {
     private boolean isGivenUp(final VoterAdmission admission) {
         admission.tick();
         final boolean isAbsent = admission.absentTicks() > electionTicks;
-        final boolean isGivenUp = isAbsent || admission.idleTicks() > storeTicks;
+        final boolean isGivenUp = isAbsent || admission.idleTicks() > storeTicks + admission.loadTicks(applyTicks);
         if (isGivenUp) {
             admission
                     .done()

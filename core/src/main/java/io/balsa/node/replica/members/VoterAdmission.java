@@ -13,8 +13,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A membership change that waits until its new voters have the whole log. An existing voter may also lack the log, for example after it has
- * lost its disk. The change then waits for that voter too, if the voter is needed for a majority.
+ * A membership change that waits until its new voters have the whole log, and apply it. An existing voter may also lack the log, for
+ * example after it has lost its disk. The change then waits for that voter too, if the voter is needed for a majority.
  *
  * <p>A voter without the log could leave the cluster permanently without a leader. For example, node 1 is the only voter and adds node 2,
  * whose disk was emptied. Node 2 does not vote until it has all entries. If node 1 crashes before that, it cannot become leader again,
@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * has everything that was committed before. The second entry tells the learner that the first entry is committed. After that, the learner
  * may vote, even if it had lost entries.
  *
+ * <p>A learner acknowledges entries while it still loads its snapshot, and that load may fail. So it must also report that it has applied the
+ * first entry. Otherwise the change could replace a working voter with one that is about to stop.
+ *
  * <p>Threading: the consensus duty cycle.
  */
 final class VoterAdmission {
@@ -32,11 +35,14 @@ final class VoterAdmission {
 
     private static final int ENTRIES_EACH = 2;
 
+    /** The load of a snapshot may take this many times as long as its transfer. */
+    private static final int LOAD_FACTOR = 4;
+
     private final MembershipChange wanted;
     private final CompletableFuture<Membership> done;
     private final int[] voterIds;
     private final Raft raft;
-    private final IntPredicate isConnected;
+    private final PeerFacts peers;
     private final long term;
     private final long startIndex;
 
@@ -55,30 +61,34 @@ final class VoterAdmission {
     /** Index of the entry whose acknowledgement this change waits for, 0 for none. */
     private long awaitedIndex;
 
+    /** Index of the first entry that the next voter has acknowledged. It must apply this entry. */
+    private long firstIndex;
+
     private long heldIndex;
+    private long appliedIndex;
     /** Whether the voter that is being admitted is receiving a snapshot, which may take long. */
     private boolean isLoading;
 
     private int idleTicks;
     private int absentTicks;
+    private int transferTicks;
 
     /**
      * Starts the change in the current term of the leader.
      *
      * @param voterIds ids of the new voters
-     * @param isConnected returns whether a node is connected
      */
     VoterAdmission(
             final MembershipChange wanted,
             final CompletableFuture<Membership> done,
             final int[] voterIds,
             final Raft raft,
-            final IntPredicate isConnected) {
+            final PeerFacts peers) {
         this.wanted = wanted;
         this.done = done;
         this.voterIds = voterIds;
         this.raft = raft;
-        this.isConnected = isConnected;
+        this.peers = peers;
         term = raft.term();
         startIndex = raft.commitIndex();
     }
@@ -109,6 +119,7 @@ final class VoterAdmission {
     /** Handles a tick. */
     void tick() {
         idleTicks += isLoading ? 0 : 1;
+        transferTicks += isLoading ? 1 : 0;
         absentTicks = absentId() == 0 ? 0 : absentTicks + 1;
     }
 
@@ -118,6 +129,15 @@ final class VoterAdmission {
      */
     int idleTicks() {
         return idleTicks;
+    }
+
+    /** Returns the further idle ticks that a new voter gets because it has the log, but may still load its state. */
+    long loadTicks(final int leastTicks) {
+        return awaitsApply() ? leastTicks + (long) LOAD_FACTOR * transferTicks : 0;
+    }
+
+    private boolean awaitsApply() {
+        return acknowledgedEntries == ENTRIES_EACH;
     }
 
     /** Returns the number of ticks for which a new voter has not been connected. */
@@ -130,7 +150,7 @@ final class VoterAdmission {
      * voters alone might not be a majority.
      */
     int absentId() {
-        return newVoter(isConnected.negate());
+        return newVoter(peers.isConnected().negate());
     }
 
     /** Returns the id of the first new voter that meets a condition, 0 for none. */
@@ -157,7 +177,7 @@ final class VoterAdmission {
             return Refusal.NOT_LEADER;
         }
         lookAtNextVoter();
-        if (awaitedIndex != 0 || absentId() != 0) {
+        if (awaitedIndex != 0 || awaitsApply() || absentId() != 0) {
             return 0;
         }
         final boolean isReady = admittedVoters == voterIds.length;
@@ -199,18 +219,26 @@ final class VoterAdmission {
         }
         final Progress progress = raft.status().progressAt(slot);
         isLoading = progress.isLoading();
-        if (progress.matchIndex() != heldIndex) {
+        if (progress.matchIndex() != heldIndex && !awaitsApply()) {
             heldIndex = progress.matchIndex();
             idleTicks = 0;
         }
         if (awaitedIndex != 0 && heldIndex >= awaitedIndex) {
+            firstIndex = acknowledgedEntries == 0 ? awaitedIndex : firstIndex;
             awaitedIndex = 0;
             acknowledgedEntries++;
         }
-        if (acknowledgedEntries == ENTRIES_EACH || members.isVoter(voterIds[admittedVoters])) {
+        if ((awaitsApply() && hasApplied()) || members.isVoter(voterIds[admittedVoters])) {
             admittedVoters++;
             acknowledgedEntries = 0;
             awaitedIndex = 0;
         }
+    }
+
+    private boolean hasApplied() {
+        final long reportedIndex = peers.askApplied().applyAsLong(voterIds[admittedVoters]);
+        idleTicks = reportedIndex == appliedIndex ? idleTicks : 0;
+        appliedIndex = reportedIndex;
+        return appliedIndex >= firstIndex;
     }
 }

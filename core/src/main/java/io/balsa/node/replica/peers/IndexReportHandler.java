@@ -36,4 +36,7 @@ public interface IndexReportHandler {
 
     /** Receives the report that a peer cannot serve. The peer repeats it as long as that lasts. */
     default void onLagging(final int from) {}
+
+    /** Receives the question how far this node has applied its log, or the answer of a peer. */
+    default void onApplied(final int from, final boolean isQuestion, final long index) {}
 }

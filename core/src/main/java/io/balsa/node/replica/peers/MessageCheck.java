@@ -5,6 +5,7 @@ import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestDecoder;
+import io.balsa.codec.sbe.peer.AppliedDecoder;
 import io.balsa.codec.sbe.peer.DissolvedDecoder;
 import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
@@ -126,6 +127,7 @@ final class MessageCheck {
             case StateHashDecoder.TEMPLATE_ID -> StateHashDecoder.BLOCK_LENGTH;
             case AnnouncementDecoder.TEMPLATE_ID -> AnnouncementDecoder.BLOCK_LENGTH;
             case LaggingDecoder.TEMPLATE_ID -> LaggingDecoder.BLOCK_LENGTH;
+            case AppliedDecoder.TEMPLATE_ID -> AppliedDecoder.BLOCK_LENGTH;
             case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
             case ExceptionCountDecoder.TEMPLATE_ID -> ExceptionCountDecoder.BLOCK_LENGTH;
             case SnapshotRequestDecoder.TEMPLATE_ID -> SnapshotRequestDecoder.BLOCK_LENGTH;

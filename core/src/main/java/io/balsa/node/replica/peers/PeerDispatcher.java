@@ -5,6 +5,7 @@ import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyFlagsDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestDecoder;
+import io.balsa.codec.sbe.peer.AppliedDecoder;
 import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
@@ -240,6 +241,11 @@ public final class PeerDispatcher implements FrameHandler {
             case AnnouncementDecoder.TEMPLATE_ID -> onAnnouncement(codecs, announcements, buffer, block);
             case LaggingDecoder.TEMPLATE_ID -> {
                 indexReports.onLagging(from);
+                yield null;
+            }
+            case AppliedDecoder.TEMPLATE_ID -> {
+                final AppliedDecoder message = new AppliedDecoder().wrap(buffer, block, AppliedDecoder.BLOCK_LENGTH, 0);
+                indexReports.onApplied(from, message.question() != 0, message.index());
                 yield null;
             }
             case RestDecoder.TEMPLATE_ID -> onRest(from, buffer, block);

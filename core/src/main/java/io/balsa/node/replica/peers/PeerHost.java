@@ -94,6 +94,15 @@ final class PeerHost {
         return hasGroups();
     }
 
+    boolean isHeard(final int loop) {
+        for (int i = 0; i < pulses.size(); i++) {
+            if (pulses.get(i).loop == loop) {
+                return !pulses.get(i).isSilent;
+            }
+        }
+        return true;
+    }
+
     boolean hasSilentLoop() {
         for (int i = 0; i < pulses.size(); i++) {
             if (pulses.get(i).isSilent) {

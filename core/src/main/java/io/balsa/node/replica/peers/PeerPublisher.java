@@ -2,6 +2,7 @@ package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.AppendReplyEncoder;
 import io.balsa.codec.sbe.peer.AppendRequestEncoder;
+import io.balsa.codec.sbe.peer.AppliedEncoder;
 import io.balsa.codec.sbe.peer.ExceptionCountEncoder;
 import io.balsa.codec.sbe.peer.HeartbeatEncoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyEncoder;
@@ -335,6 +336,17 @@ public class PeerPublisher {
     /** See {@link IndexReportHandler#onLagging}. Sends nothing to a peer of an older release. */
     void sendLagging(final int peerId) {
         sender.begin(groupId, LaggingEncoder.TEMPLATE_ID, LaggingEncoder.BLOCK_LENGTH);
+        sender.send(transport, peerId);
+    }
+
+    /** See {@link IndexReportHandler#onApplied}. If the message is lost, the question is repeated. */
+    void sendApplied(final int peerId, final boolean isQuestion, final long index) {
+        new AppliedEncoder()
+                .wrap(
+                        sender.begin(groupId, AppliedEncoder.TEMPLATE_ID, AppliedEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
+                .question(isQuestion ? 1 : 0)
+                .index(index);
         sender.send(transport, peerId);
     }
 

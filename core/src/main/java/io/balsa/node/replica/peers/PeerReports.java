@@ -13,6 +13,7 @@ import io.balsa.statemachine.StateGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,7 @@ public final class PeerReports implements IndexReportHandler, Part {
         private int commandVersion = UNHEARD;
         private long toldIndex = UNTOLD;
         private long laggingUntilTick;
+        private long appliedIndex;
 
         Peer(final PeerIndexes.HeldIndex held, final boolean hasConnected) {
             nodeId = held.nodeId();
@@ -86,6 +88,8 @@ public final class PeerReports implements IndexReportHandler, Part {
     private @Nullable StateGuard guard;
     private long ownIndex;
     private long dueTick;
+    private long askedTick = -1;
+    private LongSupplier appliedIndex = () -> 0;
 
     /** @param commandVersion newest version that this node can apply */
     public PeerReports(
@@ -121,6 +125,11 @@ public final class PeerReports implements IndexReportHandler, Part {
     /** Sets the owner of the keys, null for none. Called before the first duty cycle. */
     public void exchangeKeysOf(final @Nullable StateGuard owner) {
         guard = owner;
+    }
+
+    /** Sets the source of this node's applied index. Called before the first duty cycle. */
+    public void reportApplied(final LongSupplier index) {
+        appliedIndex = index;
     }
 
     @Override
@@ -265,6 +274,26 @@ public final class PeerReports implements IndexReportHandler, Part {
         final Peer peer = find(from);
         if (peer != null) {
             peer.laggingUntilTick = schedule.elapsedTicks() + 2L * ticksBetween;
+        }
+    }
+
+    /** Asks a peer how far it has applied its log, at most once per tick. Returns its last answer on the current connection, or 0. */
+    long askApplied(final int peerId) {
+        if (peers != null && askedTick != schedule.elapsedTicks()) {
+            askedTick = schedule.elapsedTicks();
+            peers.sendApplied(peerId, true, 0);
+        }
+        final Peer peer = find(peerId);
+        return peer == null ? 0 : peer.appliedIndex;
+    }
+
+    @Override
+    public void onApplied(final int from, final boolean isQuestion, final long index) {
+        final Peer peer = find(from);
+        if (isQuestion && peers != null) {
+            peers.sendApplied(from, false, appliedIndex.getAsLong());
+        } else if (peer != null) {
+            peer.appliedIndex = index;
         }
     }
 

@@ -70,7 +70,7 @@ public final class PeerRouter implements FrameHandler, Transport {
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
     private final AtomicLong watchedAtNs = new AtomicLong();
     private final PeerGroups peerGroups = new PeerGroups();
-    private final PlacementMessages placement = new PlacementMessages(this, codecs.sender);
+    private final PlacementMessages placement = new PlacementMessages(this, codecs.sender, hostById::get);
     private final GroupNotices notices;
     private final Bulletins bulletins;
     private final ObjIntConsumer<Throwable> onFailure;

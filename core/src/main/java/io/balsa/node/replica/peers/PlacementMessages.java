@@ -6,16 +6,17 @@ import io.balsa.network.PeerMessage;
 import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the calls of placement and their answers between hosts. Without a handler, it drops them.
+ * Carries calls and their answers between hosts. Without a handler, it drops them.
  *
  * <p>Threading: the first loop.
  */
-public final class PlacementMessages {
+public final class PlacementMessages implements HostWire {
     /** The status of a call, as opposed to an answer. */
     public static final int CALL = -1;
 
@@ -29,10 +30,13 @@ public final class PlacementMessages {
 
     private final Transport transport;
     private final MessageSender sender;
+    private final IntFunction<@Nullable PeerHost> hosts;
     private @Nullable Handler handler;
     private @Nullable ByteBuffer outgoing;
 
-    PlacementMessages(final Transport transport, final MessageSender sender) {
+    PlacementMessages(
+            final Transport transport, final MessageSender sender, final IntFunction<@Nullable PeerHost> hosts) {
+        this.hosts = hosts;
         this.transport = transport;
         this.sender = sender;
     }
@@ -42,7 +46,13 @@ public final class PlacementMessages {
         outgoing = ByteBuffer.allocateDirect(MAX_BODY_BYTES);
     }
 
-    /** Sends a message, unless the queue is full or the host is not connected. */
+    @Override
+    public boolean reaches(final int hostId) {
+        final PeerHost host = hosts.apply(hostId);
+        return host != null && host.isHeard(0);
+    }
+
+    @Override
     public void send(final int hostId, final long callId, final int status, final byte[] body) {
         new PlacementCallEncoder()
                 .wrap(

@@ -27,6 +27,7 @@ class VoterAdmissionTest {
                     Membership.ofVoters(1), MembershipChange.of(Operation.ADD_LEARNER, NEW_ID))));
     private VoterAdmission admission;
     private long sequence;
+    private long appliedIndex;
 
     private final RaftOutput output = (RaftOutput) Proxy.newProxyInstance(
             RaftOutput.class.getClassLoader(), new Class<?>[] {RaftOutput.class}, (proxy, method, values) -> {
@@ -57,7 +58,7 @@ class VoterAdmissionTest {
                 new CompletableFuture<>(),
                 new int[] {NEW_ID},
                 raft,
-                nodeId -> true);
+                new PeerFacts(nodeId -> true, nodeId -> false, nodeId -> appliedIndex));
         answer();
     }
 
@@ -92,6 +93,27 @@ class VoterAdmissionTest {
         assertThat(admission.proceed(change -> Refusal.BACK_PRESSURED)).isZero();
         assertThat(admission.proceed(change -> Refusal.TRANSFERRING)).isZero();
         assertThat(admission.proceed(change -> Refusal.NOT_A_MEMBER)).isEqualTo(Refusal.NOT_A_MEMBER);
+    }
+
+    @Test
+    void shouldPromoteTheLearnerOnlyWhenItHasAppliedTheFirstEntry() {
+        for (long index = 2; index <= 3; index++) {
+            final long entryIndex = index;
+            assertThat(admission.proceed(change -> entryIndex)).isZero();
+            raft.onAppendReply(NEW_ID, raft.term(), false, entryIndex, 0, 0, 0);
+        }
+        appliedIndex = 1;
+        assertThat(admission.proceed(change -> 9)).isZero();
+
+        raft.onAppendReply(NEW_ID, raft.term(), false, 4, 0, 0, 0);
+        admission.tick();
+        assertThat(admission.proceed(change -> 9)).isZero();
+        assertThat(admission.idleTicks())
+                .as("stored entries are no progress now")
+                .isOne();
+
+        appliedIndex = 2;
+        assertThat(admission.proceed(change -> 9)).isEqualTo(9);
     }
 
     @Test

@@ -1,0 +1,84 @@
+package io.balsa.client.hosts;
+
+import io.balsa.client.HostSurvey;
+import io.balsa.client.Impairment;
+import io.balsa.client.Impairment.Cause;
+import io.balsa.client.PlacementReport;
+import io.balsa.client.ReplicaReport;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.LongHashSet;
+
+/** The faults that a plan works around: failed moves, lost replicas, and cut links. */
+public final class Faults {
+    public static final Faults NONE =
+            new Faults(new HostSurvey(Set.of(), List.of()), Targets.Failures.NONE, Set.of(), Long.MAX_VALUE);
+
+    /** The other causes are no fault of the replica's host. */
+    private static final Set<Cause> OWN_CAUSES =
+            Set.of(Cause.FAILED, Cause.FULL_DISK, Cause.SLOW_STATE_MACHINE, Cause.STALLED_DISK);
+
+    private final LongHashSet cuts = new LongHashSet();
+    private final Set<Integer> avoidedIds;
+    private final Set<Targets.Move> failedMoves;
+    private final long lastingMs;
+
+    /**
+     * @param missedIds hosts that most others miss. They get no replicas, and their silence is no cut link
+     * @param lastingMs time after which an impaired replica counts as lost, and a silent link as cut
+     */
+    public Faults(
+            final HostSurvey survey,
+            final Targets.Failures failures,
+            final Set<Integer> missedIds,
+            final long lastingMs) {
+        this.lastingMs = lastingMs;
+        failedMoves = failures.moves();
+        avoidedIds = new HashSet<>(missedIds);
+        avoidedIds.addAll(failures.avoided().keySet());
+        survey.hosts().forEach((id, host) -> {
+            final PlacementReport report = host.placement();
+            final Map<Integer, Long> missedMs = report == null ? null : report.missedMs();
+            if (missedMs != null && !missedIds.contains(id)) {
+                missedMs.entrySet().stream()
+                        .filter(other -> other.getValue() >= lastingMs && !missedIds.contains(other.getKey()))
+                        .forEach(other -> cuts.add(link(id, other.getKey())));
+            }
+        });
+    }
+
+    private static long link(final int hostId, final int otherId) {
+        return Hashing.compoundKey(Math.min(hostId, otherId), Math.max(hostId, otherId));
+    }
+
+    boolean isCut(final int hostId, final int otherId) {
+        return !cuts.isEmpty() && cuts.contains(link(hostId, otherId));
+    }
+
+    boolean avoids(final int hostId) {
+        return avoidedIds.contains(hostId);
+    }
+
+    boolean hasFailed(final int groupId, final int hostId) {
+        return failedMoves.contains(new Targets.Move(groupId, hostId));
+    }
+
+    /** If the leader is impaired too, the cause is probably in the group, and would follow it to another host. */
+    boolean isLost(final ReplicaReport replica, final ReplicaReport leader) {
+        final Impairment impairment = replica.impairment();
+        return impairment != null
+                && OWN_CAUSES.contains(impairment.cause())
+                && impairment.durationMs() >= lastingMs
+                && leader.impairment() == null;
+    }
+
+    /** Returns whether a replica cannot be deleted now. */
+    static boolean hangs(final ReplicaReport replica) {
+        final Impairment impairment = replica.impairment();
+        return impairment != null
+                && (impairment.cause() == Cause.STALLED_DISK || impairment.cause() == Cause.SLOW_STATE_MACHINE);
+    }
+}

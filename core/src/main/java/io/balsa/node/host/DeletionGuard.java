@@ -1,0 +1,175 @@
+package io.balsa.node.host;
+
+import io.balsa.client.Impairment;
+import io.balsa.client.hosts.HostDesk.Presence;
+import io.balsa.client.hosts.Standing;
+import io.balsa.client.hosts.Standing.Kind;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.log.ReplicaLog;
+import io.balsa.log.shared.SharedLog;
+import io.balsa.node.placement.PeerCalls;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.status.PublishedStatus.Figure;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Decides whether this host deletes a replica that no operator has named. The host asks the other hosts for their {@link Standing}, and
+ * needs one of three proofs. The opinion of the caller does not count, and neither does a silence.
+ *
+ * <pre>
+ *   dissolved   another host has the tombstone of a removal from all hosts, for the log of this replica
+ *   replaced    a majority of the voters serves without this host, and is ahead of all that this replica could still commit
+ *   ended       this replica has never had an entry, no host has one, and a host has deleted its replica
+ * </pre>
+ *
+ * <p>A replica that has failed needs the same proofs, so they use only what its log has stored.
+ *
+ * <p>Threading: the first loop. The checks run on the loop of the group.
+ *
+ * @param hostIds returns the hosts that may have replicas
+ */
+record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStream> hostIds) {
+    /** Deletes a replica on proof, and fails otherwise. The caller's list only adds to the hosts that are asked. */
+    CompletableFuture<Void> discard(final int groupId, final List<Integer> voterIds) {
+        final HostedGroup group = groups.find(groupId);
+        if (group == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (group.loop.fitness().hangs()) {
+            throw new IllegalStateException(
+                    "the replica is kept, because its loop or its disk hangs: groupId=" + groupId);
+        }
+        final boolean asksAll = group.published.get(Figure.LAST_INDEX) == 0;
+        final Map<Integer, Standing> answers = new TreeMap<>();
+        return CompletableFuture.allOf(
+                        IntStream.concat(hostIds.get(), voterIds.stream().mapToInt(id -> id))
+                                .distinct()
+                                .filter(id -> id != nodeId)
+                                .filter(id -> asksAll
+                                        || voterIds.contains(id)
+                                        || group.loop.router().peerGroups().presence(id, groupId) == Presence.PRESENT)
+                                .mapToObj(id -> calls.call(id, Standing.call(groupId))
+                                        .thenApply(Standing::decode)
+                                        .exceptionally(error -> Standing.of(Kind.UNSURE))
+                                        .thenAccept(answer -> answers.put(id, answer)))
+                                .toArray(CompletableFuture<?>[]::new))
+                .thenCompose(none -> groups.remove(groupId, found -> check(found, answers, asksAll)));
+    }
+
+    /** Runs right before the replica stops. To become a voter after the answers, it would have needed later entries. */
+    private void check(final HostedGroup group, final Map<Integer, Standing> answers, final boolean hasAskedAll) {
+        final Replica running = group.isRunning() ? group.replica() : null;
+        if (running != null
+                && group.published.get(Figure.APPLIED_INDEX) < running.raft().commitIndex()) {
+            // One of these entries may hand this host the state of a child.
+            throw new IllegalStateException(
+                    "the replica is kept until it has applied its entries: groupId=" + group.id);
+        }
+        if (!isReplaced(group, answers) && !(hasAskedAll && hasEnded(group, answers))) {
+            final Map<Integer, Kind> kinds = new TreeMap<>();
+            answers.forEach((id, answer) -> kinds.put(id, answer.kind()));
+            throw new IllegalStateException(
+                    "the replica may be in use, because no majority of the voters serves without it: groupId="
+                            + group.id + ", other hosts=" + kinds
+                            + "; start these hosts with this release, or remove the replica explicitly");
+        }
+    }
+
+    private boolean isReplaced(final HostedGroup group, final Map<Integer, Standing> answers) {
+        final ReplicaLog log = group.loop.log().open(group.id).log();
+        final long lastTerm = StoppedReplica.termAt(log, log.lastIndex());
+        final List<Standing> witnesses = answers.values().stream()
+                .filter(other ->
+                        other.kind() == Kind.SERVING && (log.lastIndex() == 0 || other.origin() == originOf(group)))
+                .filter(other ->
+                        !other.voters().contains(nodeId) && !other.learners().contains(nodeId))
+                // Entries of an older term after the applied index can never be committed.
+                .filter(other -> other.appliedIndex() >= log.lastIndex() || other.appliedTerm() > lastTerm)
+                .toList();
+        return witnesses.stream()
+                .anyMatch(one -> one.voters().size()
+                        < 2
+                                * witnesses.stream()
+                                        .filter(other -> other.origin() == one.origin()
+                                                && other.voters().equals(one.voters()))
+                                        .count());
+    }
+
+    /** A move leaves such a replica if each host removes its own one meanwhile. Without the loss mark, it could still found its group. */
+    private static boolean hasEnded(final HostedGroup group, final Map<Integer, Standing> answers) {
+        final SharedLog log = group.loop.log();
+        final List<Kind> kinds = answers.values().stream()
+                .map(Standing::kind)
+                .filter(kind -> kind != Kind.EMPTY)
+                .toList();
+        return log.open(group.id).log().lastIndex() == 0
+                && log.lostIndexOf(group.id) != 0
+                && !kinds.isEmpty()
+                && kinds.stream().allMatch(kind -> kind == Kind.DELETED || kind == Kind.DISSOLVED);
+    }
+
+    /** Returns whether the dissolution of a log concerns a replica: it has that origin, or neither an origin nor entries. On its loop. */
+    static boolean isDissolved(final HostedGroup group, final long origin) {
+        final long own = originOf(group);
+        return own != 0 ? own == origin : group.loop.log().open(group.id).log().lastIndex() == 0;
+    }
+
+    private static long originOf(final HostedGroup group) {
+        final long marked = group.loop.log().originOf(group.id);
+        return marked != 0 ? marked : group.published.get(Figure.LOG_ORIGIN);
+    }
+
+    /** Returns what this host has of a group. */
+    CompletableFuture<Standing> standingIn(final int groupId) {
+        final GroupLoop loop = groups.loopOf(groupId);
+        return loop.fitness().hangs()
+                ? CompletableFuture.completedFuture(Standing.of(Kind.UNSURE))
+                : CompletableFuture.supplyAsync(() -> standingIn(groupId, loop.log()), loop);
+    }
+
+    private Standing standingIn(final int groupId, final SharedLog log) {
+        final HostedGroup group = groups.find(groupId);
+        if (log.isRemoved(groupId)) {
+            return Standing.of(log.isDissolved(groupId) ? Kind.DISSOLVED : Kind.DELETED);
+        }
+        if (!log.contains(groupId) || log.open(groupId).log().lastIndex() == 0) {
+            return Standing.of(Kind.EMPTY);
+        }
+        if (group == null || !group.isRunning() || !serves(Objects.requireNonNull(group.replica()))) {
+            return Standing.of(Kind.UNSURE);
+        }
+        final Replica replica = Objects.requireNonNull(group.replica());
+        final Membership members = replica.raft().membership();
+        final long index = replica.applier().appliedIndex();
+        return new Standing(
+                Kind.SERVING,
+                originOf(group),
+                index,
+                replica.raft().status().termAt(index),
+                IntStream.of(members.voters()).boxed().toList(),
+                IntStream.of(members.learners()).boxed().toList());
+    }
+
+    /** The core applies a membership only when a restart would keep it. Full disks do not count, because a deletion may mend them. */
+    private boolean serves(final Replica replica) {
+        final RaftStatus raft = replica.raft().status();
+        final Impairment impairment = replica.status().impairment();
+        return raft.membership().isVoter(nodeId)
+                && !raft.membership().isJoint()
+                && raft.unappliedMembershipIndex() == 0
+                && raft.mayVote()
+                && raft.leaderId() != 0
+                && !replica.applier().isAwaitingRestore()
+                && replica.applier().appliedIndex() >= raft.baseIndex()
+                && (impairment == null
+                        || impairment.cause() == Impairment.Cause.FULL_DISK
+                        || impairment.cause() == Impairment.Cause.STUCK_COMMITS);
+    }
+}

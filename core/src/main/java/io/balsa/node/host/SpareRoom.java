@@ -1,0 +1,101 @@
+package io.balsa.node.host;
+
+import io.balsa.node.Environment;
+import io.balsa.node.HeapUse;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.Replica;
+import io.balsa.snapshot.SnapshotStore;
+import java.util.LongSummaryStatistics;
+import java.util.function.LongSupplier;
+
+/**
+ * Estimates how many bytes of further groups fit on this host, so that it still has room to work.
+ *
+ * <p>The JVM cannot tell the heap of one state. So each state counts with the length of its snapshot and log, times a factor that the last
+ * collection of old objects has shown for all states together.
+ *
+ * <p>Threading: the first loop.
+ */
+final class SpareRoom {
+    /** The share that stays free is one divided by this number. */
+    private static final int DISK_RESERVE_DIVISOR = 5;
+
+    private static final int HEAP_RESERVE_DIVISOR = 4;
+
+    /** With a higher factor, the heap holds mostly other objects, and says nothing about the states. */
+    private static final int MOST_FACTOR = 8;
+
+    private final Environment environment;
+    private final Groups groups;
+    private final LongSupplier freeBytes;
+    private final long nextSegmentsBytes;
+
+    /** A full disk deletes the older snapshots, so only one of them counts. */
+    private final int copies;
+
+    private long seenLiveBytes;
+    private double measuredFactor = 1;
+    private long otherHeapBytes;
+    private double factor = 1;
+    private long diskBytes = Long.MAX_VALUE;
+    private long heapBytes = Long.MAX_VALUE;
+
+    SpareRoom(final NodeConfig config, final Environment environment, final Groups groups) {
+        this.environment = environment;
+        this.groups = groups;
+        freeBytes = environment.disk().freeBytes(config.dataDirectory());
+        nextSegmentsBytes =
+                2 * config.get(NodeSetting.SEGMENT_BYTES) * groups.loops().size();
+        copies = Math.min(2, config.getInt(NodeSetting.SNAPSHOT_RETAINED));
+    }
+
+    /** Takes time in proportion to the number of groups. */
+    void measure() {
+        final LongSummaryStatistics sizes =
+                groups.running().mapToLong(SpareRoom::sizeOf).summaryStatistics();
+        final long free = freeBytes.getAsLong();
+        final long reserve = Math.max(
+                free / DISK_RESERVE_DIVISOR + copies * sizes.getSum() / DISK_RESERVE_DIVISOR,
+                Math.max(0, sizes.getMax()) + nextSegmentsBytes);
+        diskBytes = free == Long.MAX_VALUE ? free : Math.max(0, free - reserve) / copies;
+
+        final HeapUse heap = environment.heap();
+        final long states = Math.max(
+                1,
+                groups.running()
+                        .filter(SpareRoom::isOnHeap)
+                        .mapToLong(SpareRoom::sizeOf)
+                        .sum());
+        if (heap.liveBytes() != seenLiveBytes) {
+            seenLiveBytes = heap.liveBytes();
+            measuredFactor = seenLiveBytes / states >= MOST_FACTOR ? 1 : Math.max(1, (double) seenLiveBytes / states);
+            otherHeapBytes = Math.max(0, seenLiveBytes - (long) (measuredFactor * states));
+        }
+        // A long log may belong to a small state.
+        factor = Math.min(measuredFactor, (double) heap.usedBytes() / states);
+        final long used = Math.min(heap.usedBytes(), otherHeapBytes + (long) (factor * states));
+        heapBytes = Math.max(0, heap.maxBytes() - heap.maxBytes() / HEAP_RESERVE_DIVISOR - used);
+    }
+
+    long diskBytes() {
+        return diskBytes;
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    long heapBytesOf(final Replica replica) {
+        return isOnHeap(replica) ? (long) (factor * sizeOf(replica)) : 0;
+    }
+
+    static long sizeOf(final Replica replica) {
+        final SnapshotStore snapshots = replica.local().store();
+        return snapshots.newestBytes() + replica.log().sharedBytesAfter(snapshots.newestIndex());
+    }
+
+    private static boolean isOnHeap(final Replica replica) {
+        return replica.applier().diskState() == null;
+    }
+}

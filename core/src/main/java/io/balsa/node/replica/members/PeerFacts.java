@@ -1,0 +1,13 @@
+package io.balsa.node.replica.members;
+
+import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
+
+/**
+ * What a leader knows about the nodes that a membership change concerns.
+ *
+ * @param isConnected returns whether a node is connected
+ * @param isTooOld returns whether a node is known to be too old for the active command version
+ * @param askApplied asks a node how far it has applied its log, and returns its last answer
+ */
+public record PeerFacts(IntPredicate isConnected, IntPredicate isTooOld, IntToLongFunction askApplied) {}
