@@ -348,7 +348,19 @@ tests:
         values: 1x300
       - series: 'balsa_placement_moves_total{job="paused", node_id="1"}'
         values: 7x300
+      - series: 'balsa_placement_groups_without_target{job="stuck", node_id="1"}'
+        values: 12x20 0x280
+      - series: 'balsa_placement_groups_without_target{job="rests", node_id="1"}'
+        values: 0x300
     alert_rule_test:
+      - eval_time: 10m
+        alertname: BalsaPlacementLacksRoom
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "stuck" }
+            exp_annotations:
+              summary: "No host of stuck can take a voter of 12 groups"
+              description: "They lack a copy until a host has the disk space and the heap. `balsa cluster status --at HOST:PORT` says what is lacking."
+      - { eval_time: 25m, alertname: BalsaPlacementLacksRoom }
       - { eval_time: 25m, alertname: BalsaPlacementStuck }
       - eval_time: 40m
         alertname: BalsaPlacementStuck

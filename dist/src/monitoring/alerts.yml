@@ -205,6 +205,15 @@ groups:
           summary: "The placement of {{ $labels.job }} makes no progress"
           description: "It has neither come to rest nor moved anything. `balsa cluster status --at HOST:PORT` says why."
 
+      - alert: BalsaPlacementLacksRoom
+        expr: max by (job) (balsa_placement_groups_without_target) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "No host of {{ $labels.job }} can take a voter of {{ $value }} groups"
+          description: "They lack a copy until a host has the disk space and the heap. `balsa cluster status --at HOST:PORT` says what is lacking."
+
       - alert: BalsaPlacementPaused
         expr: max by (job) (balsa_placement_paused) == 1
         for: 4h

@@ -47,6 +47,7 @@ final class BalanceRun {
     private final Targets targets = new Targets();
 
     private volatile @Nullable RuntimeException fatal;
+    private volatile @Nullable String lastFailure;
     private long toldNs = System.nanoTime() - TELL_NS;
 
     /** @param patienceNs time without progress after which the run fails */
@@ -186,9 +187,11 @@ final class BalanceRun {
         } catch (final RequestRejectedException e) {
             throw e;
         } catch (final ClientException e) {
-            problems.add(step + ": " + e.getMessage());
+            final String failure = step + ": " + e.getMessage();
+            problems.add(failure);
+            lastFailure = failure;
             failedGroups.add(groupId);
-            targets.onStep(step, step + ": " + e.getMessage());
+            targets.onStep(step, failure);
             return false;
         }
         targets.onStep(step, null);
@@ -211,6 +214,9 @@ final class BalanceRun {
     }
 
     private ClientException stuck() {
+        if (problems.isEmpty() && lastFailure != null) {
+            problems.add(lastFailure);
+        }
         return new ClientException("no more progress: " + moved() + ", groups left=" + groupsLeft
                 + (problems.isEmpty()
                         ? "; something undoes the moves, such as elections, the setting leader.preferred or another run"

@@ -36,6 +36,7 @@ abstract class CountingHosts {
 
     TestHosts hosts;
     volatile IntConsumer beforeMachine = groupId -> {};
+    volatile IntConsumer beforeLoadOnHost = hostId -> {};
 
     @AfterEach
     void closeHosts() {
@@ -50,6 +51,7 @@ abstract class CountingHosts {
     private StateMachine newMachine(final int hostId, final int groupId) {
         beforeMachine.accept(groupId);
         final CountingMachine machine = new CountingMachine();
+        machine.beforeLoad = () -> beforeLoadOnHost.accept(hostId);
         final CountingMachine earlier = machines.put(List.of(hostId, groupId), machine);
         assertThat(earlier == null || earlier.isClosed)
                 .as("the earlier machine is closed")

@@ -22,6 +22,7 @@ final class CountingMachine implements TimedStateMachine, SessionStateMachine {
     volatile long count;
     volatile boolean isClosed;
     volatile Runnable beforeApply = () -> {};
+    volatile Runnable beforeLoad = () -> {};
     private final int commandVersion;
     private Timers timers;
 
@@ -96,6 +97,7 @@ final class CountingMachine implements TimedStateMachine, SessionStateMachine {
 
     @Override
     public void loadSnapshot(final SnapshotSource source) {
+        beforeLoad.run();
         final UnsafeBuffer state = new UnsafeBuffer(new byte[Long.BYTES]);
         source.read(state, 0, Long.BYTES);
         count = state.getLong(0);

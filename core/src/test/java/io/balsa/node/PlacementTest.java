@@ -17,7 +17,7 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 
 /** Hosts with threads and sockets. The plans {@code placement} and {@code fleet} of the simulator check the guards. */
-class PlacementTest extends CountingHosts {
+class PlacementTest extends AdministeredHosts {
     private static final int GROUPS = 8;
 
     private static NodeConfig.Builder placing(final NodeConfig.Builder settings) {
@@ -174,9 +174,5 @@ class PlacementTest extends CountingHosts {
         return admin.survey().hosts().values().stream()
                 .map(host -> host.replicas().size())
                 .toList();
-    }
-
-    private HostAdmin admin() {
-        return HostAdmin.of(ClientConfig.of(hosts.clientAddresses()));
     }
 }

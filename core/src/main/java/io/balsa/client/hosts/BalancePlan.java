@@ -12,8 +12,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
@@ -49,7 +51,7 @@ public final class BalancePlan {
     private final Room room;
     private final List<Placement> groups = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
-    private final Set<Integer> withoutTarget = new TreeSet<>();
+    private final Map<Integer, String> withoutTarget = new TreeMap<>();
 
     /** Makes a plan in which all groups weigh the same. */
     public BalancePlan(final HostSurvey survey, final Set<Integer> leaving, final boolean spreads) {
@@ -118,9 +120,9 @@ public final class BalancePlan {
         return problems;
     }
 
-    /** Returns the number of groups with a voter that must go, but that no host can take. */
-    public int groupsWithoutTarget() {
-        return withoutTarget.size();
+    /** Returns one of the problems for each group with a voter that must go, but that no host can take. */
+    public List<String> withoutTarget() {
+        return List.copyOf(withoutTarget.values());
     }
 
     private void add(final Placement group, final boolean spreads) {
@@ -169,11 +171,10 @@ public final class BalancePlan {
                 .sorted(Comparator.comparing(id -> works(group, id)))
                 .toList()) {
             if (mustGo(group, fromId) && !moveVoter(group, fromId, toId -> true)) {
-                problems.add(
-                        withoutTarget.size(),
-                        "group " + group.now.groupId() + ": no other host can take the voter of host " + fromId
-                                + lacks(group));
-                withoutTarget.add(group.now.groupId());
+                final String problem = "group " + group.now.groupId() + ": no other host can take the voter of host "
+                        + fromId + lacks(group);
+                problems.add(problem);
+                withoutTarget.putIfAbsent(group.now.groupId(), problem);
             }
         }
     }

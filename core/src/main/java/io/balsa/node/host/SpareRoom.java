@@ -23,6 +23,12 @@ final class SpareRoom {
 
     private static final int HEAP_RESERVE_DIVISOR = 4;
 
+    /** A replica soon has an older snapshot beside its newest one, or writes the next. */
+    private static final int SNAPSHOTS_PER_REPLICA = 2;
+
+    /** A host receives a snapshot only if that leaves room for the next snapshot of this group, and for that of the largest one. */
+    private static final int SNAPSHOTS_TO_CATCH_UP = 3;
+
     /** With a higher factor, the heap holds mostly other objects, and says nothing about the states. */
     private static final int MOST_FACTOR = 8;
 
@@ -30,9 +36,6 @@ final class SpareRoom {
     private final Groups groups;
     private final LongSupplier freeBytes;
     private final long nextSegmentsBytes;
-
-    /** A full disk deletes the older snapshots, so only one of them counts. */
-    private final int copies;
 
     private long seenLiveBytes;
     private double measuredFactor = 1;
@@ -47,7 +50,6 @@ final class SpareRoom {
         freeBytes = environment.disk().freeBytes(config.dataDirectory());
         nextSegmentsBytes =
                 2 * config.get(NodeSetting.SEGMENT_BYTES) * groups.loops().size();
-        copies = Math.min(2, config.getInt(NodeSetting.SNAPSHOT_RETAINED));
     }
 
     /** Takes time in proportion to the number of groups. */
@@ -56,9 +58,9 @@ final class SpareRoom {
                 groups.running().mapToLong(SpareRoom::sizeOf).summaryStatistics();
         final long free = freeBytes.getAsLong();
         final long reserve = Math.max(
-                free / DISK_RESERVE_DIVISOR + copies * sizes.getSum() / DISK_RESERVE_DIVISOR,
-                Math.max(0, sizes.getMax()) + nextSegmentsBytes);
-        diskBytes = free == Long.MAX_VALUE ? free : Math.max(0, free - reserve) / copies;
+                free / DISK_RESERVE_DIVISOR + sizes.getSum() / DISK_RESERVE_DIVISOR,
+                SNAPSHOTS_TO_CATCH_UP * Math.max(0, sizes.getMax()) + nextSegmentsBytes);
+        diskBytes = free == Long.MAX_VALUE ? free : Math.max(0, free - reserve) / SNAPSHOTS_PER_REPLICA;
 
         final HeapUse heap = environment.heap();
         final long states = Math.max(

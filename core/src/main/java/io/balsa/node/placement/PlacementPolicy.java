@@ -177,6 +177,7 @@ final class PlacementPolicy {
         Decision decision(
                 final List<List<BalanceStep>> groups, final Aim aim, final String state, final BalancePlan plan) {
             final List<String> problems = plan.problems();
+            final List<String> lacks = plan.withoutTarget();
             return new Decision(
                     Stream.concat(
                                     groups.stream(),
@@ -184,7 +185,7 @@ final class PlacementPolicy {
                             .toList(),
                     aim == Aim.REPAIR,
                     aim == Aim.REST && groups.isEmpty() && problems.isEmpty(),
-                    plan.groupsWithoutTarget(),
+                    lacks.size(),
                     state
                             + (groups.isEmpty() ? "" : "; groups left=" + groups.size())
                             + (failures.avoided().isEmpty()
@@ -192,7 +193,8 @@ final class PlacementPolicy {
                                     : "; avoids the hosts " + failures.avoided().keySet() + " after failed moves")
                             + (problems.isEmpty()
                                     ? ""
-                                    : "; groups that cannot move=" + problems.size() + ", such as " + problems.get(0)));
+                                    : "; groups that cannot move=" + problems.size() + ", such as "
+                                            + (lacks.isEmpty() ? problems : lacks).get(0)));
         }
     }
 }

@@ -74,8 +74,11 @@ final class SimReplica {
 
     /** Checks the replica after a cycle of its host. */
     void look(final SteppedHost host) {
-        if (hasPlacement && view != null && watchedHost == host && host.replica(groupId) == null && !isDissolved) {
-            // Placement may discard a replica at any time. The other checks find it if the group has needed that one.
+        final boolean hasEnded = (view != null && watchedHost == host && host.replica(groupId) == null)
+                || host.failureOf(groupId) != null;
+        if (hasPlacement && hasEnded && !isDissolved) {
+            // Placement may discard a replica at any time, also one that has failed. The other checks find it if the
+            // group has needed that one.
             mayHaveLostEntries = true;
             wasEverDiscarded = true;
             cancelPromise();

@@ -152,11 +152,11 @@ public final class TroubleRun {
         final double tightShare = random.below(3) / 2.0;
         for (final TroubledHost host : hosts) {
             // Enough for its own next snapshots, and for a few more groups at most.
-            final long bytes = random.between(3, 8) * Ballast.MAX_BYTES;
+            final long bytes = random.between(4, 10) * Ballast.MAX_BYTES;
             if (random.happens(tightShare) && random.happens(0.5)) {
                 host.leaveDisk(bytes);
             } else if (random.happens(tightShare)) {
-                host.leaveHeap(bytes - 3 * Ballast.MAX_BYTES);
+                host.leaveHeap(bytes - 4 * Ballast.MAX_BYTES);
             }
         }
         powerCutsLeft = random.below(3);
@@ -278,7 +278,7 @@ public final class TroubleRun {
                 fault == Fault.STALL && members.isVoter(victimId) && random.happens(0.1) ? write(groupId) : null;
         final int targetId = IntStream.rangeClosed(1, HOSTS)
                 .filter(id -> id != victimId && !members.isVoter(id) && !host(id).cannotLoad && !cutIds.contains(id))
-                .filter(id -> host(id).hasAmpleRoom(stateBytes[groupId], 4L * SEGMENT_BYTES))
+                .filter(id -> host(id).hasAmpleRoom(stateBytes[groupId]))
                 .findFirst()
                 .orElse(0);
         return members.isVoter(victimId) && targetId != 0 && hasMajority(members)

@@ -97,22 +97,24 @@ class VoterAdmissionTest {
 
     @Test
     void shouldPromoteTheLearnerOnlyWhenItHasAppliedTheFirstEntry() {
-        for (long index = 2; index <= 3; index++) {
+        raft.propose(3);
+        persist();
+        for (long index = 5; index <= 6; index++) {
             final long entryIndex = index;
             assertThat(admission.proceed(change -> entryIndex)).isZero();
             raft.onAppendReply(NEW_ID, raft.term(), false, entryIndex, 0, 0, 0);
         }
-        appliedIndex = 1;
+        appliedIndex = 4;
         assertThat(admission.proceed(change -> 9)).isZero();
 
-        raft.onAppendReply(NEW_ID, raft.term(), false, 4, 0, 0, 0);
+        raft.onAppendReply(NEW_ID, raft.term(), false, 7, 0, 0, 0);
         admission.tick();
         assertThat(admission.proceed(change -> 9)).isZero();
         assertThat(admission.idleTicks())
                 .as("stored entries are no progress now")
                 .isOne();
 
-        appliedIndex = 2;
+        appliedIndex = 5;
         assertThat(admission.proceed(change -> 9)).isEqualTo(9);
     }
 

@@ -1,0 +1,152 @@
+package io.balsa.client.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.HostStatus;
+import io.balsa.client.HostSurvey;
+import io.balsa.client.Impairment;
+import io.balsa.client.Impairment.Cause;
+import io.balsa.client.PlacementReport;
+import io.balsa.client.ReplicaReport;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plans for groups of 100 bytes that host 1 leads, with the voters 1, 2 and 3 unless a case says otherwise. */
+class RepairPlanTest {
+    private static final long LASTING_MS = 1_000;
+
+    private final List<Integer> hostIds = new ArrayList<>(List.of(1, 2, 4));
+    private final Map<Integer, Impairment> impairments = new HashMap<>();
+    private List<Integer> voters = List.of(1, 2, 3);
+    private List<Integer> learners = List.of();
+    private Map<Integer, Long> missedByFirst = Map.of();
+    private int groups = 1;
+    private long spareDiskBytes = Long.MAX_VALUE;
+    private long spareHeapBytes = Long.MAX_VALUE;
+
+    @ParameterizedTest
+    @CsvSource({"360, 9999, 3, disk space", "9999, 510, 2, heap", "150, 9999, 0, disk space"})
+    void shouldRepairOnlyTheGroupsThatFit(
+            final long diskBytes, final long heapBytes, final int fitting, final String lack) {
+        groups = 5;
+        spareDiskBytes = diskBytes;
+        spareHeapBytes = heapBytes;
+
+        final BalancePlan plan = plan(false, 3);
+
+        assertThat(plan.steps()).hasSize(fitting);
+        assertThat(plan.withoutTarget()).hasSize(groups - fitting);
+        assertThat(plan.problems()).allMatch(problem -> problem.contains("host 4 lacks " + lack));
+    }
+
+    @Test
+    void shouldStartAStoppedLearnerAnewWhenARepairNeedsItsHost() {
+        learners = List.of(4);
+        impairments.put(4, new Impairment(Cause.FAILED, 0));
+
+        assertThat(steps(false, 3))
+                .containsExactly(
+                        "remove the learner on host 4",
+                        "delete the unused replica on host 4",
+                        "start an empty replica on host 4",
+                        "move the voter from host 3 to host 4");
+    }
+
+    @Test
+    void shouldRepairWhileAnotherVoterIsSilent() {
+        voters = List.of(1, 2, 3, 4, 5);
+        hostIds.add(6);
+
+        assertThat(steps(false, 3)).contains("move the voter from host 3 to host 6");
+        assertThat(steps(false, 2)).as("a working voter waits").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FAILED, 1000, true", "STALLED_DISK, 1000, true", "FULL_DISK, 1000, true", "SLOW_STATE_MACHINE, 1000, true",
+        "STALLED_DISK, 999, false", "CATCH_UP, 9000, false", "REJOIN, 9000, false", "SPLIT, 9000, false"
+    })
+    void shouldReplaceAVoterWhoseOwnFaultLasts(final Cause cause, final long durationMs, final boolean isReplaced) {
+        hostIds.add(3);
+        impairments.put(3, new Impairment(cause, durationMs));
+
+        assertThat(steps(false).contains("move the voter from host 3 to host 4"))
+                .isEqualTo(isReplaced);
+
+        impairments.put(1, new Impairment(Cause.SLOW_STATE_MACHINE, 0));
+        assertThat(steps(false)).as("with an impaired leader").isEmpty();
+    }
+
+    @Test
+    void shouldLeadAndRepairAroundACutLink() {
+        missedByFirst = Map.of(4, LASTING_MS);
+        assertThat(steps(false, 3))
+                .startsWith("move the leader from host 1 to host 2")
+                .contains("move the voter from host 3 to host 4");
+
+        hostIds.add(3);
+        missedByFirst = Map.of(3, LASTING_MS);
+        assertThat(steps(true)).anyMatch(step -> step.matches("move the voter from host [13] to host 4"));
+    }
+
+    /** An older release takes any further bytes of a host's record for the report of placement. */
+    @Test
+    void shouldSendDetailsOnlyToACallerThatAsksForThem() {
+        final HostStatus host = new HostStatus(1, "", 2, 3, 4, List.of(), false, null, 5, 6);
+        spareDiskBytes = 7;
+
+        assertThat(HostPage.encode(host, 4096, false)).hasSize(27).endsWith(0);
+        assertThat(HostPage.decode("", HostPage.encode(host, 4096, true))).isEqualTo(host);
+        assertThat(HostPage.decode("", HostPage.encode(status(1), 4096, true))).isEqualTo(status(1));
+    }
+
+    private List<String> steps(final boolean spreads, final Integer... leaving) {
+        return plan(spreads, leaving).steps().stream()
+                .flatMap(List::stream)
+                .map(step -> step.toString().replace("group 0: ", ""))
+                .toList();
+    }
+
+    private BalancePlan plan(final boolean spreads, final Integer... leaving) {
+        final HostSurvey survey =
+                new HostSurvey(hostIds.stream().map(this::status).toList(), List.of());
+        final Faults faults = new Faults(survey, Targets.Failures.NONE, Set.of(), LASTING_MS);
+        return new BalancePlan(survey, Set.of(leaving), spreads, new GroupWeights(), Tolerance.WIDE, faults);
+    }
+
+    private HostStatus status(final int hostId) {
+        final Impairment impairment = impairments.get(hostId);
+        final String problem = impairment != null && impairment.cause() == Cause.FAILED ? "stopped" : "";
+        final List<ReplicaReport> replicas = IntStream.range(
+                        0, voters.contains(hostId) || learners.contains(hostId) ? groups : 0)
+                .mapToObj(id -> new ReplicaReport(
+                        id,
+                        hostId,
+                        1,
+                        1,
+                        9,
+                        9,
+                        5,
+                        voters,
+                        learners,
+                        false,
+                        voters,
+                        problem,
+                        impairment,
+                        100,
+                        0,
+                        0,
+                        0,
+                        200))
+                .toList();
+        final PlacementReport report = new PlacementReport(1, "", hostId == 1 ? missedByFirst : Map.of());
+        return new HostStatus(hostId, "", 0, 0, 0, replicas, true, report, spareDiskBytes, spareHeapBytes);
+    }
+}
