@@ -1,6 +1,7 @@
 /**
  * Counts what a cluster of many hosts costs. {@link io.balsa.simulation.scale.ScaleRun} runs real hosts on simulated TCP, without random
- * faults and without the safety checkers.
+ * faults and without the safety checkers. {@link io.balsa.simulation.scale.FleetRun} and {@link io.balsa.simulation.scale.TroubleRun} check
+ * placement on the same hosts.
  */
 @NullMarked
 package io.balsa.simulation.scale;

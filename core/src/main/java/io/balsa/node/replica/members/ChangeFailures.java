@@ -37,7 +37,7 @@ final class ChangeFailures {
     static ChangeException absent(final String what, final int nodeId, final int absentId) {
         return new ChangeException(
                 head(what, nodeId, Refusal.NOT_CONNECTED) + ", absentId=" + absentId
-                        + "; start that node first, then add it",
+                        + "; start that node first, then add it; if its replica has stopped, its log says why",
                 Refusal.NOT_CONNECTED);
     }
 
