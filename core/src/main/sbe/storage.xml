@@ -161,7 +161,7 @@
                description="Index of the entry with the origin. Without an origin: last index up to which the log is known to have no origin"/>
         <field name="term" id="7" type="int64" description="Term of the entry with the origin, 0 without an origin"/>
         <field name="awaited" id="8" type="int32"
-               description="1 if this is the origin of a snapshot that the node began to receive, otherwise 0; older files do not have this field"/>
+               description="1 if this is the origin of a snapshot that the node began to receive, or a pending origin, otherwise 0; older files do not have this field"/>
     </sbe:message>
     <sbe:message name="GroupState" id="14" description="A record of a shared log: all that a group stores beside its entries">
         <field name="term" id="1" type="int64" description="Latest term that the replica has seen"/>

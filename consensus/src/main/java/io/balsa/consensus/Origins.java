@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * <p>In two cases an origin is unknown, and the logs are assumed to be the same. The peer may use a protocol version without origins. Or an
  * older release may have deleted the entry with the origin.
  *
+ * <p>A log that was restored from a backup gets its origin from its first leader, like any other log. Until that origin is committed, index
+ * and term say nothing about the state on which the log builds. So the node knows a number of its backup, and every origin that does not
+ * come from this backup is FOREIGN.
+ *
  * <p>Origins are optional. If the owner of the core reports none, all logs count as the same.
  *
  * <p>Threading: the owner of the {@link Raft}. Allocates memory only when a peer reports its origin.
@@ -54,6 +58,7 @@ public final class Origins {
 
     private final RaftState state;
     private OriginReport own = OriginReport.NONE;
+    private long backupNumber;
     private @Nullable Peer first;
 
     Origins(final RaftState state) {
@@ -62,7 +67,17 @@ public final class Origins {
 
     /** Sets the origin of this node's log. Call it at the start and after each change, also during a drain. */
     public void onOwn(final OriginReport origin) {
+        onOwn(origin, 0);
+    }
+
+    /**
+     * Like {@link #onOwn(OriginReport)}, for a log that was restored and has no committed origin yet.
+     *
+     * @param backup identifies the backup, 0 for none. An origin comes from the backup if the bits 1 to 31 of both numbers are equal
+     */
+    public void onOwn(final OriginReport origin, final long backup) {
         own = origin;
+        backupNumber = backup;
         for (Peer peer = first; peer != null; peer = peer.next) {
             peer.kinship = compare(peer.origin);
         }
@@ -168,6 +183,9 @@ public final class Origins {
     private Kinship compare(final OriginReport other) {
         if (own.number() == other.number() || own.mayHaveHad(other) || other.mayHaveHad(own)) {
             return Kinship.SAME;
+        }
+        if (backupNumber != 0 && other.isKnown() && (int) (other.number() ^ backupNumber) >>> 1 != 0) {
+            return Kinship.FOREIGN;
         }
         final boolean isSameEntry = own.index() == other.index() && own.term() == other.term();
         if (isSameEntry || (own.isCommitted() && other.isCommitted())) {

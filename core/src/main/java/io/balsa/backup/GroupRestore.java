@@ -197,6 +197,7 @@ final class GroupRestore {
         for (final ReplicaReport replica : old) {
             if (replica.commitIndex() > 0
                     && replica.logOrigin() != 0
+                    && !Origin.fit(hosts.newestOrigin(old), replica.logOrigin())
                     && !Origin.replaces(target.origin, replica.logOrigin())) {
                 throw new ClientException("two groups have this id: groupId=" + hosts.groupId + ", one is on host "
                         + replica.hostId() + "; first remove the replicas of one");

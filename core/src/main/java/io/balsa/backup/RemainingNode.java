@@ -108,12 +108,14 @@ public record RemainingNode(
         }
         final List<RemainingNode> known =
                 nodes.stream().filter(node -> node.origin() != 0).toList();
-        for (final RemainingNode node : known) {
-            if (node.origin() != known.get(0).origin()) {
-                throw new IllegalArgumentException("the cluster was started twice with empty directories, so"
-                        + " there are different logs: " + known.get(0).directory() + " has origin "
-                        + Origin.text(known.get(0).origin()) + ", " + node.directory() + " has "
-                        + Origin.text(node.origin()) + "; specify only the directories of the log to keep");
+        for (final RemainingNode one : known) {
+            for (final RemainingNode other : known) {
+                if (!Origin.fit(one.origin(), other.origin())) {
+                    throw new IllegalArgumentException("the cluster was started twice with empty directories, so"
+                            + " there are different logs: " + one.directory() + " has origin "
+                            + Origin.text(one.origin()) + ", " + other.directory() + " has "
+                            + Origin.text(other.origin()) + "; specify only the directories of the log to keep");
+                }
             }
         }
         return nodes.stream().sorted().toList();

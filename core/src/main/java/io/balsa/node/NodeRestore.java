@@ -27,6 +27,7 @@ import java.util.function.LongConsumer;
  * old cluster.
  *
  * <p>Each machine may restore its own node. Nodes form a cluster only if they were restored from the same state, with the same members.
+ * The first leader gives that cluster a random origin, so it rejects the nodes of any other cluster from the same backup.
  *
  * <p>A crash can leave a directory incomplete, and other nodes with empty directories. These nodes could elect a leader and serve an empty
  * state. To prevent this, the caller must first create the directories of all nodes in a temporary place. It then moves them to their final
@@ -79,7 +80,7 @@ public final class NodeRestore {
             directory.state().force();
             directory
                     .state()
-                    .writeOrigin(OriginMark.restored(
+                    .writeOrigin(OriginMark.pending(
                             origin, adopted.head().index(), adopted.head().term()));
             try (SegmentedLog log = directory.openLog()) {
                 log.reset(adopted.head().index(), adopted.head().term());

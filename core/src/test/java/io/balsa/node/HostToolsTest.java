@@ -52,6 +52,9 @@ class HostToolsTest {
     @RegisterExtension
     private final CapturedLog network = new CapturedLog("io.balsa.network");
 
+    @RegisterExtension
+    private final CapturedLog events = new CapturedLog("io.balsa.node");
+
     private final StringWriter errors = new StringWriter();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
@@ -161,6 +164,30 @@ class HostToolsTest {
                     .isEmpty());
             check(hosts, 1);
             assertThat(hosts.host(3).group(1).status().leaderId()).isZero();
+        }
+    }
+
+    @Test
+    void shouldKeepServingWhenAHostOfAnEarlierRestoreStarts() throws IOException {
+        backUpTwice();
+        backup(0, "restore ROOT/monday --cluster-id 46 --to ROOT/first");
+        backup(0, "restore ROOT/monday --cluster-id 46 --to ROOT/second");
+        try (TestHosts hosts = start("first", 3, config -> config.clusterId(46).adminUsers("*"))) {
+            backup(0, "restore-group ROOT/tuesday --group 2 --replace --at " + hosts.clientAddresses());
+            IntStream.range(0, 3 * GROUPS).forEach(round -> check(hosts, round % GROUPS));
+            awaitHost3(hosts);
+        }
+
+        try (TestHosts hosts = start("second", 3, config -> config.clusterId(46))) {
+            hosts.stop(3);
+            IntStream.range(0, GROUPS).forEach(id -> check(hosts, id));
+            hosts.start(
+                    hosts.config(3).dataDirectory(root.resolve("first/host-3")).build());
+
+            IntStream.range(0, GROUPS)
+                    .forEach(id -> Spin.until(() -> !events.linesWith("group " + id + ": two replicas ignore")
+                            .isEmpty()));
+            IntStream.range(0, GROUPS).forEach(id -> check(hosts, id));
         }
     }
 

@@ -62,6 +62,9 @@ public final class LogOrigin {
      */
     private OriginMark mark;
 
+    /** Names the backup of a restored log until its origin is committed, otherwise {@link Origin#NONE}. */
+    private Origin pending;
+
     private long unseenIndex;
     private Runnable onChange = () -> {};
     private volatile long committedNumber;
@@ -70,7 +73,10 @@ public final class LogOrigin {
     LogOrigin(final LogStore log, final RecoveredEntries entries, final ReplicaState state, final LongSupplier random) {
         this.random = random;
         this.state = state;
-        mark = state.readOrigin();
+        final OriginMark stored = state.readOrigin();
+        final boolean isPending = stored.origin().isPending();
+        pending = isPending && stored.origin().startIndex() == log.baseIndex() ? stored.origin() : Origin.NONE;
+        mark = isPending ? OriginMark.restored(0, stored.origin().startIndex(), 0) : stored;
         final Origin kept = mark.origin();
         final Origin found = firstIn(log, entries);
         // A compaction or a power cut may have removed the entry with the origin from the log. But if the origin was
@@ -138,6 +144,16 @@ public final class LogOrigin {
         return origin;
     }
 
+    /** Returns the number of the backup of a restored log, 0 once its origin is committed. */
+    public long pendingNumber() {
+        return pending.number();
+    }
+
+    /** Returns what the peers are told: the origin, or else the pending one. */
+    public Origin reported() {
+        return origin.isKnown() ? origin : pending;
+    }
+
     /** Returns whether the origin is committed and so can no longer change. */
     public boolean isCommitted() {
         return isCommitted;
@@ -178,10 +194,12 @@ public final class LogOrigin {
         if (origin.isKnown() && origin.index() < index) {
             return 0;
         }
-        final long number = origin.isKnown() ? origin.number() : random.getAsLong();
-        if (number == TermStart.NO_ORIGIN) {
+        final long chosen = origin.isKnown() ? origin.number() : random.getAsLong();
+        if (chosen == TermStart.NO_ORIGIN) {
             return 0;
         }
+        final long number =
+                pending.isKnown() && !origin.isKnown() ? Origin.following(pending.number(), chosen) : chosen;
         TermStart.encode(number, payload, 0);
         if (!origin.isKnown()) {
             change(new Origin(number, index, term), false);
@@ -264,6 +282,7 @@ public final class LogOrigin {
     public void onLogReplaced(final long index) {
         if (!isCommitted) {
             unseenIndex = index;
+            pending = Origin.NONE;
             final Origin noted = mark.origin();
             final boolean isKnown = noted.isKnown() && noted.index() <= index;
             change(isKnown ? noted : Origin.NONE, isKnown);
@@ -319,6 +338,7 @@ public final class LogOrigin {
     private void change(final Origin newOrigin, final boolean committed) {
         origin = newOrigin;
         isCommitted = committed;
+        pending = committed ? Origin.NONE : pending;
         committedNumber = committed ? newOrigin.number() : 0;
         onChange.run();
     }

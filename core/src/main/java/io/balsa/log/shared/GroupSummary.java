@@ -63,6 +63,6 @@ public record GroupSummary(
                 index,
                 term,
                 index,
-                new Marks(term, 0, 0, 0, 0, OriginMark.restored(origin, index, term), Map.of()));
+                new Marks(term, 0, 0, 0, 0, OriginMark.pending(origin, index, term), Map.of()));
     }
 }

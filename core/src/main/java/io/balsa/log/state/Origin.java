@@ -5,7 +5,12 @@ import java.util.HexFormat;
 /**
  * The identity of a log. An origin consists of a random number, and the index and term of the entry that contains the number. All logs of a
  * cluster have the same origin. If two origins differ, the cluster was created twice, for example after the data directories of a majority
- * were emptied. A restored log has no such entry: its number is a digest of the backup, with the backup's index and term.
+ * were emptied.
+ *
+ * <p>A restored cluster has a <em>pending</em> origin, which only names its backup. Its first leader then writes an origin that comes from
+ * this backup, and has a random part. So each restore has an identity of its own.
+ *
+ * <p>A group that is restored into running hosts has no entry with its origin. The restore chooses the number; see {@link #replacing}.
  *
  * @param number the random number, 0 for none
  * @param index index of the entry, 0 if there is no origin
@@ -15,12 +20,39 @@ public record Origin(long number, long index, long term) {
     /** No origin. */
     public static final Origin NONE = new Origin(0, 0, 0);
 
+    /** The index of a pending origin is this much above that of its backup. No log reaches it, so older releases see a log without an origin. */
+    private static final long PENDING_INDEX = 1L << 60;
+
     /** With this limit, two unrelated origins seem to replace each other in one of 33 million cases. */
     private static final int MOST_RESTORES = 64;
 
     /** Returns whether there is an origin. */
     public boolean isKnown() {
         return number != 0;
+    }
+
+    /** Returns the pending origin of a log that continues after a backup. The digest must be odd. */
+    public static Origin pending(final long digest, final long backupIndex, final long backupTerm) {
+        return new Origin(digest, PENDING_INDEX + backupIndex, backupTerm);
+    }
+
+    public boolean isPending() {
+        return index >= PENDING_INDEX;
+    }
+
+    /** Returns the index, or that of the backup if the origin is pending. */
+    public long startIndex() {
+        return index % PENDING_INDEX;
+    }
+
+    /** Returns the number that the first leader writes in place of a pending one. Its lower half is the same, but even. */
+    public static long following(final long pendingNumber, final long random) {
+        return random << Integer.SIZE | Integer.toUnsignedLong((int) pendingNumber ^ 1);
+    }
+
+    /** Returns whether two numbers are equal, or one is {@link #following} the other. */
+    public static boolean fit(final long one, final long other) {
+        return one == other || (int) (one ^ other) == 1;
     }
 
     /**

@@ -24,7 +24,7 @@ import java.nio.file.Path;
  * <p>Threading: immutable; one thread writes. Errors: {@link IOException}.
  *
  * @param origin the origin, or {@link Origin#NONE}
- * @param isAwaited whether the origin was stored at the start of a snapshot transfer; that snapshot may never have arrived
+ * @param isAwaited whether the origin is pending, or was stored at the start of a snapshot transfer, which may never have ended
  */
 public record OriginMark(Origin origin, boolean isAwaited) {
     private static final String FILE = "origin";
@@ -34,6 +34,11 @@ public record OriginMark(Origin origin, boolean isAwaited) {
     /** Returns the mark of a log that starts after the last entry of a backup. Its origin is committed from the start. */
     public static OriginMark restored(final long number, final long index, final long term) {
         return new OriginMark(new Origin(number, index, term), false);
+    }
+
+    /** Returns the mark of a restored cluster, whose first leader has yet to write the origin. */
+    public static OriginMark pending(final long digest, final long index, final long term) {
+        return new OriginMark(Origin.pending(digest, index, term), true);
     }
 
     /** Returns the path of the file in a data directory. */

@@ -41,7 +41,7 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
             final Origin origin = log.originMarkOf(groupId).origin();
             if (!log.contains(groupId)) {
                 return CompletableFuture.completedFuture(
-                        new RestoreMark(origin.number(), origin.index(), 0, false, pieceBytes));
+                        new RestoreMark(origin.number(), origin.startIndex(), 0, false, pieceBytes));
             }
             final ReplicaLog entries = log.open(groupId).log();
             return CompletableFuture.completedFuture(new RestoreMark(

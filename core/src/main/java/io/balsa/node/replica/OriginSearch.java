@@ -20,6 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>A follower gets the origin from its leader, and a leader gets it from any member. If all members report that they know no origin, the
  * cluster was created by a release without origins. The leader then writes a new origin.
  *
+ * <p>The restore of an older release stores the number of the backup as a committed origin. A node with the same backup adopts it.
+ *
  * <p>Threading: the consensus duty cycle.
  */
 final class OriginSearch implements Part {
@@ -52,7 +54,7 @@ final class OriginSearch implements Part {
         if (own.get().isKnown()) {
             return 0;
         }
-        if (raft.isLeader()) {
+        if (raft.isLeader() || own.pendingNumber() != 0) {
             askAll();
         } else {
             isFoundAt(raft.leaderId());
@@ -69,14 +71,14 @@ final class OriginSearch implements Part {
 
     private void askAll() {
         final Membership members = raft.membership();
-        boolean needsNewOrigin = mayBegin;
+        boolean needsNewOrigin = mayBegin && raft.isLeader();
         for (int slot = 0; slot < members.memberCount(); slot++) {
             final int memberId = members.memberAt(slot);
             if (memberId != nodeId) {
                 if (isFoundAt(memberId)) {
                     return;
                 }
-                needsNewOrigin &= raft.origins().knowsNoOrigin(memberId);
+                needsNewOrigin &= own.pendingNumber() != 0 || raft.origins().knowsNoOrigin(memberId);
             }
         }
         if (needsNewOrigin && log.canTake(EntryFrame.alignedLength(TermStart.LENGTH))) {
@@ -86,11 +88,12 @@ final class OriginSearch implements Part {
 
     private boolean isFoundAt(final int memberId) {
         final Origin origin = peers.committedOriginOf(memberId);
-        final boolean isUnseen = origin.isKnown() && origin.index() <= own.unseenIndex();
-        if (isUnseen) {
+        final boolean isOwn =
+                origin.isKnown() && (origin.index() <= own.unseenIndex() || origin.number() == own.pendingNumber());
+        if (isOwn) {
             own.settle(origin);
         }
-        return isUnseen;
+        return isOwn;
     }
 
     private void begin() {

@@ -22,7 +22,11 @@ import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.tools.data.StoreBackup;
 import io.balsa.kv.tools.data.StoreService;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
+import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.directory.DirectoryInspector;
+import io.balsa.log.format.LogConfig;
+import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.OriginMark;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
@@ -48,6 +52,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +163,84 @@ class BackupProgramTest {
         try (InProcessNodes nodes = new InProcessNodes(target(), NEW_CLUSTER, 3)) {
             final long written = nodes.node(1).status().lastIndex();
             Spin.until(() -> nodes.node(3).status().appliedIndex() >= Math.max(1, written));
+        }
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepServingWhenANodeOfAnEarlierRestoreStarts() throws IOException {
+        final Path first = restoreLease(5, "");
+        final Path second = restoreLease(5, "");
+        try (InProcessNodes nodes = new InProcessNodes(first, NEW_CLUSTER, 3);
+                KvClient client = nodes.connect()) {
+            IntStream.range(0, 20).forEach(i -> client.put("key", "first"));
+            Spin.until(() -> nodes.node(1).status().appliedIndex() > 20);
+        }
+        try (InProcessNodes nodes = new InProcessNodes(second, NEW_CLUSTER, 3);
+                KvClient client = nodes.connect()) {
+            client.put("key", "second");
+            final long written = IntStream.of(1, 2, 3)
+                    .mapToLong(id -> nodes.node(id).status().commitIndex())
+                    .max()
+                    .orElseThrow();
+            Spin.until(() ->
+                    IntStream.of(2, 3).allMatch(id -> nodes.node(id).status().appliedIndex() >= written));
+        }
+        Folders.delete(new FileDisk(), second.resolve("node-1"));
+        Files.move(first.resolve("node-1"), second.resolve("node-1"));
+
+        try (InProcessNodes nodes = new InProcessNodes(second, NEW_CLUSTER, 3);
+                KvClient client = nodes.connect()) {
+            Spin.until(() -> !network.linesWith("different starts of the cluster: node=1")
+                    .isEmpty());
+            client.put("later", "write");
+            assertThat(client.get("key").value()).asString(UTF_8).isEqualTo("second");
+        }
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @CsvSource({"5, true", "6, false"})
+    void shouldAcceptALateNodeOnlyFromTheSameBackup(final long leaseId, final boolean joins) throws IOException {
+        final Path cluster = restoreLease(5, "");
+        try (InProcessNodes nodes = new InProcessNodes(cluster, NEW_CLUSTER, 3);
+                KvClient client = nodes.connect()) {
+            client.put("key", "value");
+        }
+        Folders.delete(new FileDisk(), cluster.resolve("node-3"));
+        Files.move(restoreLease(leaseId, "").resolve("node-3"), cluster.resolve("node-3"));
+
+        try (InProcessNodes nodes = new InProcessNodes(cluster, NEW_CLUSTER, 3);
+                KvClient client = nodes.connect()) {
+            final long written = nodes.node(1).status().lastIndex();
+            client.put("later", "write");
+            Spin.until(() -> joins
+                    ? nodes.node(3).status().appliedIndex() > written
+                    : !network.linesWith("different starts of the cluster: node=3")
+                            .isEmpty());
+            assertThat(nodes.node(3).status().lastIndex() > written).isEqualTo(joins);
+        }
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepTheOriginOfANodeThatAnOlderReleaseHasRestored() throws IOException {
+        final Path cluster = restoreLease(5, "");
+        final FileDisk disk = new FileDisk();
+        final long number = DirectoryInspector.originOf(disk, InProcessNodes.dataDirectory(cluster, 1))
+                .number();
+        for (final int id : List.of(1, 2)) {
+            try (DataDirectory data = DataDirectory.open(
+                            disk, InProcessNodes.dataDirectory(cluster, id), NEW_CLUSTER, id, 1, LogConfig.defaults());
+                    SegmentedLog log = data.openLog()) {
+                data.state().writeOrigin(OriginMark.restored(number, log.baseIndex(), log.baseTerm()));
+            }
+        }
+
+        try (InProcessNodes nodes = new InProcessNodes(cluster, NEW_CLUSTER, 3);
+                KvClient client = nodes.connect()) {
+            client.put("key", "value");
+            Spin.until(() -> nodes.node(3).status().logOrigin() == number);
         }
     }
 

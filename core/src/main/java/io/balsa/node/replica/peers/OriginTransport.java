@@ -94,7 +94,7 @@ final class OriginTransport implements Transport {
     }
 
     private boolean tell(final int peerId) {
-        final Origin origin = own.get();
+        final Origin origin = own.reported();
         codecs.logOriginOut
                 .wrap(
                         sender.begin(groupId, LogOriginEncoder.TEMPLATE_ID, LogOriginEncoder.BLOCK_LENGTH),

@@ -56,7 +56,7 @@ public final class PeerOrigins implements OriginHandler {
 
     /** Returns what a node knows about the origin of its log. */
     public static OriginReport reportOf(final LogOrigin log) {
-        final Origin origin = log.get();
+        final Origin origin = log.reported();
         return new OriginReport(origin.number(), origin.index(), origin.term(), log.isCommitted(), log.unseenIndex());
     }
 
@@ -81,7 +81,7 @@ public final class PeerOrigins implements OriginHandler {
     }
 
     private void onOwnChanged() {
-        origins.onOwn(reportOf(own));
+        origins.onOwn(reportOf(own), own.pendingNumber());
         peers.forEach(peer -> peer.isTold = false);
         onChange.run();
     }
@@ -133,7 +133,7 @@ public final class PeerOrigins implements OriginHandler {
         final OriginReport before = peer(peerId).logged;
         peer(peerId).logged = origins.of(peerId);
         if (before == null || before.number() != number) {
-            OriginEvents.foreign(groupId, nodeId, own.get().number(), peerId, number);
+            OriginEvents.foreign(groupId, nodeId, own.reported().number(), peerId, number);
         }
     }
 }
