@@ -14,11 +14,18 @@ import java.util.HexFormat;
  *
  * @param number the random number, 0 for none
  * @param index index of the entry, 0 if there is no origin
- * @param term term of the entry, 0 if there is no origin
+ * @param term term of the entry, 0 if there is no origin. If a restore has replaced a group while hosts were silent, this is the time of
+ *     the restore instead, in milliseconds since 1970
  */
 public record Origin(long number, long index, long term) {
     /** No origin. */
     public static final Origin NONE = new Origin(0, 0, 0);
+
+    /** The log of a group that is restored into running hosts begins at a multiple of this index. */
+    public static final long RESTORE_STEP = 1_000_000_000_000L;
+
+    /** No term reaches this number, and every time exceeds it. */
+    private static final long LEAST_TIME_MS = 1L << 39;
 
     /** The index of a pending origin is this much above that of its backup. No log reaches it, so older releases see a log without an origin. */
     private static final long PENDING_INDEX = 1L << 60;
@@ -72,6 +79,25 @@ public record Origin(long number, long index, long term) {
     public static boolean replaces(final long number, final long oldNumber) {
         final int restores = (int) (number >> Integer.SIZE) - (int) (oldNumber >> Integer.SIZE);
         return number != 0 && oldNumber != 0 && restores > 0 && restores <= MOST_RESTORES;
+    }
+
+    /**
+     * Like {@link #replaces(long, long)}, but also for an old log that the restore could not see. An origin with a time replaces every
+     * other one, except those of later restores.
+     */
+    public boolean replaces(final Origin old) {
+        if (number == old.number || !old.isKnown()) {
+            return false;
+        }
+        if (term < LEAST_TIME_MS) {
+            return replaces(number, old.number);
+        }
+        return old.term < LEAST_TIME_MS ? !replaces(old.number, number) : term > old.term;
+    }
+
+    /** Returns whether the log was restored into running hosts. */
+    public boolean isRestoredGroup() {
+        return isKnown() && index % RESTORE_STEP == 0;
     }
 
     /** Returns an origin's random number as text for users. */

@@ -94,16 +94,24 @@ final class OriginTransport implements Transport {
     }
 
     private boolean tell(final int peerId) {
-        final Origin origin = own.reported();
-        codecs.logOriginOut
-                .wrap(
+        encode(codecs.logOriginOut, sender, groupId, own.reported(), own.unseenIndex(), own.isCommitted());
+        return sender.send(transport, peerId);
+    }
+
+    static void encode(
+            final LogOriginEncoder message,
+            final MessageSender sender,
+            final int groupId,
+            final Origin origin,
+            final long unseenIndex,
+            final boolean isCommitted) {
+        message.wrap(
                         sender.begin(groupId, LogOriginEncoder.TEMPLATE_ID, LogOriginEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .origin(origin.number())
-                .index(origin.isKnown() ? origin.index() : own.unseenIndex())
+                .index(origin.isKnown() ? origin.index() : unseenIndex)
                 .originTerm(origin.term());
-        codecs.logOriginOut.flags().committed(own.isCommitted());
-        return sender.send(transport, peerId);
+        message.flags().committed(isCommitted);
     }
 
     @Override

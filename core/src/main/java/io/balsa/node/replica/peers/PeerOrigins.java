@@ -112,7 +112,8 @@ public final class PeerOrigins implements OriginHandler {
 
     @Override
     public void onReport(final int from, final OriginReport origin) {
-        if (origin.isCommitted() && Origin.replaces(origin.number(), own.get().number())) {
+        if (origin.isCommitted()
+                && new Origin(origin.number(), origin.index(), origin.term()).replaces(own.reported())) {
             // Together with other old replicas, this one would serve a second version of the group.
             throw new ReplacedByRestore(from);
         }
