@@ -110,13 +110,13 @@
     </sbe:message>
 
     <sbe:message name="LogOrigin" id="6" sinceVersion="3" blockLength="32"
-                 description="Origin of the sender's log; valid for all messages that follow, until the next LogOrigin">
+                 description="Origin of the sender's log; valid for all messages that follow, until the next LogOrigin. Outside a link: origin of a restored group that other hosts run">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="flags" id="2" type="LogOriginFlags"/>
         <field name="origin" id="3" type="int64" description="Origin as in TermStartEntry, 0 for none"/>
         <field name="index" id="4" type="int64"
                description="Index of the entry with the origin. Without an origin: last index up to which the sender has not seen the entries of its log"/>
-        <field name="originTerm" id="5" type="int64" description="Term of the entry with the origin, 0 without an origin"/>
+        <field name="originTerm" id="5" type="int64" description="Term of the entry with the origin, 0 without an origin. For restored logs, see io.balsa.log.state.Origin"/>
     </sbe:message>
 
     <!-- Replicas that differ: each node takes a hash of its state at the same indexes, and sends it to the others -->

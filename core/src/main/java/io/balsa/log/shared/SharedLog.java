@@ -301,12 +301,22 @@ public final class SharedLog implements LoopStorage {
      * @param origin number of the origin of the group's log, 0 if unknown
      */
     public void dissolve(final int groupId, final long origin) {
-        final StoredGroup tombstone = new StoredGroup(groupId, pool);
-        tombstone.setPeer(identity().nodeId(), forgottenIndexOf(groupId));
-        tombstone.origin = origin == 0 || origin == originOf(groupId)
+        final OriginMark mark = origin == 0 || origin == originOf(groupId)
                 ? originMarkOf(groupId)
                 : new OriginMark(new Origin(origin, 1, 1), false);
-        tombstone.lostIndex = DISSOLVED;
+        writeTombstone(groupId, mark, DISSOLVED);
+    }
+
+    /** Records that a restored group on other hosts has this id. This host must have no replica. Only this tombstone has no loss mark. */
+    public void noteElsewhere(final int groupId, final Origin origin) {
+        writeTombstone(groupId, new OriginMark(origin, false), 0);
+    }
+
+    private void writeTombstone(final int groupId, final OriginMark origin, final long lostIndex) {
+        final StoredGroup tombstone = new StoredGroup(groupId, pool);
+        tombstone.setPeer(identity().nodeId(), forgottenIndexOf(groupId));
+        tombstone.origin = origin;
+        tombstone.lostIndex = lostIndex;
         tombstone.isRemoved = true;
         write(tombstone);
         count();

@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.Origin;
+import io.balsa.log.state.OriginMark;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.events.NodeEvents;
@@ -29,10 +30,12 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
         }
     }
 
-    /** The tombstone of a group says nothing about one that was restored in its place. */
+    /** The tombstone of a group says nothing about one that was restored in its place. One without a loss mark records no removal. */
     private boolean hasRemoved(final Invitation invitation) {
         final SharedLog log = groups.loopOf(invitation.groupId()).log();
         return log.isRemoved(invitation.groupId())
+                && (log.lostIndexOf(invitation.groupId()) != 0
+                        || log.originOf(invitation.groupId()) != invitation.origin())
                 && !Origin.replaces(invitation.origin(), log.originOf(invitation.groupId()));
     }
 
@@ -87,6 +90,24 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
         final long marked = group.loop.log().originOf(groupId);
         final long own = marked != 0 ? marked : group.published.get(PublishedStatus.Figure.LOG_ORIGIN);
         return own != 0 ? own == origin : group.loop.log().open(groupId).log().lastIndex() == 0;
+    }
+
+    @Override
+    public Origin committedOrigin(final int groupId) {
+        final OriginMark mark = groups.loopOf(groupId).log().originMarkOf(groupId);
+        return mark.isAwaited() ? Origin.NONE : mark.origin();
+    }
+
+    /** A restore that has failed on its first host leaves a replica without entries, and the old group must go on. */
+    @Override
+    public Origin restoredOrigin(final int groupId) {
+        final SharedLog log = groups.loopOf(groupId).log();
+        final Origin origin = log.isRemoved(groupId) ? committedOrigin(groupId) : Origin.NONE;
+        if (!origin.isRestoredGroup() || log.lostIndexOf(groupId) == origin.index()) {
+            return Origin.NONE;
+        }
+        // A split may reuse the id of a dissolved group, and the time of the restore would stop that child.
+        return log.isDissolved(groupId) ? new Origin(origin.number(), origin.index(), 1) : origin;
     }
 
     @Override

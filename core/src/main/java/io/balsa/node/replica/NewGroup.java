@@ -3,6 +3,7 @@ package io.balsa.node.replica;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
+import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import io.balsa.log.state.ReplicaState;
 import io.balsa.node.replica.peers.Descent;
@@ -51,6 +52,9 @@ public record NewGroup(
         if (log.isRemoved(groupId)) {
             if (isOwn) {
                 return log.lostIndexOf(groupId) >= descent.index() ? Place.SETTLED : Place.REMOVED;
+            }
+            if (Origin.replaces(origin, descent.origin().number())) {
+                return Place.SETTLED;
             }
             // If the removed group runs elsewhere, it would take an empty replica for its member.
             return log.isDissolved(groupId) || (origin != 0 && start != null) ? Place.FREE : Place.REMOVED;

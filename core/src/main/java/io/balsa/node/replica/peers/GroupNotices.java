@@ -4,8 +4,11 @@ import io.balsa.codec.sbe.peer.DissolvedDecoder;
 import io.balsa.codec.sbe.peer.DissolvedEncoder;
 import io.balsa.codec.sbe.peer.InvitationDecoder;
 import io.balsa.codec.sbe.peer.InvitationEncoder;
+import io.balsa.codec.sbe.peer.LogOriginDecoder;
+import io.balsa.codec.sbe.peer.LogOriginEncoder;
 import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.log.state.Origin;
 import io.balsa.network.Feature;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.Transport;
@@ -21,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends and receives the two messages that create or delete a replica on another host: an {@link Invitation}, and the notice that a group
- * is <em>dissolved</em>, which means removed from all hosts for good.
+ * is <em>dissolved</em>, which means removed from all hosts for good. A host without a replica also passes on the origin of a
+ * restored group, which stops the replicas that this group has replaced.
  *
  * <p>Threading: the loop.
  */
@@ -41,6 +45,12 @@ public final class GroupNotices {
 
         /** @param origin number of the origin of the group's log, 0 if it had none */
         void onDissolved(int groupId, long origin);
+
+        /** Returns the committed origin of this host's replica or tombstone, or {@link Origin#NONE}. */
+        Origin committedOrigin(int groupId);
+
+        /** Returns the origin in the tombstone of a restored group, or {@link Origin#NONE}. */
+        Origin restoredOrigin(int groupId);
 
         /** Returns that number if the group is dissolved. */
         OptionalLong dissolvedOrigin(int groupId);
@@ -133,8 +143,32 @@ public final class GroupNotices {
         return handler != null && handler.isListed(groupId);
     }
 
-    /** Tells a peer if a group is dissolved. Returns false if the queue is full. */
-    boolean tryTellDissolved(final int peerId, final int groupId) {
+    /** Tells a peer what has become of a group that has no running replica here. Returns false if the queue is full. */
+    boolean tryTellFate(final int peerId, final int groupId) {
+        return tryTellDissolved(peerId, groupId) && tryTellRestored(peerId, groupId);
+    }
+
+    /** An older release drops this message, because no link is open. */
+    private boolean tryTellRestored(final int peerId, final int groupId) {
+        final Origin origin = handler == null || groupId < 0 ? Origin.NONE : handler.restoredOrigin(groupId);
+        if (!origin.isKnown() || !Feature.GROUP_NOTICES.isIn(transport.version(peerId))) {
+            return true;
+        }
+        OriginTransport.encode(new LogOriginEncoder(), sender, groupId, origin, 0, true);
+        return sender.send(transport, peerId);
+    }
+
+    /** Handles an origin that a running replica gets outside a link. Throws if a restore has replaced the replica. */
+    void onOrigin(final int from, final LogOriginDecoder message) {
+        final Origin origin = new Origin(message.origin(), message.index(), message.originTerm());
+        if (handler != null
+                && message.flags().committed()
+                && origin.replaces(handler.committedOrigin(message.groupId()))) {
+            throw new ReplacedByRestore(from);
+        }
+    }
+
+    private boolean tryTellDissolved(final int peerId, final int groupId) {
         final OptionalLong origin =
                 handler == null || groupId < 0 ? OptionalLong.empty() : handler.dissolvedOrigin(groupId);
         if (origin.isEmpty() || !Feature.GROUP_NOTICES.isIn(transport.version(peerId))) {

@@ -8,6 +8,7 @@ import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.InvitationDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LinkEncoder;
+import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.network.Announcement;
@@ -338,7 +339,11 @@ public final class PeerRouter implements FrameHandler, Transport {
         final int block = offset + PeerMessage.BLOCK_OFFSET;
         String fault = MessageCheck.checkHead(buffer, offset, length, codecs.check.checksumOf(from));
         if (fault == null && host != null) {
-            switch (PeerMessage.templateId(buffer, offset)) {
+            final int templateId = PeerMessage.templateId(buffer, offset);
+            if (templateId == LogOriginDecoder.TEMPLATE_ID && replica != null) {
+                notices.onOrigin(from, codecs.logOriginIn.wrap(buffer, block, LogOriginDecoder.BLOCK_LENGTH, 0));
+            }
+            switch (templateId) {
                 case HostBeatDecoder.TEMPLATE_ID ->
                     fault = onBeat(
                             host,
@@ -386,7 +391,7 @@ public final class PeerRouter implements FrameHandler, Transport {
                 replica.onLink(host, host.pulse(message.loop()), message.senderToken(), message.receiverToken());
             }
         } else if (fault == null
-                && (message.receiverToken() == AWAITED || !notices.tryTellDissolved(host.id, message.groupId()))) {
+                && (message.receiverToken() == AWAITED || !notices.tryTellFate(host.id, message.groupId()))) {
             host.untoldGroups.addInt(message.groupId());
         }
         return fault;
@@ -502,7 +507,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         }
         if (replica != null) {
             replica.checkMember(host.id);
-        } else if (!notices.tryTellDissolved(host.id, groupId)) {
+        } else if (!notices.tryTellFate(host.id, groupId)) {
             return false;
         }
         codecs.linkOut
