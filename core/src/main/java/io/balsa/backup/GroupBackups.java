@@ -91,7 +91,8 @@ public final class GroupBackups {
 
     /**
      * Creates a group from a backup, under any id that no group has now. That may be the id of a removed group. Returns when the group has a
-     * leader. If the group already comes from this backup, the call only completes the earlier one, and keeps all later writes.
+     * leader. If the group already comes from this backup, the call only completes the earlier one, and keeps all later writes. Fails if a
+     * group with this id may run on hosts that do not answer.
      *
      * @param backup a backup file, or the folder of a backup of all groups that has this id
      * @param hostIds the voters
@@ -102,8 +103,9 @@ public final class GroupBackups {
 
     /**
      * Like {@link #restore}, but deletes the group that has the id now, with <b>all its writes since the backup</b>. That group needs no
-     * majority. A replica on a silent host stops when it meets the new group, and keeps its data until it is removed. Refuses to delete a
-     * group for the file {@code group-ID.snapshot} of another group.
+     * majority. The new group keeps its learners and its zone rule; a warning says if it cannot. A replica on a silent host stops when it
+     * reaches a host that has answered, and keeps its data until it is removed. Refuses to delete a group
+     * for the file {@code group-ID.snapshot} of another group.
      *
      * @param hostIds the voters; none for those of the old group
      */

@@ -27,7 +27,7 @@ record GroupRecovery(Disk disk, RestoreCalls hosts, Consumer<String> notes) {
     SnapshotFile run(final Path to, final Predicate<List<String>> accepts) {
         final HostSurvey survey = hosts.claim();
         final List<ReplicaReport> all = survey.groups().getOrDefault(hosts.groupId, List.of());
-        final long origin = hosts.newestOrigin(all);
+        final long origin = hosts.newestOrigin(all).number();
         // Raft's rule for elections finds the log that has the most committed entries.
         final List<ReplicaReport> survivors = all.stream()
                 .filter(each -> each.logOrigin() == origin && markOf(each).lastIndex() > 0)

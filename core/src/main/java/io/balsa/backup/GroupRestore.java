@@ -1,12 +1,16 @@
 package io.balsa.backup;
 
+import static io.balsa.log.state.Origin.RESTORE_STEP;
+
 import io.balsa.client.ClientException;
 import io.balsa.client.HostCalls;
+import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.hosts.RestoreCall;
 import io.balsa.client.hosts.RestoreCall.Step;
 import io.balsa.client.hosts.RestoreMark;
+import io.balsa.client.hosts.RestoreMembers;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
@@ -22,24 +26,23 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Puts a backup into running hosts as one group. The group gets a new log, whose {@linkplain Origin#replacing origin} names both the backup and
  * the group that it replaces. So this class keeps no state: a repeated run recognises the replicas of an earlier one.
  *
  * <p>All new voters store the backup before any replica is deleted. They then start it one after the other. If the first cannot load it, the
- * other replicas of the old group go on.
+ * other replicas of the old group go on. At the end, all other hosts that answer note the new origin.
  *
  * <p>Threading: one caller, and the threads of {@link GroupSteps}.
  */
 final class GroupRestore {
-    /** A new log begins at the next multiple of this index. So no id of a session or a split repeats one of the old log. */
-    private static final long INDEX_STEP = 1_000_000_000_000L;
-
     private static final long POLL_MS = 100;
 
     private final Disk disk;
@@ -48,8 +51,8 @@ final class GroupRestore {
     private final Consumer<String> notes;
     private final long stateDigest;
 
-    /** The new log. */
-    private record Target(long origin, long index, List<Integer> memberIds, boolean exists) {}
+    /** The new log. It begins above all known entries, so no id of a session or a split repeats one of the old log. */
+    private record Target(long origin, long index, long originTerm, RestoreMembers members, boolean exists) {}
 
     GroupRestore(final Disk disk, final RestoreCalls hosts, final SnapshotFile backup, final Consumer<String> notes) {
         this.disk = disk;
@@ -74,7 +77,7 @@ final class GroupRestore {
         }
         final HostSurvey survey = hosts.claim();
         final List<ReplicaReport> replicas = survey.groups().getOrDefault(hosts.groupId, List.of());
-        final Target target = targetOf(replicas, named);
+        final Target target = targetOf(survey, replicas, named);
         // A replica without an origin may just have joined the new group.
         final Map<Boolean, List<ReplicaReport>> byAge = replicas.stream()
                 .collect(Collectors.partitioningBy(
@@ -82,40 +85,65 @@ final class GroupRestore {
         final List<ReplicaReport> fresh = byAge.getOrDefault(true, List.of());
         final List<ReplicaReport> old = byAge.getOrDefault(false, List.of());
         check(target, fresh, old, replaces);
-        warnOfChildren();
+        final HostSurvey all = hosts.surveyAll();
+        if (!replaces && !target.exists) {
+            checkAbsent(all);
+        }
+        warnOfChildren(all);
         survey.silentHosts()
                 .forEach(host -> notes.accept("warning: a silent host may have a replica of group " + hosts.groupId
-                        + ", which serves its old data until it meets the restored group: " + host));
+                        + ", which serves its old data until it reaches a host that knows of this restore: " + host));
 
         // A host that lacks a group in use may have lost its disk, so it must join.
         final boolean isInUse =
                 fresh.stream().anyMatch(each -> hosts.markOf(each.hostId()).lastIndex() > target.index);
-        final List<Integer> lacking = (isInUse ? fresh.get(0).voters() : target.memberIds)
-                .stream()
-                        .filter(id ->
-                                !isOn(id, fresh) && (!isInUse || survey.hosts().containsKey(id)))
-                        .sorted(Comparator.comparing(id -> isOn(id, old)))
-                        .toList();
+        final List<Integer> voters = isInUse ? fresh.get(0).voters() : target.members.voters();
+        final List<Integer> learners = isInUse ? fresh.get(0).learners() : target.members.learners();
+        final List<Integer> lacking = Stream.concat(
+                        voters.stream()
+                                .filter(id -> !isInUse || hosts.answers(id))
+                                .sorted(Comparator.comparing(id -> isOn(id, old))),
+                        learners.stream().filter(hosts::answers))
+                .filter(id -> !isOn(id, fresh))
+                .toList();
         final List<Integer> starting = lacking.stream()
-                .filter(id -> !isInUse && hosts.markOf(id).origin() != target.origin)
+                .filter(id ->
+                        !isInUse && voters.contains(id) && hosts.markOf(id).origin() != target.origin)
                 .toList();
         GroupSteps.run(Set.copyOf(starting), "host", line -> {}, hostId -> upload(hostId, target));
         hosts.checkClaims();
         for (final int hostId : lacking) {
             send(hostId, starting.contains(hostId) ? Step.START : Step.JOIN, target, replaces);
         }
-        old.stream()
-                .filter(each -> !lacking.contains(each.hostId()))
-                .forEach(each -> send(each.hostId(), Step.RETIRE, target, true));
-        if (replaces) {
-            retireMoved(target);
-        }
+        // The old group has served during the upload, so it may have moved to any host.
+        survey.hosts().keySet().stream()
+                .filter(id -> !lacking.contains(id) && !isOn(id, fresh))
+                .forEach(id -> send(id, Step.RETIRE, target, replaces));
         awaitLeader(target);
     }
 
+    /**
+     * Refuses an id whose group may run on silent hosts. An ordinary tombstone proves nothing, because a move leaves one, too. A group that
+     * no answering host has heard of can exist if the silent hosts are enough for all its voters.
+     */
+    private void checkAbsent(final HostSurvey all) {
+        final long newest = hosts.newestOrigin(List.of()).number();
+        final int fewestVoters = all.groups().values().stream()
+                .mapToInt(replicas -> replicas.get(0).voters().size())
+                .reduce(backup.head().membership().voters().length, Math::min);
+        final boolean isAbsent = hosts.missingHosts().isEmpty()
+                || hosts.marks().stream().anyMatch(mark -> mark.isDissolved() && mark.origin() == newest)
+                || (newest == 0 && all.silentHosts().size() < fewestVoters);
+        if (!isAbsent) {
+            throw new ClientException("a group with this id may run on silent hosts: groupId=" + hosts.groupId + ", "
+                    + String.join("; ", hosts.missingHosts())
+                    + "; start these hosts, or end any such group and lose its writes with --replace");
+        }
+    }
+
     /** The backup still contains the parts that have split off later. */
-    private void warnOfChildren() {
-        final List<Integer> laterIds = BackupSplits.laterIds(disk, backup.path(), hosts.groupId, hosts.surveyAll());
+    private void warnOfChildren(final HostSurvey all) {
+        final List<Integer> laterIds = BackupSplits.laterIds(disk, backup.path(), hosts.groupId, all);
         if (!laterIds.isEmpty()) {
             notes.accept("warning: group " + hosts.groupId
                     + " has split since the backup, so it will also serve the data of" + " groups "
@@ -123,54 +151,91 @@ final class GroupRestore {
         }
     }
 
-    /** The old group has served during the upload, so it may have moved to further hosts. There, it could keep a majority. */
-    private void retireMoved(final Target target) {
-        hosts.survey().groups().getOrDefault(hosts.groupId, List.of()).stream()
-                .filter(each -> hosts.answers(each.hostId()) && Origin.replaces(target.origin, each.logOrigin()))
-                .forEach(each -> send(each.hostId(), Step.RETIRE, target, true));
-    }
-
     private void send(final int hostId, final Step step, final Target target, final boolean replaces) {
-        final RestoreCall call = hosts.call(step, target.origin, target.index, target.memberIds);
-        hosts.send(hostId, replaces ? call.replacing() : call);
+        final RestoreCall call = hosts.call(step, target.origin, target.index, target.members.voters());
+        hosts.send(hostId, replaces ? call.replacing(target.originTerm) : call);
     }
 
     private static boolean isOn(final int hostId, final List<ReplicaReport> replicas) {
         return replicas.stream().anyMatch(replica -> replica.hostId() == hostId);
     }
 
-    private Target targetOf(final List<ReplicaReport> replicas, final List<Integer> named) {
-        final long newest = hosts.newestOrigin(replicas);
-        final List<ReplicaReport> current =
-                replicas.stream().filter(each -> each.logOrigin() == newest).toList();
+    private Target targetOf(final HostSurvey survey, final List<ReplicaReport> replicas, final List<Integer> named) {
+        final Origin newest = hosts.newestOrigin(replicas);
+        final List<ReplicaReport> current = replicas.stream()
+                .filter(each -> each.logOrigin() == newest.number())
+                .toList();
+        final RestoreMembers before = membersOf(Stream.concat(current.stream(), replicas.stream()));
         if (!current.isEmpty()) {
             final List<Integer> first = current.get(0).firstMembers();
-            if (Origin.isFrom(newest, digestWith(first)) && (named.isEmpty() || named.equals(first))) {
+            if (Origin.isFrom(newest.number(), digestWith(first)) && (named.isEmpty() || named.equals(first))) {
                 notes.accept("group " + hosts.groupId + " already comes from this backup, and keeps its later writes;"
                         + " to go back to the backup again, first remove the group");
                 final long lastIndex = current.stream()
                         .mapToLong(each -> hosts.markOf(each.hostId()).lastIndex())
                         .reduce(0, Math::max);
-                return new Target(newest, lastIndex / INDEX_STEP * INDEX_STEP, first, true);
+                return new Target(
+                        newest.number(),
+                        lastIndex / RESTORE_STEP * RESTORE_STEP,
+                        Math.max(newest.term(), backup.head().term()),
+                        new RestoreMembers(first, before.learners(), before.needsTwoZones()),
+                        true);
             }
         }
-        if (named.isEmpty() && current.isEmpty()) {
+        final List<Integer> voters = named.isEmpty() ? before.voters() : named;
+        if (voters.isEmpty()) {
             throw new IllegalArgumentException(
                     "the group needs hosts: groupId=" + hosts.groupId + "; name its voters, as in --on 1,2,3");
         }
-        final List<Integer> memberIds = named.isEmpty() ? current.get(0).voters() : named;
-        if (named.isEmpty() && !memberIds.stream().allMatch(hosts::answers)) {
+        if (named.isEmpty() && !voters.stream().allMatch(hosts::answers)) {
             throw new IllegalArgumentException("not all old voters answer: groupId=" + hosts.groupId + ", voters="
-                    + memberIds + "; start them, or name other voters with --on");
+                    + voters + "; start them, or name other voters with --on");
         }
         final long highestIndex = hosts.marks().stream()
                 .mapToLong(RestoreMark::lastIndex)
                 .reduce(backup.head().index(), Math::max);
         return new Target(
-                Origin.replacing(newest != 0 ? newest : new SecureRandom().nextLong(), digestWith(memberIds)),
-                Math.multiplyExact(highestIndex / INDEX_STEP + 1, INDEX_STEP),
-                memberIds,
+                Origin.replacing(
+                        newest.isKnown() ? newest.number() : new SecureRandom().nextLong(), digestWith(voters)),
+                Math.multiplyExact(highestIndex / RESTORE_STEP + 1, RESTORE_STEP),
+                hosts.missingHosts().isEmpty()
+                        ? backup.head().term()
+                        : Math.max(System.currentTimeMillis(), newest.term() + 1),
+                keptBy(voters, before, survey),
                 false);
+    }
+
+    /** Returns the members from the first replica that knows any. Without one, only the backup shows the zone rule. */
+    private RestoreMembers membersOf(final Stream<ReplicaReport> replicas) {
+        final boolean savedRule = backup.head().membership().needsTwoZones();
+        return replicas.map(each -> Objects.requireNonNullElse(
+                        hosts.markOf(each.hostId()).members(),
+                        new RestoreMembers(each.isJoint() ? List.of() : each.voters(), each.learners(), savedRule)))
+                .filter(members -> !members.voters().isEmpty())
+                .findFirst()
+                .orElse(new RestoreMembers(List.of(), List.of(), savedRule));
+    }
+
+    /** Returns the members with these voters, and warns of what they cannot keep. All voters must start with the same members. */
+    private RestoreMembers keptBy(final List<Integer> voters, final RestoreMembers before, final HostSurvey survey) {
+        final boolean isUnderstood =
+                voters.stream().allMatch(id -> hosts.markOf(id).members() != null);
+        final Set<Integer> zones = survey.hosts().values().stream()
+                .filter(host -> voters.contains(host.hostId()))
+                .map(HostStatus::zone)
+                .collect(Collectors.toSet());
+        final boolean keepsRule = isUnderstood && zones.size() > 1 && !zones.contains(0);
+        if (before.needsTwoZones() && !keepsRule) {
+            notes.accept("warning: group " + hosts.groupId + " loses its rule of two zones: voters=" + voters
+                    + "; it needs voters in two zones that run this release. Then require the zones again");
+        }
+        final List<Integer> learners =
+                before.learners().stream().filter(id -> !voters.contains(id)).toList();
+        if (!learners.isEmpty() && !isUnderstood) {
+            notes.accept("warning: group " + hosts.groupId + " loses its learners, because a voter runs an older"
+                    + " release: learners=" + learners + "; add them again");
+        }
+        return new RestoreMembers(voters, isUnderstood ? learners : List.of(), before.needsTwoZones() && keepsRule);
     }
 
     private long digestWith(final List<Integer> memberIds) {
@@ -194,10 +259,12 @@ final class GroupRestore {
             throw new ClientException("the file is the backup of another group: groupId=" + hosts.groupId + ", file="
                     + backup.path() + "; check the id. To put this data under it, first remove the group");
         }
+        final Origin newest = hosts.newestOrigin(old);
         for (final ReplicaReport replica : old) {
             if (replica.commitIndex() > 0
                     && replica.logOrigin() != 0
-                    && !Origin.fit(hosts.newestOrigin(old), replica.logOrigin())
+                    && !Origin.fit(newest.number(), replica.logOrigin())
+                    && !newest.replaces(hosts.originOf(replica.logOrigin()))
                     && !Origin.replaces(target.origin, replica.logOrigin())) {
                 throw new ClientException("two groups have this id: groupId=" + hosts.groupId + ", one is on host "
                         + replica.hostId() + "; first remove the replicas of one");
@@ -225,7 +292,10 @@ final class GroupRestore {
         } catch (final IOException e) {
             throw StorageException.of("the backup cannot be read", backup.path(), e);
         }
-        send(hostId, Step.ADOPT, target, false);
+        hosts.send(
+                hostId,
+                hosts.call(Step.ADOPT, target.origin, target.index, target.members.voters())
+                        .with(target.members.encode()));
     }
 
     private void awaitLeader(final Target target) {

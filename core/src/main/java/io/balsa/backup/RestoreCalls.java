@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
@@ -90,16 +91,38 @@ final class RestoreCalls implements AutoCloseable {
         return claimedIds.contains(hostId);
     }
 
+    /** Describes each host that did not answer, including those that no survey asks any longer. */
+    List<String> missingHosts() {
+        return Stream.concat(
+                        hosts.silentHosts().stream(),
+                        marks.values().stream()
+                                .flatMap(mark -> mark.distantIds().stream())
+                                .filter(id -> !answers(id))
+                                .distinct()
+                                .map(id -> "host " + id + " is not connected"))
+                .toList();
+    }
+
     Collection<RestoreMark> marks() {
         return marks.values();
     }
 
-    /** Returns the origin of the newest group that has or had the id, 0 for none. */
-    long newestOrigin(final List<ReplicaReport> replicas) {
+    /** Returns the origin of the newest group that has or had the id, or {@link Origin#NONE}. */
+    Origin newestOrigin(final List<ReplicaReport> replicas) {
         return LongStream.concat(
                         replicas.stream().mapToLong(ReplicaReport::logOrigin),
                         marks.values().stream().mapToLong(RestoreMark::origin))
-                .reduce(0, (newest, other) -> newest == 0 || Origin.replaces(other, newest) ? other : newest);
+                .mapToObj(this::originOf)
+                .reduce(Origin.NONE, (newest, other) -> !newest.isKnown() || other.replaces(newest) ? other : newest);
+    }
+
+    /** Returns the origin with this number, as far as the marks show it. They lack its index. */
+    Origin originOf(final long number) {
+        final long term = marks.values().stream()
+                .filter(mark -> mark.origin() == number)
+                .mapToLong(RestoreMark::originTerm)
+                .reduce(0, Math::max);
+        return new Origin(number, 0, term);
     }
 
     Duration timeout() {

@@ -145,8 +145,9 @@ class GroupRestoreTest extends SplittingHosts {
     }
 
     @Thorough
-    @Test
-    void shouldKeepTheOldGroupWhenTheFirstHostCannotLoadTheBackup() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheOldGroupWhenTheFirstHostCannotLoadTheBackup(final boolean isRemoved) {
         start(3, false);
         final Path other = directory.resolve("other");
         try (TestHosts onDisk = new TestHosts(
@@ -162,6 +163,12 @@ class GroupRestoreTest extends SplittingHosts {
         assertThatThrownBy(() -> backups().replace(other, 0)).hasMessageContaining("does not run");
 
         assertThat(CountingMachine.countOf(send(0, Kind.ADD, 1))).isEqualTo(101);
+        if (isRemoved) {
+            admin().remove(0, 1, 1);
+            hosts.stop(2);
+            hosts.start(2);
+            catchUp(2, 0);
+        }
         backups().replace(save(), 0, 1, 2, 3);
         assertThat(coins(0)).isEqualTo(101);
     }

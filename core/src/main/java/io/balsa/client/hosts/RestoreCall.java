@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param token identifies the run. A host accepts only the token of its last {@link Step#CLAIM}
  * @param number the origin of the new log, or the length of the file for {@link Step#WRITE}
  * @param position the index at which the new log begins, or an offset in the file
- * @param body a piece of the file, or one byte if the step may delete a replica with data
+ * @param body a piece of the file; the {@link RestoreMembers} for {@link Step#ADOPT}; otherwise empty, unless the step may delete a replica
+ *     with data. It then has the term of the new origin in 8 bytes, big endian. Older releases send no members, and one byte for the term
  */
 @SuppressWarnings("ArrayRecordComponent") // Calls are never compared.
 public record RestoreCall(
@@ -38,7 +39,7 @@ public record RestoreCall(
         START("loads the backup"),
         /** Starts an empty replica of the new log, in place of any other. */
         JOIN("joins the group"),
-        /** Deletes a replica of another log. */
+        /** Deletes a replica of another log, and notes that the new log has the id. */
         RETIRE("deletes its old replica"),
         /** Stops the replica, and writes a backup from its whole log. Returns a text if entries were left out. */
         REPLAY("replays its log"),
@@ -63,8 +64,13 @@ public record RestoreCall(
         return new RestoreCall(step, groupId, token, number, position, memberIds, piece);
     }
 
-    public RestoreCall replacing() {
-        return with(new byte[1]);
+    public RestoreCall replacing(final long originTerm) {
+        return with(ByteBuffer.allocate(Long.BYTES).putLong(originTerm).array());
+    }
+
+    /** Returns the term of the new origin, or {@code otherwise} if the call has none. */
+    public long originTerm(final long otherwise) {
+        return body.length == Long.BYTES ? ByteBuffer.wrap(body).getLong() : otherwise;
     }
 
     public boolean replaces() {

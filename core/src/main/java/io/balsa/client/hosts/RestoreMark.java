@@ -1,6 +1,9 @@
 package io.balsa.client.hosts;
 
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a host has under the id of a group: the answer to {@link RestoreCall.Step#CLAIM}. The fields are sent in this order, big endian.
@@ -9,21 +12,49 @@ import java.nio.ByteBuffer;
  * @param lastIndex the last entry of the replica, or the index at which the log of a tombstone began
  * @param hasLoss whether the replica may lack entries that it has acknowledged
  * @param pieceBytes most bytes of a file that the host takes in one call
+ * @param originTerm term of that origin. Older releases send neither this field nor the later ones
+ * @param isDissolved whether the tombstone says that the group was removed from all hosts
+ * @param members as they will be after a running change; no voters if the host knows none, and null from an older release
+ * @param distantIds hosts that this host has once heard of, but no longer names to its clients
  */
-public record RestoreMark(long origin, long lastIndex, long lastTerm, boolean hasLoss, int pieceBytes) {
+public record RestoreMark(
+        long origin,
+        long lastIndex,
+        long lastTerm,
+        boolean hasLoss,
+        int pieceBytes,
+        long originTerm,
+        boolean isDissolved,
+        @Nullable RestoreMembers members,
+        List<Integer> distantIds) {
 
     public byte[] encode() {
-        return ByteBuffer.allocate(3 * Long.BYTES + 1 + Integer.BYTES)
+        final byte[] tail = Objects.requireNonNull(members).encode();
+        final ByteBuffer out = ByteBuffer.allocate(
+                        4 * Long.BYTES + 3 + (1 + distantIds.size()) * Integer.BYTES + tail.length)
                 .putLong(origin)
                 .putLong(lastIndex)
                 .putLong(lastTerm)
                 .put((byte) (hasLoss ? 1 : 0))
                 .putInt(pieceBytes)
-                .array();
+                .putLong(originTerm)
+                .put((byte) (isDissolved ? 1 : 0))
+                .put(tail);
+        HostPage.putIds(out, distantIds);
+        return out.array();
     }
 
     public static RestoreMark decode(final byte[] bytes) {
         final ByteBuffer in = ByteBuffer.wrap(bytes);
-        return new RestoreMark(in.getLong(), in.getLong(), in.getLong(), in.get() != 0, in.getInt());
+        return new RestoreMark(
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.get() != 0,
+                in.getInt(),
+                in.hasRemaining() ? in.getLong() : 0,
+                in.hasRemaining() && in.get() != 0,
+                in.hasRemaining() ? RestoreMembers.decode(in) : null,
+                in.hasRemaining() ? HostPage.getIds(in) : List.of());
     }
 }

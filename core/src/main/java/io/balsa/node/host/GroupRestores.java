@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.client.hosts.RestoreCall;
 import io.balsa.client.hosts.RestoreMark;
+import io.balsa.client.hosts.RestoreMembers;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.ReplicaLog;
@@ -13,10 +14,13 @@ import io.balsa.node.restore.ReplicaReplay;
 import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.snapshot.SnapshotHead;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a restore or a recovery that use a group. Each is an operation of {@link Groups}, so it never overlaps a move or a split.
@@ -35,22 +39,32 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
                 .thenCompose(none -> result);
     }
 
-    CompletableFuture<RestoreMark> markOf(final int groupId, final int pieceBytes) {
+    CompletableFuture<RestoreMark> markOf(final int groupId, final int pieceBytes, final List<Integer> distantIds) {
         return inTurn(groupId, () -> {
             final SharedLog log = groups.loopOf(groupId).log();
             final Origin origin = log.originMarkOf(groupId).origin();
-            if (!log.contains(groupId)) {
-                return CompletableFuture.completedFuture(
-                        new RestoreMark(origin.number(), origin.startIndex(), 0, false, pieceBytes));
-            }
-            final ReplicaLog entries = log.open(groupId).log();
+            final ReplicaLog entries = log.contains(groupId) ? log.open(groupId).log() : null;
             return CompletableFuture.completedFuture(new RestoreMark(
                     origin.number(),
-                    entries.lastIndex(),
-                    StoppedReplica.termAt(entries, entries.lastIndex()),
-                    log.lostIndexOf(groupId) != 0,
-                    pieceBytes));
+                    entries == null ? origin.startIndex() : entries.lastIndex(),
+                    entries == null ? 0 : StoppedReplica.termAt(entries, entries.lastIndex()),
+                    entries != null && log.lostIndexOf(groupId) != 0,
+                    pieceBytes,
+                    origin.term(),
+                    log.isDissolved(groupId),
+                    membersOf(groups.find(groupId)),
+                    distantIds));
         });
+    }
+
+    private static RestoreMembers membersOf(final @Nullable HostedGroup group) {
+        final Membership members = group == null ? Membership.NONE : group.published.membership();
+        return new RestoreMembers(
+                IntStream.of(members.voters()).boxed().toList(),
+                IntStream.concat(IntStream.of(members.learners()), IntStream.of(members.learnersNext()))
+                        .boxed()
+                        .toList(),
+                members.needsTwoZones());
     }
 
     /** Starts the replica of a restored group, from a folder with its first snapshot. */
@@ -61,14 +75,15 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
         final Supplier<ReplicaStorage> store = () -> {
             final ReplicaStorage storage =
                     loop.log().create(groupId, head.membership().voters(), head.index(), head.term());
-            storage.state().writeOrigin(OriginMark.restored(call.number(), head.index(), head.term()));
+            storage.state().writeOrigin(OriginMark.restored(call.number(), head.index(), call.originTerm(head.term())));
             // The mark of a tombstone is about the entries of another log.
             storage.state().writeLoss(0);
             return storage;
         };
         return replace(call, () -> folders.setAside(groupId)
                 .thenRunAsync(() -> starts.moveFolder(staged, loop.log().directoryOf(groupId)), folders.worker())
-                .thenCompose(none -> groups.add(groups.newGroup(groupId, head.membership()), null, store, loader)));
+                .thenCompose(none -> groups.add(
+                        groups.newGroup(groupId, Membership.ofVoters(call.members())), null, store, loader)));
     }
 
     CompletableFuture<Void> join(final RestoreCall call) {
@@ -76,8 +91,17 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
                 call, () -> groups.add(call.groupId(), Membership.ofVoters(call.members()), true, call.number()));
     }
 
+    /** Leaves a tombstone with the new origin. So this host can stop an old replica, even if that one reaches no replica of the new log. */
     CompletableFuture<Void> retire(final RestoreCall call) {
-        return replace(call, () -> CompletableFuture.completedFuture(null));
+        final GroupLoop loop = groups.loopOf(call.groupId());
+        return replace(call, () -> {
+            if (loop.log().originOf(call.groupId()) != call.number()) {
+                loop.log()
+                        .noteElsewhere(call.groupId(), new Origin(call.number(), call.position(), call.originTerm(1)));
+                loop.router().onAbsent(call.groupId());
+            }
+            return loop.whenDurable();
+        });
     }
 
     /** Deletes a replica of another log, and then takes the next step. Does nothing if the host has a replica of the new log. */

@@ -5,6 +5,7 @@ import io.balsa.client.hosts.HostDesk.Answer;
 import io.balsa.client.hosts.RestoreCall;
 import io.balsa.client.hosts.RestoreCall.Step;
 import io.balsa.client.hosts.RestoreMark;
+import io.balsa.client.hosts.RestoreMembers;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.Folders;
@@ -14,8 +15,10 @@ import io.balsa.node.restore.ReplicaReplay;
 import io.balsa.node.restore.RestoreFiles;
 import io.balsa.snapshot.SnapshotHead;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -25,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +116,7 @@ final class RestoreDesk implements AutoCloseable {
         final Run run = new Run(
                 new RestoreFiles(disk, folder.resolve(Long.toString(++runCount)), groups.identity()),
                 call,
-                groups.markOf(call.groupId(), pieceBytes).thenApply(RestoreMark::encode));
+                groups.markOf(call.groupId(), pieceBytes, distantIds()).thenApply(RestoreMark::encode));
         run.usedNs = host.environment().clock().nanoTime();
         runs.put(call.groupId(), run);
         return run;
@@ -130,7 +134,7 @@ final class RestoreDesk implements AutoCloseable {
                 });
             case ADOPT ->
                 blocking(() -> {
-                    run.adopted = files.adopt(Membership.ofVoters(call.members()), call.position());
+                    run.adopted = files.adopt(membersOf(call), call.position());
                     return NOTHING;
                 });
             case START ->
@@ -150,6 +154,25 @@ final class RestoreDesk implements AutoCloseable {
                                 .getBytes(StandardCharsets.UTF_8)));
             case READ -> blocking(() -> files.read(call.position(), maxBytes));
         };
+    }
+
+    /** A host that shares no group with this one drops out of the surveys soon after it stops. */
+    private List<Integer> distantIds() {
+        final int[] peerIds = host.addresses().nodeIds();
+        return IntStream.of(host.addresses().addressedIds())
+                .filter(id -> IntStream.of(peerIds).noneMatch(peerId -> peerId == id))
+                .boxed()
+                .toList();
+    }
+
+    private static Membership membersOf(final RestoreCall adopt) {
+        if (adopt.body().length == 0) {
+            return Membership.ofVoters(adopt.members());
+        }
+        final RestoreMembers members = RestoreMembers.decode(ByteBuffer.wrap(adopt.body()));
+        final int[] learners = members.learners().stream().mapToInt(id -> id).toArray();
+        return Membership.of(adopt.members(), new int[0], learners, new int[0], false)
+                .withTwoZones(members.needsTwoZones());
     }
 
     private CompletableFuture<byte[]> blocking(final Callable<byte[]> step) {
