@@ -56,7 +56,7 @@ public final class PeerOrigins implements OriginHandler {
 
     /** Returns what a node knows about the origin of its log. */
     public static OriginReport reportOf(final LogOrigin log) {
-        final Origin origin = log.get();
+        final Origin origin = log.reported();
         return new OriginReport(origin.number(), origin.index(), origin.term(), log.isCommitted(), log.unseenIndex());
     }
 
@@ -81,7 +81,7 @@ public final class PeerOrigins implements OriginHandler {
     }
 
     private void onOwnChanged() {
-        origins.onOwn(reportOf(own));
+        origins.onOwn(reportOf(own), own.pendingNumber());
         peers.forEach(peer -> peer.isTold = false);
         onChange.run();
     }
@@ -112,7 +112,8 @@ public final class PeerOrigins implements OriginHandler {
 
     @Override
     public void onReport(final int from, final OriginReport origin) {
-        if (origin.isCommitted() && Origin.replaces(origin.number(), own.get().number())) {
+        if (origin.isCommitted()
+                && new Origin(origin.number(), origin.index(), origin.term()).replaces(own.reported())) {
             // Together with other old replicas, this one would serve a second version of the group.
             throw new ReplacedByRestore(from);
         }
@@ -133,7 +134,7 @@ public final class PeerOrigins implements OriginHandler {
         final OriginReport before = peer(peerId).logged;
         peer(peerId).logged = origins.of(peerId);
         if (before == null || before.number() != number) {
-            OriginEvents.foreign(groupId, nodeId, own.get().number(), peerId, number);
+            OriginEvents.foreign(groupId, nodeId, own.reported().number(), peerId, number);
         }
     }
 }
