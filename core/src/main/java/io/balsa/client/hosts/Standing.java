@@ -24,7 +24,7 @@ public record Standing(
     public enum Kind {
         /** The host may have entries, but cannot vouch for the group now. */
         UNSURE,
-        /** The host has no entry of the group, and no tombstone. */
+        /** The host has no entry of the group, and has deleted none. */
         EMPTY,
         /** The host has deleted its replica. The group may have moved. */
         DELETED,

@@ -136,7 +136,8 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
 
     private Standing standingIn(final int groupId, final SharedLog log) {
         final HostedGroup group = groups.find(groupId);
-        if (log.isRemoved(groupId)) {
+        // A tombstone without a loss mark only says that a restored group runs elsewhere.
+        if (log.isRemoved(groupId) && log.lostIndexOf(groupId) != 0) {
             return Standing.of(log.isDissolved(groupId) ? Kind.DISSOLVED : Kind.DELETED);
         }
         if (!log.contains(groupId) || log.open(groupId).log().lastIndex() == 0) {

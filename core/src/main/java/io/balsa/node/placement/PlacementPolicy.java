@@ -102,7 +102,11 @@ final class PlacementPolicy {
                     .collect(Collectors.partitioningBy(steps -> steps.stream().anyMatch(BalanceStep::isMove)));
             unevenSurveys = byMove.getOrDefault(true, List.of()).isEmpty() ? 0 : unevenBefore + 1;
             if (unevenSurveys < UNEVEN_SURVEYS) {
-                final Aim aim = unevenSurveys == 0 && round.failures.avoided().isEmpty() ? Aim.REST : Aim.OTHER;
+                final Aim aim = unevenSurveys == 0
+                                && round.failures.avoided().isEmpty()
+                                && wide.withoutTarget().isEmpty()
+                        ? Aim.REST
+                        : Aim.OTHER;
                 final String activity = aim == Aim.REST
                         ? "rests, because the hosts are even"
                         : unevenSurveys == 0 ? "waits" : "watches, because the hosts have become uneven";

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of {@code cluster status} that appear only at times: about catch-ups, an upgrade, and placement. */
+/** The lines of {@code cluster status} that appear only at times: about catch-ups, stalled disks, an upgrade, and placement. */
 record HostNotes(HostSurvey survey) {
     private static final int MOST_VERSION_LINES = 10;
 
@@ -29,12 +29,21 @@ record HostNotes(HostSurvey survey) {
                             .map(host -> host.getValue() + " on host " + host.getKey())
                             .collect(Collectors.joining(", ")));
         }
+        survey.hosts().values().stream()
+                .filter(host -> host.replicas().stream().anyMatch(HostNotes::hasStalledDisk))
+                .forEach(host -> lines.add("host " + host.hostId() + ": " + Impairment.Cause.STALLED_DISK.text()));
         lines.addAll(versions());
         final String placement = placement();
         if (placement != null) {
             lines.add("placement " + placement);
         }
         return lines;
+    }
+
+    /** Once the voters of such a host have moved, no group has this problem. */
+    private static boolean hasStalledDisk(final ReplicaReport replica) {
+        final Impairment impairment = replica.impairment();
+        return impairment != null && impairment.cause() == Impairment.Cause.STALLED_DISK;
     }
 
     /** A lag alone does not count, because the hosts have answered at different times. */
