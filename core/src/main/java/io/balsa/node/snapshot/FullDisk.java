@@ -41,7 +41,7 @@ final class FullDisk {
     private boolean isSnapshotOwed;
     /**
      * Whether the next snapshot of this node is a second attempt, after the log has freed disk space. If that attempt fails, too, the node
-     * waits until the next regular snapshot is due.
+     * waits until the {@link SnapshotSchedule} makes it up.
      */
     private boolean isSecondAttempt;
 

@@ -2,6 +2,7 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.membership.Membership;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A replica with a long log also takes an {@link EarlySnapshot} when it is idle or stops.
  *
+ * <p>A failed snapshot is made up without new entries. The pause is half of the time since the first failure, so a lasting cause costs little.
+ *
  * <p>Threading: the consensus duty cycle.
  */
 final class SnapshotSchedule {
@@ -27,6 +30,9 @@ final class SnapshotSchedule {
 
     /** A snapshot is also due when the records in a state on disk reach the limit for the log, divided by this number. */
     private static final int RECORDS_SHARE = 4;
+
+    private static final long LEAST_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MOST_PAUSE_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final SnapshotThread thread;
     private final LocalReplica replica;
@@ -42,9 +48,14 @@ final class SnapshotSchedule {
     private long requestedIndex;
 
     private long failedIndex;
+    /** Null unless the last snapshot has failed. */
+    private @Nullable Retry retry;
+
     private boolean isSupported = true;
     private boolean takesEarly = true;
     private @Nullable EarlySnapshot early;
+
+    private record Retry(long firstFailedNs, long dueNs) {}
 
     SnapshotSchedule(final SnapshotThread thread, final LocalReplica replica, final Runnable wakeReplica) {
         this.thread = thread;
@@ -119,11 +130,20 @@ final class SnapshotSchedule {
         if (early != null) {
             early.tick();
         }
+        if (retryTicks() == 0) {
+            want(0);
+        }
     }
 
     /** Returns through how many ticks the replica can sleep, {@link #NEVER} for all. */
     long quietTicks() {
-        return early == null ? NEVER : early.quietTicks();
+        return Math.min(retryTicks(), early == null ? NEVER : early.quietTicks());
+    }
+
+    private long retryTicks() {
+        return retry == null || failedIndex <= newestIndex() || nextIndex <= newestIndex() + 1
+                ? NEVER
+                : Math.max(0, retry.dueNs - thread.clock.nanoTime()) / thread.policy.tickNs();
     }
 
     /** Handles a state machine without snapshots. Returns false if only an early snapshot was due, which need not be reported. */
@@ -151,6 +171,9 @@ final class SnapshotSchedule {
             requestedIndex = 0;
         }
         planAfter(replica.apply().appliedIndex());
+        final long nowNs = thread.clock.nanoTime();
+        final long firstNs = retry == null ? nowNs : retry.firstFailedNs;
+        retry = new Retry(firstNs, nowNs + Math.max(LEAST_PAUSE_NS, Math.min((nowNs - firstNs) / 2, MOST_PAUSE_NS)));
     }
 
     /** Returns the index of the last failed snapshot, or 0 if none has failed since the last request. */
@@ -164,6 +187,7 @@ final class SnapshotSchedule {
 
     /** Plans the snapshot after the newest one. */
     void planNext() {
+        retry = null;
         planAfter(newestIndex());
     }
 
