@@ -351,6 +351,7 @@
             <include>io/balsa/statemachine/CommittedCommand.java</include>
             <include>io/balsa/statemachine/DiskStateMachine.java</include>
             <include>io/balsa/statemachine/Events.java</include>
+            <include>io/balsa/statemachine/NoRoomException.java</include>
             <include>io/balsa/statemachine/ResponseWriter.java</include>
             <include>io/balsa/statemachine/SessionEnd.java</include>
             <include>io/balsa/statemachine/SessionStateMachine.java</include>

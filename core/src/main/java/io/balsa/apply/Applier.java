@@ -58,6 +58,9 @@ final class Applier {
         }
         progress.throwIfFailed();
         checkMarks();
+        if (progress.takeRetry()) {
+            entries.writeChanges();
+        }
         if (entries.isPaused()) {
             return 0;
         }
@@ -77,14 +80,18 @@ final class Applier {
                 progress.has(OpenWork.EXCEPTIONS) && exceptions().takeConfirmation();
         final int applied = isConfirmed ? 1 : entries.applyCommitted(limit, scratch);
         final boolean isSettled = !isInDoubt() && !progress.has(OpenWork.SPLIT);
-        if (isSettled) {
+        if (isSettled && !progress.lacksRoom()) {
             entries.writeChanges();
         }
         if (pool != null) {
             // The responses leave now, even if a slow query follows.
             reply.endStaging();
         }
-        return flushed + applied + (isSettled && progress.has(OpenWork.QUERIES | OpenWork.EVENTS) ? serve() : 0);
+        return flushed
+                + applied
+                + (isSettled && !entries.isSplitUnwritten() && progress.has(OpenWork.QUERIES | OpenWork.EVENTS)
+                        ? serve()
+                        : 0);
     }
 
     private int serve() {
@@ -107,11 +114,11 @@ final class Applier {
     boolean hasWork(final long readableIndex) {
         checkMarks();
         if (progress.hasFailed() || entries.isPaused()) {
-            return progress.hasFailed();
+            return progress.hasFailed() || progress.has(OpenWork.RETRY);
         }
         final long index = progress.appliedIndex();
-        return index < readableIndex
-                || progress.has(OpenWork.CURSOR | OpenWork.SPLIT | OpenWork.REPLIES)
+        return (index < readableIndex && !progress.lacksRoom())
+                || progress.has(OpenWork.CURSOR | OpenWork.SPLIT | OpenWork.REPLIES | OpenWork.RETRY)
                 || (progress.has(OpenWork.EXCEPTIONS) && exceptions().isJustConfirmed())
                 || (progress.has(OpenWork.QUERIES | OpenWork.EVENTS)
                         && !isInDoubt()
@@ -142,6 +149,7 @@ final class Applier {
             final int length) {
         return !progress.hasFailed()
                 && !progress.has(OpenWork.SPLIT)
+                && !entries.isSplitUnwritten()
                 && queries().answer(limit, connectionId, correlationId, buffer, offset, length);
     }
 

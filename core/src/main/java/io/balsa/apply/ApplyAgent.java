@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * reported to the client, see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
  */
 public final class ApplyAgent implements Agent {
+    /** Number of ticks between two attempts to store the state on a full disk. */
+    private static final int RETRY_TICKS = 20;
+
     private final ApplyMemory memory;
     private final ReplicatedState state;
     private final ApplyProgress progress;
@@ -42,6 +45,7 @@ public final class ApplyAgent implements Agent {
     private final RightsGuard rights;
     private final Applier applier;
     private @Nullable ApplyTurns turns;
+    private int fullTicks;
 
     /**
      * Creates an agent that starts with the first entry of the log.
@@ -137,6 +141,10 @@ public final class ApplyAgent implements Agent {
 
     /** Counts a tick. */
     public void tick() {
+        if (lacksRoom() && ++fullTicks == RETRY_TICKS) {
+            fullTicks = 0;
+            progress.mark(OpenWork.RETRY);
+        }
         if (turns != null) {
             turns.tick();
         }
@@ -171,6 +179,11 @@ public final class ApplyAgent implements Agent {
         return progress.isAwaitingRestore();
     }
 
+    /** Returns whether the replica applies nothing until its disk has room for the state. Any thread may call this. */
+    public boolean lacksRoom() {
+        return progress.lacksRoom();
+    }
+
     /** Returns whether the duty cycle may use the state: neither the apply thread nor the snapshot thread has it. */
     public boolean isAtHand() {
         return progress.isAtHand();
@@ -192,7 +205,10 @@ public final class ApplyAgent implements Agent {
     /** Returns whether work is left, or another thread could hang. Needs the state. */
     public boolean needsTicks() {
         final LateAnswers late = applier.lateAnswers();
-        return (late != null && late.isOpen()) || hangingTicks() > 0 || applier.hasWork(applier.readableIndex());
+        return (late != null && late.isOpen())
+                || hangingTicks() > 0
+                || lacksRoom()
+                || applier.hasWork(applier.readableIndex());
     }
 
     /** Returns for how many ticks the apply thread has been in its current turn, or {@link #unansweredTicks} if that is more. */
@@ -228,7 +244,8 @@ public final class ApplyAgent implements Agent {
             return true;
         }
         final int headLength = CommandFrame.ENTRY_HEAD_LENGTH;
-        return (!progress.has(OpenWork.TIMERS) || state.clock.hasRoom())
+        return !lacksRoom()
+                && (!progress.has(OpenWork.TIMERS) || state.clock.hasRoom())
                 && calls.canTake(buffer, offset + headLength, length - headLength, pendingBytes);
     }
 

@@ -218,7 +218,7 @@ public final class ApplyTurns {
     void tick() {
         lentTicks += progress.isLent() ? 1 : 0;
         final long appliedIndex = progress.appliedIndex();
-        if (appliedIndex < awaitedIndex) {
+        if (appliedIndex < awaitedIndex && !progress.lacksRoom()) {
             awaitedTicks++;
         } else {
             awaitedIndex = progress.commitIndex();
@@ -236,7 +236,8 @@ public final class ApplyTurns {
     }
 
     boolean isFarBehind() {
-        return progress.commitIndex() - progress.appliedIndex() >= (long) MOST_BATCHES_BEHIND * memory.batchLimit;
+        return !progress.lacksRoom()
+                && progress.commitIndex() - progress.appliedIndex() >= (long) MOST_BATCHES_BEHIND * memory.batchLimit;
     }
 
     /** If the state is lent, keeps it for one whole cycle after this turn. */

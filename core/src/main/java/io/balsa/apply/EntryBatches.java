@@ -7,6 +7,7 @@ import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
 import io.balsa.codec.EntryType;
 import io.balsa.log.LogCursor;
+import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.UnknownVersionException;
@@ -40,6 +41,8 @@ final class EntryBatches {
     private boolean isInEntry;
     /** Whether the state machine has changed since the last call of {@link StateMachine#onBatchEnd}. */
     private boolean hasChanged;
+    /** Whether the batch that waits for room ends a split. */
+    private boolean endsSplit;
 
     EntryBatches(
             final ReplicatedState state,
@@ -88,13 +91,19 @@ final class EntryBatches {
 
     /** Returns whether the next entry must wait for the confirmation of an exception, or for a split. */
     boolean isPaused() {
-        return progress.has(OpenWork.EXCEPTIONS | OpenWork.SPLIT)
-                && (calls.exceptions().isWaiting() || state.splits.awaited() != null);
+        return progress.has(OpenWork.EXCEPTIONS | OpenWork.SPLIT | OpenWork.NO_ROOM)
+                && (calls.exceptions().isWaiting() || state.splits.awaited() != null || isSplitUnwritten());
+    }
+
+    /** Returns whether queries must wait for room on the disk, because they could still see what a split has handed over. */
+    boolean isSplitUnwritten() {
+        return progress.lacksRoom() && endsSplit;
     }
 
     void onRestored() {
         progress.mark(OpenWork.CURSOR);
         isInEntry = false;
+        endsSplit = false;
     }
 
     /** See {@link StateSnapshots#replay}. */
@@ -121,7 +130,9 @@ final class EntryBatches {
             progress.unmark(OpenWork.CURSOR);
         }
         final long untilIndex = Math.min(progress.commitIndex(), nextHashIndex);
-        final int count = progress.appliedIndex() < untilIndex ? applyUntil(untilIndex, limit, scratch) : 0;
+        final int count = progress.appliedIndex() < untilIndex && !progress.lacksRoom()
+                ? applyUntil(untilIndex, limit, scratch)
+                : 0;
         if (progress.appliedIndex() == nextHashIndex) {
             state.hashes().onApplied(nextHashIndex);
             nextHashIndex = state.hashes().nextIndex();
@@ -220,6 +231,7 @@ final class EntryBatches {
         if (diskState != null) {
             diskState.effects().addChild(child.encode());
             write(diskState);
+            endsSplit = progress.lacksRoom();
         }
         return 1;
     }
@@ -236,6 +248,10 @@ final class EntryBatches {
         calls.running().begin(ServiceCall.BATCH_END);
         try {
             disk.writeBatch(index);
+            progress.unmark(OpenWork.NO_ROOM);
+            endsSplit = false;
+        } catch (final NoRoomException e) {
+            progress.mark(OpenWork.NO_ROOM);
         } catch (final Throwable e) {
             throw progress.fail(FailedEntry.exception(
                     "the state could not be written: appliedIndex=" + index, FailedEntry.advice(e), e));

@@ -90,7 +90,7 @@ public final class ReplicatedState {
     /** See {@link io.balsa.statemachine.DiskStateMachine#isDiskFull}. Threading: the duty cycle. */
     public boolean isDiskFull() {
         progress.requireNotLent();
-        return calls.isDiskFull();
+        return progress.lacksRoom() || calls.isDiskFull();
     }
 
     /** Returns a hash of the whole state. It is equal on nodes with the same applied index. */

@@ -2,9 +2,11 @@ package io.balsa.apply;
 
 import io.balsa.apply.disk.DiskState;
 import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.progress.OpenWork;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -76,17 +78,24 @@ public final class StateSnapshots {
      *
      * @param snapshot the snapshot, positioned at its first byte, with a higher index than the applied one; it is read to its end but not
      *     closed
+     * @return false if the disk has no room for a state after {@link #awaitRestore}. The caller must then repeat the call with this reader
      * @throws ApplyException if the snapshot is damaged or cannot be loaded
      */
-    public void restore(final SnapshotReader snapshot) {
+    public boolean restore(final SnapshotReader snapshot) {
         progress.throwIfFailed();
         final SnapshotHead head = snapshot.head();
         if (head.index() <= progress.appliedIndex()) {
             throw new IllegalArgumentException("snapshot is older than the current state: index=" + head.index()
                     + ", appliedIndex=" + progress.appliedIndex());
         }
+        if (progress.lacksRoom() && !progress.takeRetry()) {
+            return false;
+        }
         try {
-            if (WitnessMachine.needsState(state.machine, head)) {
+            if (progress.lacksRoom()) {
+                loadMachine(snapshot);
+                progress.unmark(OpenWork.NO_ROOM);
+            } else if (WitnessMachine.needsState(state.machine, head)) {
                 state.version.restore(head.commandVersion());
                 state.rights.onVersion(state.version.inForce());
                 state.sessionCalls.onRestored();
@@ -99,13 +108,19 @@ public final class StateSnapshots {
             state.calls.exceptions().onRestored(head.index());
             progress.onApplied(head.index(), head.term());
         } catch (final Throwable e) {
-            throw progress.fail(FailedEntry.exception(
+            if (e instanceof NoRoomException && head.hasFiles() && progress.isAwaitingRestore()) {
+                progress.mark(OpenWork.NO_ROOM);
+                return false;
+            }
+            final ApplyException failure = progress.fail(FailedEntry.exception(
                     "snapshot could not be loaded: file=" + snapshot.file().path() + ", index=" + head.index(),
                     FailedEntry.adviceOnSnapshot(e),
                     e));
-        } finally {
             progress.onRestored();
+            throw failure;
         }
+        progress.onRestored();
+        return true;
     }
 
     private void loadMachine(final SnapshotReader snapshot) throws IOException {

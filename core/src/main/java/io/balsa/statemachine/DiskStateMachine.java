@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: as for {@link StateMachine}. Only the methods of {@link Checkpoint} run at the same time as other calls.
  *
- * <p>Errors: if a checkpoint fails, the node tries again later. An exception from another method of this interface stops the node. So does an
+ * <p>Errors: if a checkpoint fails, the node tries again later. It does the same after a {@link NoRoomException} from {@link #writeBatch},
+ * {@link #deleteRecords} or {@link #restore}. Any other exception from a method of this interface stops the node. So does an
  * exception from a command, a timer or a session callback, if an {@link ApplyException} is among its causes. Report each disk error that way.
  */
 public interface DiskStateMachine extends StateMachine {
@@ -39,6 +40,8 @@ public interface DiskStateMachine extends StateMachine {
      *
      * @param index index of the last entry of the batch; higher than in the previous call
      * @param record borrowed until the method returns. Records differ between nodes, so they must not be part of a hash of the state
+     * @throws NoRoomException if nothing was written, and the changes are kept. The node repeats the call with the same arguments, unless it
+     *     calls {@link #restore} first. It may run queries meanwhile, but no commands
      */
     void writeBatch(long index, DirectBuffer record, int offset, int length) throws IOException;
 
@@ -66,6 +69,7 @@ public interface DiskStateMachine extends StateMachine {
      *
      * @param checkpoint the folder of the checkpoint; an empty folder stands for the empty state
      * @return the index of the new state, as for {@link #open}
+     * @throws NoRoomException if the call can be repeated. The node uses the state only after that. A node that is starting fails instead
      */
     long restore(Path checkpoint) throws IOException;
 

@@ -116,6 +116,20 @@ public final class ApplyProgress {
         }
     }
 
+    /** Returns whether the disk had no room for the state. Any thread may call this. */
+    public boolean lacksRoom() {
+        return has(OpenWork.NO_ROOM);
+    }
+
+    /** Returns whether the next attempt to find room is due; true once for each {@link OpenWork#RETRY}. */
+    public boolean takeRetry() {
+        if (!has(OpenWork.RETRY)) {
+            return false;
+        }
+        unmark(OpenWork.RETRY);
+        return lacksRoom();
+    }
+
     /** Returns whether {@link #fail} was called. */
     public boolean hasFailed() {
         return failure != null;
@@ -171,6 +185,8 @@ public final class ApplyProgress {
     /** Passes the state to the snapshot thread. Threading: the duty cycle. */
     public void awaitRestore() {
         requireNotLent();
+        // The snapshot replaces a batch that waits for room.
+        unmark(OpenWork.NO_ROOM);
         isAwaitingRestore = true;
     }
 

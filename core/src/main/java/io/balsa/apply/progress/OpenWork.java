@@ -19,6 +19,10 @@ public final class OpenWork {
     public static final int CURSOR = 1 << 5;
     /** The replica has used its clock, so it may have timers. */
     public static final int TIMERS = 1 << 6;
+    /** The disk had no room to write or to replace the state. No entry is applied until that has succeeded. */
+    public static final int NO_ROOM = 1 << 7;
+    /** The next attempt after {@link #NO_ROOM} is due. The duty cycle may set this mark at any time. */
+    public static final int RETRY = 1 << 8;
 
     private OpenWork() {}
 }

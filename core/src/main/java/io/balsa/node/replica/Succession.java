@@ -76,8 +76,9 @@ final class Succession implements Part {
             applyLag.tick(handOver);
         }
         // Members of an older release do not report whether they hang too. That is the same problem as with full disks.
-        final boolean takesNoWrites =
-                requests.isDiskFull() || (fitness.isHanging() && !features.isAllowed(Feature.LAG_REPORTS));
+        final boolean takesNoWrites = requests.isDiskFull()
+                || apply.lacksRoom()
+                || (fitness.isHanging() && !features.isAllowed(Feature.LAG_REPORTS));
         impairedLeader.tick(
                 handOver,
                 takesNoWrites,

@@ -130,6 +130,7 @@ public final class Fitness {
         final boolean isBehind = raft.pendingSnapshotIndex() > raft.commitIndex() || isBehindLeader;
         if (rejectsWrites
                 || isStateFull
+                || apply.lacksRoom()
                 || (isBehind && snapshots.lacksRoom())
                 || (!log.whyNoRoom().isEmpty() && !log.canTake(commandBytes))) {
             return Cause.FULL_DISK;
