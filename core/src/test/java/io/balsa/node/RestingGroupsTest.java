@@ -2,10 +2,12 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.JournaledMachine;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressHandler;
 import io.balsa.client.EgressRing;
+import io.balsa.client.Impairment;
 import io.balsa.client.IngressRing;
 import io.balsa.client.PipelinedClient;
 import io.balsa.client.ReplyHandler;
@@ -26,10 +28,12 @@ import io.balsa.network.Transport;
 import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Thorough;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.channels.spi.SelectorProvider;
@@ -41,6 +45,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -73,6 +79,10 @@ class RestingGroupsTest {
     private final IngressRing[] requests = new IngressRing[3];
     private final EgressRing[] answers = new EgressRing[3];
     private final Random random = new Random(1);
+    private final Map<Integer, PurseMachine> purses = new TreeMap<>();
+
+    /** The calls of a state on disk that find no room, by host and name. */
+    private BiPredicate<Integer, String> refused = (hostId, call) -> false;
 
     private UnaryOperator<NodeConfig.Builder> settings = config -> config;
     private IntFunction<StateMachine> machines = groupId -> new PurseMachine();
@@ -415,6 +425,96 @@ class RestingGroupsTest {
 
             assertThat(ticksUntil(() -> !status.rejectsWrites())).isLessThan(BEAT_TICKS);
         }
+    }
+
+    @Test
+    void shouldHandOverAndContinueWhenTheStateHasNoRoomForABatch() {
+        createOnDisk();
+        final int fullId = leaderId(0);
+        final NodeStatus full = hosts.get(fullId).group(0).status();
+        try (Client client = new Client()) {
+            refused = (hostId, call) -> hostId == fullId && call.equals("writeBatch");
+            client.send(Kind.ADD, 1);
+            ticksUntil(() -> client.replies.size() == 1 && full.leaderId() != fullId && full.leaderId() != 0);
+            final long appliedIndex = full.appliedIndex();
+            run(10 * ELECTION_TICKS);
+            assertThat(full.impairment().cause()).isEqualTo(Impairment.Cause.FULL_DISK);
+            assertThat(full.appliedIndex()).isEqualTo(appliedIndex).isLessThan(full.commitIndex());
+
+            refused = (hostId, call) -> false;
+
+            assertRest();
+            assertThat(full.impairment()).isNull();
+            assertThat(purses.values()).allMatch(purse -> purse.coins == 1);
+        }
+    }
+
+    @Test
+    void shouldLoadAReceivedSnapshotWhenTheStateHasRoomAgain() {
+        createOnDisk();
+        final int fullId = leaderId(0) % 3 + 1;
+        final NodeStatus leader = hosts.get(leaderId(0)).group(0).status();
+        try (Client client = new Client()) {
+            kill(fullId);
+            for (int sent = 1; sent <= 40; sent++) {
+                client.send(Kind.ADD, 1);
+                run(2);
+            }
+            ticksUntil(() -> leader.firstIndex() > 10);
+            refused = (hostId, call) -> call.equals("restore");
+            startOnDisk(fullId);
+            run(20 * ELECTION_TICKS);
+            assertThat(hosts.get(fullId).group(0).status().impairment().cause()).isEqualTo(Impairment.Cause.FULL_DISK);
+
+            refused = (hostId, call) -> false;
+
+            assertRest();
+            assertThat(purses.values()).allMatch(purse -> purse.coins == 40);
+        }
+    }
+
+    @Test
+    void shouldMakeUpAFailedSnapshotWithoutNewEntries() {
+        createOnDisk();
+        final NodeStatus status = hosts.get(1).group(0).status();
+        final AtomicInteger attempts = new AtomicInteger();
+        refused = (hostId, call) -> hostId == 1 && call.equals("beginCheckpoint") && attempts.incrementAndGet() > 0;
+        try (Client client = new Client()) {
+            while (status.failedSnapshotIndex() == 0) {
+                client.send(Kind.ADD, 1);
+                run(BEAT_TICKS);
+            }
+            run(3_000);
+            assertThat(attempts.get()).as("attempts in half a minute").isBetween(4, 9);
+
+            refused = (hostId, call) -> false;
+
+            ticksUntil(() -> status.snapshotIndex() >= status.failedSnapshotIndex());
+            assertRest();
+        }
+    }
+
+    private void createOnDisk() {
+        settings = config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 10).set(NodeSetting.LOG_TAIL_ENTRIES, 0);
+        IntStream.of(1, 2, 3).forEach(this::startOnDisk);
+        create(1, 1, 2, 3);
+        assertRest();
+    }
+
+    private void startOnDisk(final int hostId) {
+        machines = groupId -> {
+            purses.put(hostId, new PurseMachine());
+            final StateMachine machine = new JournaledMachine<>(purses.get(hostId), disks[hostId - 1]);
+            return (StateMachine) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), JournaledMachine.class.getInterfaces(), (proxy, method, arguments) -> {
+                        if (refused.test(hostId, method.getName())) {
+                            final IOException full = new IOException("planted");
+                            throw method.getName().equals("beginCheckpoint") ? full : new NoRoomException("full", full);
+                        }
+                        return method.invoke(machine, arguments);
+                    });
+        };
+        start(hostId);
     }
 
     /** @param results returns the result for the name of a method, or null for its default */

@@ -2,11 +2,13 @@ package io.balsa.apply.disk;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.DiskFullException;
 import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.NoRoomException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +122,11 @@ final class StateFolder {
 
     /** Replaces the state with a checkpoint, or with the empty state for null. Returns the index of the new state. */
     long replace(final @Nullable Path checkpoint) throws IOException {
-        markInvalid();
+        try {
+            markInvalid();
+        } catch (final DiskFullException e) {
+            throw new NoRoomException("the disk has no room to replace the state: folder=" + path, e);
+        }
         final long index = machine.restore(checkpoint == null ? invalidMark : checkpoint);
         markValid();
         return index;

@@ -19,6 +19,7 @@
  *   <li>A batch is written only between two entries. One entry may expire many timers, over many duty cycles.
  *   <li>A batch is not written while an exception of the state machine is in doubt. If the node has thrown alone, it stops, and its restart
  *       must apply the entry again.
+ *   <li>If the disk has no room for a batch or a received state, the replica applies nothing more, and repeats that call until it succeeds.
  *   <li>The folder {@code state-invalid} exists while the state is being replaced. A start that finds it discards the state.
  *   <li>Records before the newest snapshot are deleted. If records grow faster than the log, they make the next snapshot due.
  * </ul>

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the consensus duty cycle calls {@link #offer}. After that, it does not use the state machine until the snapshot is loaded,
  * see {@link io.balsa.apply.StateSnapshots#awaitRestore}. All other methods run in a turn of the {@link SnapshotJobs}. Errors: any exception stops the replica,
- * because the state may be partly replaced.
+ * because the state may be partly replaced. A state on disk that has no room is loaded again later.
  */
 final class SnapshotLoader implements Agent {
     private final ApplyAgent apply;
@@ -43,8 +43,17 @@ final class SnapshotLoader implements Agent {
         if (snapshot == null) {
             return 0;
         }
-        try (snapshot) {
-            apply.snapshots().restore(snapshot);
+        boolean mustWait = false;
+        try {
+            mustWait = !apply.snapshots().restore(snapshot);
+        } finally {
+            if (!mustWait) {
+                snapshot.close();
+            }
+        }
+        if (mustWait) {
+            offered.setRelease(snapshot);
+            return 0;
         }
         onLoaded.run();
         return 1;

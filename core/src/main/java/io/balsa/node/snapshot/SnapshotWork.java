@@ -231,6 +231,9 @@ public final class SnapshotWork {
         if (keeper != null || !replica.log().whyNoRoom().isEmpty()) {
             keeper().tick();
         }
+        if (replica.apply().lacksRoom() && replica.apply().isAwaitingRestore()) {
+            jobs().wake();
+        }
         schedule.tick();
         planAndWake();
     }
