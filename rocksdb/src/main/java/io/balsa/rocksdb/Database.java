@@ -4,6 +4,7 @@ import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateHash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,13 +31,13 @@ import org.rocksdb.WriteBatchWithIndex;
  * The state of one state machine in an {@link Engine}, with the changes that are not written yet.
  * The documentation of the package shows its keys.
  *
- * <p>The first error of RocksDB is final: nothing is read or written afterwards. Threading: one thread at a time, except for reads of a snapshot.
+ * <p>A write without room can be repeated. Any other error of RocksDB is final: nothing is read or written afterwards.
+ *
+ * <p>Threading: one thread at a time, except for reads of a snapshot.
  */
 final class Database {
     /** Upper limit of the bytes that a write buffer needs for an entry, besides its key and value. */
     private static final int ENTRY_OVERHEAD_BYTES = 64;
-    /** The check for errors of background threads takes a lock of the database, so not every write makes it. */
-    private static final int WRITES_PER_CHECK = 64;
 
     /** The index of a database that contains a part of a migration or of a checkpoint. */
     static final long INCOMPLETE = -1;
@@ -53,10 +54,14 @@ final class Database {
     private final ParallelReads parallelReads;
     private final CRC32C checksum = new CRC32C();
     private final ByteBuffer head = ByteBuffer.allocate(VERSION_OFFSET + Integer.BYTES);
+    private final Engine.Write writeBatch;
 
     private BatchPool.@Nullable Lent batch;
     /** The keys that a split has handed over. The next write deletes them. */
     private GroupCopies.@Nullable Range handedOver;
+
+    /** The folder of an empty group whose token has found no room. The next write stores it. */
+    private @Nullable Path folderWithoutToken;
 
     /** Whether the space of deleted keys is reclaimed after the next write. */
     private boolean reclaims;
@@ -67,7 +72,9 @@ final class Database {
     private long deletedUntilIndex;
     private long changesHash;
     private long unwrittenBytes;
-    private long writes;
+    /** Whether the batch has its record and its head, and only waits for room. */
+    private boolean isSealed;
+
     private boolean writesParts;
     private boolean hasSavePoint;
     private long hashAtSavePoint;
@@ -81,6 +88,7 @@ final class Database {
         this.shared = shared;
         rocks = engine.rocks;
         headKey = space.first();
+        writeBatch = options -> engine.rocks.write(options, unwritten());
         try {
             rocks.get(engine.ofNode, headKey, head.array());
         } catch (final RocksDBException e) {
@@ -91,6 +99,10 @@ final class Database {
         copies = new GroupCopies(engine, space);
         index = head.getLong(0);
         changesHash = head.getLong(HASH_OFFSET);
+    }
+
+    void claimLater(final Path stateFolder) {
+        folderWithoutToken = stateFolder;
     }
 
     Path folder() {
@@ -277,8 +289,8 @@ final class Database {
         checkIntact();
         keepChanges();
         try {
-            engine.checkBackground();
-            writeWithHead(INCOMPLETE);
+            seal(INCOMPLETE);
+            writeSealed(INCOMPLETE);
         } catch (final RocksDBException e) {
             throw fail(e);
         }
@@ -311,27 +323,27 @@ final class Database {
 
     void write(final long newIndex, final DirectBuffer record, final int offset, final int length) {
         checkIntact();
-        unwrittenBytes += length + 2L * ENTRY_OVERHEAD_BYTES;
-        if (checkpoint != null) {
-            checkpoint.beforeWrite(unwrittenBytes);
-        }
+        final boolean endsMigration = index == INCOMPLETE;
         try {
-            if (++writes % WRITES_PER_CHECK == 0) {
-                engine.checkBackground();
+            if (!isSealed) {
+                unwrittenBytes += length + 2L * ENTRY_OVERHEAD_BYTES;
+                if (checkpoint != null) {
+                    checkpoint.beforeWrite(unwrittenBytes);
+                }
+                borrow().putRecord(engine.ofNode, headKey, newIndex, record, offset, length);
+                seal(newIndex);
             }
-            borrow().putRecord(engine.ofNode, headKey, newIndex, record, offset, length);
-            final boolean endsMigration = index == INCOMPLETE;
-            writeWithHead(newIndex);
+            writeSealed(newIndex);
             if (endsMigration) {
                 // Otherwise, a crash would repeat the whole migration.
                 engine.flush(true);
             }
         } catch (final RocksDBException e) {
-            throw fail(e);
+            throw isSealed ? failUnlessFull(e) : fail(e);
         }
     }
 
-    private void writeWithHead(final long newIndex) throws RocksDBException {
+    private void seal(final long newIndex) throws RocksDBException {
         unwritten()
                 .put(
                         engine.ofNode,
@@ -345,7 +357,16 @@ final class Database {
                     .getWriteBatch()
                     .deleteRange(space.stored(handedOver.from()), space.end(handedOver.untilExclusive()));
         }
-        rocks.write(engine.writing, unwritten());
+        isSealed = true;
+    }
+
+    private void writeSealed(final long newIndex) throws RocksDBException {
+        if (folderWithoutToken != null && shared != null) {
+            shared.claim(space, folderWithoutToken);
+            folderWithoutToken = null;
+        }
+        engine.write(writeBatch);
+        isSealed = false;
         releaseBatch();
         index = newIndex;
         if ((reclaims || handedOver != null) && shared != null) {
@@ -381,15 +402,15 @@ final class Database {
         try {
             // The ranges must not overlap: a flush cuts n nested ranges into n * n / 2 pieces.
             if (untilIndexExclusive > deletedUntilIndex) {
-                rocks.deleteRange(
+                engine.write(options -> rocks.deleteRange(
                         engine.ofNode,
-                        engine.writing,
+                        options,
                         space.ofRecord(deletedUntilIndex),
-                        space.ofRecord(untilIndexExclusive));
+                        space.ofRecord(untilIndexExclusive)));
                 deletedUntilIndex = untilIndexExclusive;
             }
         } catch (final RocksDBException e) {
-            throw fail(e);
+            throw failUnlessFull(e);
         }
     }
 
@@ -418,7 +439,10 @@ final class Database {
         try {
             engine.flush(false);
         } catch (final RocksDBException e) {
-            throw fail(e);
+            // If the error lasts, the next write reports it.
+            return () -> {
+                throw new IOException(engine.describe(e), e);
+            };
         }
         checkpoint = new LinkedCheckpoint(engine, index, target);
         return checkpoint;
@@ -461,6 +485,10 @@ final class Database {
         checksum.reset();
         checksum.update(Objects.requireNonNull(bytes, "a key or a value is null"));
         return StateHash.mix(hash, ((long) bytes.length << Integer.SIZE) | checksum.getValue());
+    }
+
+    private RuntimeException failUnlessFull(final RocksDBException cause) {
+        return Engine.isNoRoom(cause) ? new NoRoomException(engine.describe(cause), cause) : fail(cause);
     }
 
     private ApplyException fail(final RocksDBException cause) {

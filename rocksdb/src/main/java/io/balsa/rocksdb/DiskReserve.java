@@ -2,7 +2,7 @@ package io.balsa.rocksdb;
 
 import java.io.File;
 
-/** Keeps space free for flushes and compactions. Otherwise a growing state would stop all replicas at about the same time. */
+/** Keeps space free for flushes and compactions. Otherwise a growing state would pause all replicas at about the same time. */
 final class DiskReserve {
     static final long CHECK_INTERVAL_NS = 100_000_000;
 
@@ -20,6 +20,11 @@ final class DiskReserve {
 
     static long bytesOf(final File folder) {
         return Math.min(MAX_BYTES, folder.getTotalSpace() / 10);
+    }
+
+    /** Returns whether a full disk explains an error. Java provides no error codes. */
+    static boolean isUsedUp(final File folder) {
+        return folder.getUsableSpace() < 1 << 20 && folder.getTotalSpace() > 0;
     }
 
     boolean isIntact(final long nowNs) {

@@ -9,8 +9,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
@@ -18,17 +20,30 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
  * An open instance of RocksDB. It closes when its last user has released it, because a call of a closed instance would crash the process.
+ *
+ * <p>After a flush has found no room, RocksDB rejects all writes. It checks the disk every five seconds, and resumes by itself when a write
+ * buffer fits. After any other error, it rejects writes for good.
  *
  * <p>Threading: any thread.
  */
 final class Engine {
     static final System.Logger LOG = System.getLogger("io.balsa.rocksdb");
 
+    static final long POLL_NS = 1_000_000;
+
     private static final int READER_THREADS = 8;
+
+    /** A call of RocksDB that writes all or nothing. */
+    @FunctionalInterface
+    interface Write {
+        void run(WriteOptions options) throws RocksDBException;
+    }
 
     final Path folder;
     final DatabaseOptions options;
@@ -36,12 +51,17 @@ final class Engine {
     final ColumnFamilyHandle ofService;
     final ColumnFamilyHandle ofNode;
     final ReadOptions reading;
-    final WriteOptions writing;
     final BatchPool batches;
     /** The threads start with the first slow queries. */
     final ExecutorService readers = Executors.newFixedThreadPool(READER_THREADS, daemons("balsa-rocksdb-reader"));
 
     private final AtomicInteger userCount = new AtomicInteger(1);
+    private final WriteOptions atOnce;
+    private final WriteOptions throttled;
+    /** Whether the last write was given up, because it waited for compactions that fail. */
+    private volatile boolean isStuck;
+
+    private volatile boolean lacksRoom;
 
     /** Opens or creates the files. The caller is the first user. */
     Engine(final Path folder, final long memoryBytes, final boolean isShared, final Consumer<Options> changes)
@@ -59,7 +79,8 @@ final class Engine {
         ofService = families.get(0);
         ofNode = families.get(1);
         reading = newReading();
-        writing = new WriteOptions().setDisableWAL(true);
+        atOnce = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
+        throttled = new WriteOptions().setDisableWAL(true);
         batches = new BatchPool(memoryBytes / 8);
     }
 
@@ -98,7 +119,7 @@ final class Engine {
         } catch (final RocksDBException e) {
             LOG.log(System.Logger.Level.WARNING, describe(e));
         } finally {
-            CloseHelper.closeAll(batches, reading, writing, rocks, options);
+            CloseHelper.closeAll(batches, reading, atOnce, throttled, rocks, options);
         }
     }
 
@@ -116,11 +137,79 @@ final class Engine {
         }
     }
 
-    /** After a compaction has failed on a full disk, RocksDB accepts writes for a while, and then blocks them without an error. */
-    void checkBackground() throws RocksDBException {
-        if (rocks.getLongProperty("rocksdb.background-errors") > 0) {
-            throw new RocksDBException("a flush or a compaction failed, see the file LOG");
+    /** Runs a write. It can be repeated after an error that {@link #isNoRoom}. */
+    void write(final Write write) throws RocksDBException {
+        try {
+            if (!tryWrite(write)) {
+                writeAfterStall(write);
+            }
+        } catch (final RocksDBException e) {
+            if (isNoRoom(e) && !lacksRoom) {
+                lacksRoom = true;
+                LOG.log(System.Logger.Level.WARNING, describe(e) + "; free some space, and the replicas continue");
+            }
+            throw e;
         }
+        if (lacksRoom) {
+            lacksRoom = false;
+            isStuck = false;
+            LOG.log(System.Logger.Level.INFO, "RocksDB has room again: folder=" + folder);
+        }
+    }
+
+    private boolean tryWrite(final Write write) throws RocksDBException {
+        try {
+            write.run(atOnce);
+            return true;
+        } catch (final RocksDBException e) {
+            if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Waits outside RocksDB. If the awaited flush or compaction finds no room, RocksDB would block the write, and its own recovery, too. */
+    private void writeAfterStall(final Write write) throws RocksDBException {
+        final long errorCount = errorCount();
+        while (rocks.getLongProperty("rocksdb.is-write-stopped") > 0) {
+            LockSupport.parkNanos(POLL_NS);
+            final boolean hasFailed = isStuck || errorCount() > errorCount;
+            if (tryWrite(write)) {
+                return;
+            }
+            if (hasFailed) {
+                // Any other cause would have made the write throw.
+                isStuck = true;
+                throw noRoom("a compaction has no room");
+            }
+        }
+        if (!tryWrite(write)) {
+            write.run(throttled);
+        }
+    }
+
+    private long errorCount() throws RocksDBException {
+        return rocks.getLongProperty("rocksdb.background-errors");
+    }
+
+    /** Throws the error for which RocksDB rejects writes now, if there is one. */
+    void checkBackground() throws RocksDBException {
+        if (errorCount() > 0) {
+            try (WriteBatch empty = new WriteBatch()) {
+                tryWrite(options -> rocks.write(options, empty));
+            }
+        }
+    }
+
+    static RocksDBException noRoom(final String message) {
+        return new RocksDBException(message, new Status(Status.Code.IOError, Status.SubCode.NoSpace, message));
+    }
+
+    static boolean isNoRoom(final @Nullable Throwable error) {
+        return error instanceof RocksDBException e
+                && e.getStatus() != null
+                && e.getStatus().getSubCode() == Status.SubCode.NoSpace;
     }
 
     String describe(final RocksDBException cause) {

@@ -16,8 +16,6 @@ import org.rocksdb.RocksDBException;
  * could fill up, the apply thread links the files before it writes more.
  */
 final class LinkedCheckpoint implements DiskStateMachine.Checkpoint {
-    private static final long POLL_NS = 1_000_000;
-
     private final Engine engine;
     private final long index;
     private final Path target;
@@ -71,7 +69,7 @@ final class LinkedCheckpoint implements DiskStateMachine.Checkpoint {
     private void take() throws IOException, RocksDBException {
         while (engine.flushedIndex(KeySpace.ALL) < index) {
             engine.checkBackground();
-            LockSupport.parkNanos(POLL_NS);
+            LockSupport.parkNanos(Engine.POLL_NS);
         }
         engine.rocks.disableFileDeletions();
         try {

@@ -22,7 +22,7 @@ import org.rocksdb.Slice;
  * Frees the disk space of the key ranges that groups have deleted. RocksDB itself does that only when further writes cause a compaction, and
  * a full disk gets no writes. A <em>mark</em> among the records of a group keeps this task across a restart.
  *
- * <p>A compaction that runs out of space would stop all groups. So it is cancelled when it has used half of the free space.
+ * <p>A compaction that runs out of space could pause all groups. So it is cancelled when it has used half of the free space.
  *
  * <p>Threading: any thread that is a user of the engine.
  */
@@ -68,7 +68,14 @@ final class Reclaimer {
                         + usedBytes(engine.ofNode, keys.first(), keys.afterLast())
                 > 0) {
             marked.put(keys, engine.rocks.getLatestSequenceNumber());
-            engine.rocks.put(engine.ofNode, engine.writing, keys.ofRecord(MARK), new byte[0]);
+            try {
+                engine.write(options -> engine.rocks.put(engine.ofNode, options, keys.ofRecord(MARK), new byte[0]));
+            } catch (final RocksDBException e) {
+                // The deletion is written, so it must not fail. Only a restart would forget the mark.
+                if (!Engine.isNoRoom(e)) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -120,7 +127,8 @@ final class Reclaimer {
     private synchronized void unmark(final Map<KeySpace, Long> compacted) throws RocksDBException {
         for (final Map.Entry<KeySpace, Long> mark : compacted.entrySet()) {
             if (marked.remove(mark.getKey(), mark.getValue())) {
-                engine.rocks.delete(engine.ofNode, engine.writing, mark.getKey().ofRecord(MARK));
+                engine.write(options -> engine.rocks.delete(
+                        engine.ofNode, options, mark.getKey().ofRecord(MARK)));
             }
         }
     }

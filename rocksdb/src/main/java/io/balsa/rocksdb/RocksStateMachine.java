@@ -4,12 +4,14 @@ import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.Events;
+import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -27,7 +29,8 @@ import org.rocksdb.Options;
  * <p>To use timers, declare {@link TimedStateMachine} in the subclass. To use sessions and events, declare {@link SessionStateMachine}. This
  * class has the methods of both interfaces, and calls their overloads with a batch.
  *
- * <p>Threading: called by one thread at a time. Errors: a callback that throws an exception leaves no change. A disk error stops the replica.
+ * <p>Threading: called by one thread at a time. Errors: a callback that throws an exception leaves no change. A full disk pauses the replica,
+ * and any other disk error stops it.
  */
 public abstract class RocksStateMachine implements DiskStateMachine {
     private static final long DEFAULT_MEMORY_BYTES = 256 << 20;
@@ -311,15 +314,23 @@ public abstract class RocksStateMachine implements DiskStateMachine {
     @Override
     public final long restore(final Path checkpoint) throws IOException {
         final Path folder = Objects.requireNonNull(stateFolder, "the database was never opened");
-        if (shared == null) {
-            calls.closeDatabase(false);
-            DatabaseFiles.restore(checkpoint, folder);
-        } else {
-            calls.database().checkIntact();
-            shared.restore(keys, checkpoint, folder);
-            calls.closeDatabase(false);
+        try {
+            if (shared == null) {
+                calls.closeDatabase(false);
+                DatabaseFiles.restore(checkpoint, folder);
+            } else {
+                calls.database().checkIntact();
+                shared.restore(keys, checkpoint, folder);
+                calls.closeDatabase(false);
+            }
+            return open(folder);
+        } catch (final IOException | UncheckedIOException e) {
+            if (Engine.isNoRoom(e.getCause()) || DiskReserve.isUsedUp(folder.toFile())) {
+                throw new NoRoomException(
+                        "the disk has no room for the checkpoint: folder=" + folder + ", cause=" + e, e);
+            }
+            throw e;
         }
-        return open(folder);
     }
 
     @Override

@@ -117,8 +117,11 @@ public final class SharedDatabase implements AutoCloseable {
 
     private synchronized void deleteIfAbandoned(final KeySpace keys) throws RocksDBException {
         final Path token = tokenOf(keys);
-        if ((token == null || Files.notExists(token)) && unused.remove(keys) && token != null) {
-            clear(keys, null);
+        if ((token == null || Files.notExists(token)) && unused.contains(keys)) {
+            if (token != null) {
+                clear(keys, null);
+            }
+            unused.remove(keys);
         }
     }
 
@@ -156,23 +159,57 @@ public final class SharedDatabase implements AutoCloseable {
                     + ": folder=" + engine.folder + ", groupId=" + keys.groupId()
                     + "; open one database for each host, and close it after the host");
         }
+        final boolean isClaimed;
         try {
-            final Path token = tokenOf(keys);
-            if (token == null || Files.notExists(stateFolder.resolve(token.getFileName()))) {
-                if (token != null) {
-                    clear(keys, null);
-                }
-                final Path created = Files.createFile(stateFolder.toRealPath().resolve("token-" + UUID.randomUUID()));
-                final byte[] path = engine.folder.relativize(created).toString().getBytes(StandardCharsets.UTF_8);
-                engine.rocks.put(engine.ofNode, engine.writing, keys.ofRecord(TOKEN), path);
-            }
+            isClaimed = tryClaim(keys, stateFolder);
         } catch (final RocksDBException e) {
             throw new IOException(engine.describe(e), e);
         }
         final Database opened = new Database(engine.retain(), keys, this);
+        if (!isClaimed) {
+            opened.claimLater(stateFolder);
+        }
         inUse.add(keys);
         unused.remove(keys);
         return opened;
+    }
+
+    /** Returns false if the disk is full. A group without stored keys can start all the same. */
+    private boolean tryClaim(final KeySpace keys, final Path stateFolder) throws RocksDBException {
+        try {
+            claim(keys, stateFolder);
+            return true;
+        } catch (final RocksDBException e) {
+            if (!Engine.isNoRoom(e) || engine.rocks.get(engine.ofNode, keys.first()) != null) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Gives the keys of a group to a folder. Unless that folder has their token, they are deleted first. */
+    void claim(final KeySpace keys, final Path stateFolder) throws RocksDBException {
+        final Path token = tokenOf(keys);
+        if (token != null && !Files.notExists(stateFolder.resolve(token.getFileName()))) {
+            return;
+        }
+        engine.checkBackground();
+        if (token != null) {
+            clear(keys, null);
+        }
+        final byte[] path =
+                engine.folder.relativize(newToken(stateFolder)).toString().getBytes(StandardCharsets.UTF_8);
+        engine.write(options -> engine.rocks.put(engine.ofNode, options, keys.ofRecord(TOKEN), path));
+    }
+
+    private static Path newToken(final Path stateFolder) throws RocksDBException {
+        try {
+            return Files.createFile(stateFolder.toRealPath().resolve("token-" + UUID.randomUUID()));
+        } catch (final IOException e) {
+            throw DiskReserve.isUsedUp(stateFolder.toFile())
+                    ? Engine.noRoom(e.toString())
+                    : new RocksDBException(e.toString());
+        }
     }
 
     synchronized void release(final KeySpace keys) {
@@ -189,6 +226,7 @@ public final class SharedDatabase implements AutoCloseable {
     void restore(final KeySpace keys, final Path checkpoint, final Path stateFolder) throws IOException {
         final byte[] head = GroupCheckpoint.readHead(checkpoint);
         try {
+            claim(keys, stateFolder);
             // An added table is durable at once. After a crash, it must not appear under the old head.
             clear(
                     keys,
@@ -199,7 +237,7 @@ public final class SharedDatabase implements AutoCloseable {
             GroupCheckpoint.addTable(checkpoint, stateFolder, engine, keys);
             // If a crash loses this write, the node restores the checkpoint again.
             if (head.length > 0) {
-                engine.rocks.put(engine.ofNode, engine.writing, keys.first(), head);
+                engine.write(options -> engine.rocks.put(engine.ofNode, options, keys.first(), head));
             }
         } catch (final RocksDBException e) {
             throw new IOException(engine.describe(e), e);
@@ -217,7 +255,10 @@ public final class SharedDatabase implements AutoCloseable {
             reclaimer.dropTables(keys);
             clear(keys, null);
         } catch (final RocksDBException e) {
-            throw new IOException(engine.describe(e), e);
+            // On a full disk, the reclaimer deletes the keys later.
+            if (!Engine.isNoRoom(e)) {
+                throw new IOException(engine.describe(e), e);
+            }
         }
     }
 
@@ -229,7 +270,7 @@ public final class SharedDatabase implements AutoCloseable {
             if (head != null) {
                 batch.put(engine.ofNode, keys.first(), head);
             }
-            engine.rocks.write(engine.writing, batch);
+            engine.write(options -> engine.rocks.write(options, batch));
         }
         reclaimer.mark(keys);
     }
