@@ -205,7 +205,6 @@ public final class SnapshotStore {
                 disk.delete(file);
             }
         }
-        deleteCheckpoints();
         final List<SnapshotFile> whole = new ArrayList<>();
         damages = new ArrayList<>();
         final List<Path> damaged = new ArrayList<>();
@@ -235,6 +234,12 @@ public final class SnapshotStore {
         if (!damaged.isEmpty() && newestIndex() < logBaseIndex) {
             throw damages.get(0);
         }
+        if (newestIndex() < logBaseIndex && logBaseIndex != NO_LOG) {
+            // A snapshot that the log needs is missing. Its folder must still be there when the operator brings it
+            // back.
+            return;
+        }
+        deleteCheckpoints();
         for (final Path file : damaged) {
             setAside(file);
         }

@@ -262,6 +262,19 @@ class SnapshotFilesTest {
     }
 
     @Test
+    void shouldKeepTheFolderOfAMissingSnapshotWhenTheLogNeedsIt() throws IOException {
+        final Path file = take(source, 10, "a").path();
+        final Path folder = verifiedFolder(source);
+        final Path away = DATA.resolve("away");
+        disk.rename(file, away);
+
+        SnapshotStore.open(disk, DATA, SnapshotFixture.OWNER, SnapshotFixture.CONFIG, 10);
+        disk.rename(away, file);
+
+        assertThat(verifiedFolder(open(disk))).isEqualTo(folder);
+    }
+
+    @Test
     void shouldKeepTheFolderOfASnapshotWhileItIsLoaded() throws IOException {
         try (SnapshotReader loaded = source.openToLoad(take(source, 10, "a"))) {
             take(source, 20, "b");
