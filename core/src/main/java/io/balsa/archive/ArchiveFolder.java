@@ -2,6 +2,7 @@ package io.balsa.archive;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskLock;
+import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
@@ -164,7 +165,11 @@ final class ArchiveFolder implements AutoCloseable {
 
     /** Returns the file that begins at {@code head.firstIndex()}. If there is no such file, creates it with this head. */
     EntryFile begin(final EntryFileHead head) throws IOException {
-        final EntryFile existing = entries.get(ArchiveNames.entries(path, head.firstIndex()));
+        final Path name = ArchiveNames.entries(path, head.firstIndex());
+        final EntryFile existing = entries.get(name);
+        if (existing == null) {
+            setAside(name);
+        }
         final EntryFile file = existing == null ? EntryFileWriter.create(disk, path, head) : existing;
         note(file);
         return file;
@@ -181,11 +186,15 @@ final class ArchiveFolder implements AutoCloseable {
                     + ", free bytes=" + freeBytes + "; make room on that disk, or lower archive.bytes");
         }
         final Path copy = ArchiveNames.snapshot(path, snapshot.head().index());
-        if (disk.exists(copy)) {
-            // The existing file is damaged. If it were intact, the caller would not add this snapshot.
-            disk.delete(copy);
-        }
+        setAside(copy);
         snapshots.put(copy, SnapshotCopy.copy(disk, node.open(snapshot), copy, progress));
+    }
+
+    /** Frees the name of a damaged or unreadable file. The file stays, because it may hold what the node no longer has. */
+    private void setAside(final Path file) throws IOException {
+        if (disk.exists(file)) {
+            disk.rename(file, Folders.freeName(disk, file.resolveSibling(file.getFileName() + ".damaged-")));
+        }
     }
 
     /** Deletes the oldest files until the folder is within its size limit. The remaining files always begin with a snapshot. */

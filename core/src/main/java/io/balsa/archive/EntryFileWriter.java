@@ -35,7 +35,7 @@ final class EntryFileWriter implements AutoCloseable {
         lastSeal = head.lastSeal();
     }
 
-    /** Creates a file without entries. It replaces a damaged file of the same name. */
+    /** Creates a file without entries. */
     static EntryFile create(final Disk disk, final Path folder, final EntryFileHead head) throws IOException {
         final Path path = ArchiveNames.entries(folder, head.firstIndex());
         final Path unfinished = ArchiveNames.unfinished(path);

@@ -270,6 +270,29 @@ class ArchiverTest {
                 .allMatch(mark -> mark.afterMs() <= writtenMs);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {".entries", ".snapshot"})
+    void shouldKeepADamagedFileWhenItCopiesItAgain(final String suffix) {
+        node.write(300);
+        node.compact();
+        node.write(10);
+        node.settle();
+        final Path file = node.disk.list(ArchivedNode.FOLDER).stream()
+                .filter(each -> each.toString().endsWith(suffix))
+                .findFirst()
+                .orElseThrow();
+        node.disk.damage(file, 20, new byte[] {1, 2, 3, 4});
+        final byte[] damaged = node.disk.contentOf(file);
+
+        node.restart();
+        node.settle();
+        node.settle();
+
+        assertThat(node.report().problems()).isEmpty();
+        assertThat(node.spans()).containsExactly("300..310");
+        assertThat(node.disk.contentOf(Path.of(file + ".damaged-1"))).isEqualTo(damaged);
+    }
+
     @Test
     void shouldFindEachDamagedByte() {
         node.write(300);
