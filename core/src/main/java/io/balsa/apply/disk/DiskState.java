@@ -302,6 +302,11 @@ public final class DiskState {
         }
     }
 
+    /** Calls {@link DiskStateMachine#delete}. */
+    public void delete() throws IOException {
+        machine.delete();
+    }
+
     private StorageException unreadable(final Exception cause) {
         return new StorageException(
                 "the state cannot be opened: folder=" + folder.path() + ", cause=" + cause

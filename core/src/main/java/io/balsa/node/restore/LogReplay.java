@@ -202,9 +202,16 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
         return result.file();
     }
 
+    private void deleteState() throws IOException {
+        final DiskState state = apply.diskState();
+        if (state != null) {
+            state.delete();
+        }
+    }
+
     @Override
     public void close() {
-        CloseHelper.closeAll(apply.splits()::discard, apply::onClose, () -> {
+        CloseHelper.closeAll(apply.splits()::discard, this::deleteState, apply::onClose, () -> {
             if (workFolder != null) {
                 Folders.delete(disk, workFolder);
             }
