@@ -212,7 +212,7 @@ final class Engine {
                 && e.getStatus().getSubCode() == Status.SubCode.NoSpace;
     }
 
-    String describe(final RocksDBException cause) {
+    String describe(final Exception cause) {
         return "RocksDB failed: folder=" + folder + ", cause=" + cause.getMessage();
     }
 }

@@ -42,8 +42,12 @@ public final class SharedDatabase implements AutoCloseable {
 
     private final Engine engine;
     private final CopyRoom copyRoom;
+    private final Removals removals;
     private final Set<KeySpace> inUse = new HashSet<>();
-    /** The stored groups without a state machine. If a crash has interrupted a removal, the host deletes the token after its start. */
+    /**
+     * The stored groups without a state machine, if they were removed or this process has seen their token. If a crash has interrupted a
+     * removal, the host deletes the token after its start.
+     */
     private final Set<KeySpace> unused = ConcurrentHashMap.newKeySet();
 
     private final ExecutorService threads = Executors.newFixedThreadPool(2, Engine.daemons("balsa-rocksdb-reclaimer"));
@@ -55,10 +59,12 @@ public final class SharedDatabase implements AutoCloseable {
         this.engine = engine;
         reclaimer = new Reclaimer(engine, freeBytes, threads);
         copyRoom = new CopyRoom(freeBytes, DiskReserve.bytesOf(engine.folder.toFile()), System.nanoTime());
+        removals = new Removals(engine);
         try {
             findGroups();
+            removals.endRecovery();
             deleteAbandoned();
-        } catch (final RocksDBException e) {
+        } catch (final IOException | RocksDBException e) {
             engine.release(false);
             throw new IOException(engine.describe(e), e);
         }
@@ -101,7 +107,16 @@ public final class SharedDatabase implements AutoCloseable {
                     throw new RocksDBException("the database belongs to a single state machine; choose another folder");
                 }
                 final KeySpace keys = new KeySpace(ByteBuffer.wrap(groups.key()).getInt());
-                unused.add(keys);
+                final Path token = tokenOf(keys);
+                if (token == null || removals.recover(keys, token) || Files.exists(token)) {
+                    unused.add(keys);
+                } else if (engine.flushedIndex(keys) != 0) {
+                    Engine.LOG.log(
+                            Level.WARNING,
+                            "the folder of a stored group is missing, so its keys are kept: groupId=" + keys.groupId()
+                                    + ", token=" + token + "; bring that folder back, or join the group again."
+                                    + " To delete the keys, create the group on this host, and remove it");
+                }
                 reclaimer.recoverMark(keys);
                 groups.seek(keys.end(null));
             }
@@ -117,12 +132,19 @@ public final class SharedDatabase implements AutoCloseable {
 
     private synchronized void deleteIfAbandoned(final KeySpace keys) throws RocksDBException {
         final Path token = tokenOf(keys);
-        if ((token == null || Files.notExists(token)) && unused.contains(keys)) {
+        if ((token == null || isDeleted(token)) && unused.contains(keys)) {
             if (token != null) {
+                removals.add(keys, token);
                 clear(keys, null);
             }
             unused.remove(keys);
         }
+    }
+
+    /** A token is at {@code groups/ID/state}. If {@code groups} has gone with it, the host has not deleted it. */
+    private static boolean isDeleted(final Path token) {
+        return Files.notExists(token)
+                && Files.isDirectory(token.resolve("../../..").normalize());
     }
 
     private void reclaimUntilClosed() {
@@ -140,13 +162,14 @@ public final class SharedDatabase implements AutoCloseable {
     boolean reclaim() {
         try {
             deleteAbandoned();
+            removals.forgetFlushed();
             if (reclaimer.compactMarked()) {
                 return true;
             }
             Engine.LOG.log(
                     Level.WARNING,
                     "the disk is too full to compact deleted keys away: folder=" + engine.folder + "; free some space");
-        } catch (final RocksDBException e) {
+        } catch (final IOException | RocksDBException e) {
             Engine.LOG.log(Level.WARNING, engine.describe(e));
         }
         return false;
@@ -190,26 +213,28 @@ public final class SharedDatabase implements AutoCloseable {
     /** Gives the keys of a group to a folder. Unless that folder has their token, they are deleted first. */
     void claim(final KeySpace keys, final Path stateFolder) throws RocksDBException {
         final Path token = tokenOf(keys);
-        if (token != null && !Files.notExists(stateFolder.resolve(token.getFileName()))) {
-            return;
+        final Path own = token == null ? null : stateFolder.resolve(token.getFileName());
+        try {
+            if (own == null || Files.notExists(own)) {
+                engine.checkBackground();
+                if (token != null) {
+                    clear(keys, null);
+                }
+                store(keys, Files.createFile(stateFolder.resolve("token-" + UUID.randomUUID())));
+            } else if (token != null && Files.notExists(token)) {
+                // The data directory has moved.
+                store(keys, own);
+            }
+        } catch (final IOException e) {
+            final boolean isFull = DiskReserve.isUsedUp(stateFolder.toFile());
+            throw isFull ? Engine.noRoom(e.toString()) : new RocksDBException(e.toString());
         }
-        engine.checkBackground();
-        if (token != null) {
-            clear(keys, null);
-        }
-        final byte[] path =
-                engine.folder.relativize(newToken(stateFolder)).toString().getBytes(StandardCharsets.UTF_8);
-        engine.write(options -> engine.rocks.put(engine.ofNode, options, keys.ofRecord(TOKEN), path));
     }
 
-    private static Path newToken(final Path stateFolder) throws RocksDBException {
-        try {
-            return Files.createFile(stateFolder.toRealPath().resolve("token-" + UUID.randomUUID()));
-        } catch (final IOException e) {
-            throw DiskReserve.isUsedUp(stateFolder.toFile())
-                    ? Engine.noRoom(e.toString())
-                    : new RocksDBException(e.toString());
-        }
+    private void store(final KeySpace keys, final Path token) throws IOException, RocksDBException {
+        final byte[] path =
+                engine.folder.relativize(token.toRealPath()).toString().getBytes(StandardCharsets.UTF_8);
+        engine.write(options -> engine.rocks.put(engine.ofNode, options, keys.ofRecord(TOKEN), path));
     }
 
     synchronized void release(final KeySpace keys) {
@@ -249,6 +274,7 @@ public final class SharedDatabase implements AutoCloseable {
         try {
             final Path token = tokenOf(keys);
             if (token != null) {
+                removals.add(keys, token);
                 // Without the token, the keys that a crash leaves are never used.
                 Files.deleteIfExists(token);
             }

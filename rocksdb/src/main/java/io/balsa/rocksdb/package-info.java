@@ -23,8 +23,9 @@
  * a host has a new group and also a replica that has not applied the split yet.
  *
  * <p>The node discards a state by emptying its folder. So that folder holds a <em>token</em>: an empty file with a random name. The database
- * stores its path under the highest index, and deletes the keys of a group whose token is gone. The index -1 marks a group whose deleted
- * keys still take disk space.
+ * stores its path under the highest index. It deletes the keys of a group that is removed, that opens in a folder without its token, or
+ * whose token it sees the host delete. A token that is missing at the start deletes nothing. The index -1 marks a group whose deleted keys
+ * still take disk space.
  */
 @NullMarked
 package io.balsa.rocksdb;

@@ -42,7 +42,7 @@ class SharedBackupsTest {
     private Path folder;
 
     @Test
-    void shouldServeAGroupUnderAnotherIdAndAfterTheLossOfItsMajority() throws IOException {
+    void shouldServeAGroupUnderAnotherIdAndAfterTheLossOfItsMajority() throws Exception {
         final Path file = folder.resolve("all/group-2.snapshot");
         try (SharedDatabase database = open("first");
                 RaftHost first = launch(1, database)) {
@@ -83,6 +83,14 @@ class SharedBackupsTest {
                 ReplayedState state = ReplayedState.of(file, new Notes(database, 0))) {
             assertThat(state.query(CODECS, "")).isEqualTo(ROWS + " rows");
             assertThat(state.query(CODECS, "row 7")).isEqualTo("found");
+        }
+        final Engine scratch = new Engine(folder.resolve("scratch"), 4 << 20, true, options -> {});
+        try {
+            assertThat(scratch.flushedIndex(new KeySpace(0)))
+                    .as("a replay leaves no keys")
+                    .isZero();
+        } finally {
+            scratch.release(false);
         }
         assertThatThrownBy(() -> ReplayedState.of(file, new Tickets()))
                 .hasStackTraceContaining("with a SharedDatabase");

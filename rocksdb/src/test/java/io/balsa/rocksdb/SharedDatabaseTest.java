@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RateLimiter;
 import org.rocksdb.RocksDBException;
 
@@ -141,21 +143,70 @@ class SharedDatabaseTest {
     }
 
     @Test
-    void shouldDeleteTheKeysOfAGroupThatWasRemovedOrHasLostItsFolder() throws IOException {
+    void shouldDeleteTheKeysOfAGroupThatWasRemovedOrStartsInANewFolder() throws IOException {
         group(1).put("a").write(1).delete();
         group(2).put("b").write(1).close();
-        group(3).put("c").write(1);
         group(4).put("d").write(1);
         IoUtil.delete(folder.resolve("2").toFile(), false);
         assertThat(group(2).keys()).isEmpty();
         close();
-        Files.move(folder.resolve("3"), folder.resolve("away"));
         open();
-        Files.move(folder.resolve("away"), folder.resolve("3"));
 
         assertThat(group(1).keys()).isEmpty();
-        assertThat(group(3).keys()).isEmpty();
         assertThat(group(4).keys()).containsExactly("d");
+    }
+
+    @ParameterizedTest(name = "while open {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheKeysWhenTheDataDirectoryIsAway(final boolean isOpen) throws IOException {
+        final Path state = folder.resolve("data/groups/1/state");
+        new DrivenMachine(database, 1).openIn(state).put("a").write(1).close();
+        Files.move(folder.resolve("data"), folder.resolve("away"));
+        if (!isOpen) {
+            close();
+            Files.createDirectories(folder.resolve("data/groups"));
+            open();
+        }
+
+        database.reclaim();
+
+        IoUtil.delete(folder.resolve("data").toFile(), false);
+        Files.move(folder.resolve("away"), folder.resolve("data"));
+        try (DrivenMachine group = new DrivenMachine(database, 1).openIn(state)) {
+            assertThat(group.keys()).containsExactly("a");
+        }
+    }
+
+    @Test
+    void shouldKeepTheKeysWhenTheFolderOfAGroupHasMoved() throws IOException {
+        group(1).put("a").write(1);
+        close();
+        final Path moved = Files.move(folder.resolve("1"), folder.resolve("moved"));
+        open();
+        new DrivenMachine(database, 1).openIn(moved).close();
+
+        database.reclaim();
+
+        try (DrivenMachine group = new DrivenMachine(database, 1).openIn(moved)) {
+            assertThat(group.keys()).containsExactly("a");
+        }
+    }
+
+    @Test
+    void shouldFreeTheDiskWhenACrashHasLostARemoval() throws Exception {
+        freeBytes = () -> 0;
+        filled(1, 1).delete();
+        opened.forEach(DrivenMachine::close);
+        // The last user does not flush.
+        engine.retain();
+        database.close();
+        engine.release(false);
+        freeBytes = () -> Long.MAX_VALUE;
+        open();
+
+        assertThat(reclaimedTableMib()).isZero();
+        database.reclaim();
+        assertThat(engine.folder).isDirectoryNotContaining("glob:**/removed-*");
     }
 
     @Test
