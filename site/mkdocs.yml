@@ -73,6 +73,7 @@ nav:
       - docs/architecture.md
       - docs/internals/nodes.md
       - docs/internals/lost-entries.md
+      - docs/internals/deletions.md
       - docs/internals/hosts.md
       - docs/internals/rest.md
       - docs/internals/store.md
