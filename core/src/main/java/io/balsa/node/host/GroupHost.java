@@ -175,7 +175,7 @@ public final class GroupHost {
         @Override
         public int doWork() throws Exception {
             restores.expire();
-            return tasks.doWork() + groups.deleteFolders();
+            return tasks.doWork() + groups.deleteFolders() + groups.retryStarts();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.apply.disk.DiskState;
 import io.balsa.disk.Disk;
+import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.ReplicaStorage;
@@ -17,13 +18,19 @@ import io.balsa.node.settings.PartSettings;
 import io.balsa.snapshot.SnapshotDisk;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +42,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupStarts {
     record OpenFolder(SnapshotStore snapshots, @Nullable DiskState state) {}
+
+    private record Retry(long dueNs, Runnable attempt) {}
+
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The new groups that wait for room on the disk. Only the worker uses this queue. */
+    private final Queue<Retry> retries = new ArrayDeque<>();
 
     /** The groups whose state machine may be open, including those that are being created or removed. */
     private final Map<Integer, HostedGroup> opened = new ConcurrentHashMap<>();
@@ -104,6 +118,37 @@ final class GroupStarts {
                         storage.directory(),
                         storage.identity(),
                         snapshots::newestIndex));
+    }
+
+    /** Repeats {@link #openFolder} while the disk is full. The log already has the group, so a failure would last until a restart. On the worker. */
+    CompletableFuture<OpenFolder> openWhenRoom(
+            final HostedGroup group, final ReplicaStorage storage, final long baseIndex) {
+        final CompletableFuture<OpenFolder> result = new CompletableFuture<>();
+        attempt(() -> openFolder(group, storage, baseIndex), result);
+        return result;
+    }
+
+    private void attempt(final Supplier<OpenFolder> opening, final CompletableFuture<OpenFolder> result) {
+        try {
+            result.complete(opening.get());
+        } catch (final Throwable e) {
+            if (e.getCause() instanceof DiskFullException || e.getCause() instanceof NoRoomException) {
+                retries.add(
+                        new Retry(host.environment().clock().nanoTime() + RETRY_NS, () -> attempt(opening, result)));
+            } else {
+                result.completeExceptionally(e);
+            }
+        }
+    }
+
+    /** On the worker. Returns the amount of work. */
+    int retry() {
+        if (retries.isEmpty()
+                || retries.element().dueNs - host.environment().clock().nanoTime() > 0) {
+            return 0;
+        }
+        retries.remove().attempt.run();
+        return 1;
     }
 
     /**

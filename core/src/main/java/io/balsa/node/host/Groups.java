@@ -283,7 +283,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         final long baseIndex = storage.log().baseIndex();
         return group.loop
                 .whenDurable()
-                .thenApplyAsync(none -> starts.openFolder(group, storage, baseIndex), worker)
+                .thenComposeAsync(none -> starts.openWhenRoom(group, storage, baseIndex), worker)
                 .thenComposeAsync(
                         folder -> {
                             final StartingState state = starts.prepare(group, storage, folder, split);
@@ -300,6 +300,11 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                         group.loop)
                 .thenAcceptAsync(Runnable::run, loops.get(0))
                 .thenRun(() -> worker.execute(() -> tellWatchers(group.id)));
+    }
+
+    /** Continues the start of a replica that has found no room for its folder. Only for the worker. */
+    int retryStarts() {
+        return starts.retry();
     }
 
     /** Passes the id of each group to a watcher, on the worker: now, and whenever its replica has started or was removed. */
