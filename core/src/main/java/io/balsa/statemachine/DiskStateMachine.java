@@ -28,6 +28,7 @@ public interface DiskStateMachine extends StateMachine {
      * @param folder an existing folder in the data directory that belongs to this state machine; empty at the first start
      * @return the index of the last {@link #writeBatch} that the state contains, 0 for an empty state, or -1 after an unfinished
      *     {@link #loadSnapshot}
+     * @throws NoRoomException if the call can be repeated. A running host does that for a new replica; otherwise the start fails
      */
     long open(Path folder) throws IOException;
 

@@ -10,6 +10,7 @@ import io.balsa.client.EgressRing;
 import io.balsa.client.Impairment;
 import io.balsa.client.IngressRing;
 import io.balsa.client.PipelinedClient;
+import io.balsa.client.ReadMode;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.StatusSource;
@@ -35,6 +36,7 @@ import io.balsa.testing.Ports;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
@@ -59,6 +61,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three hosts with the default timeouts, in simulated time. */
 class RestingGroupsTest {
@@ -450,6 +454,31 @@ class RestingGroupsTest {
     }
 
     @Test
+    void shouldAnswerNoQueryWhileTheEndOfASplitHasNoRoom() {
+        startOnDisk(1);
+        ticksUntil(hosts.get(1).create(0, 1)::isDone);
+        ticksUntil(() -> leaderId(0) == 1);
+        try (Client client = new Client()) {
+            client.send(Kind.ADD, 2);
+            ticksUntil(() -> client.replies.size() == 1);
+            refused = (hostId, call) -> call.equals("writeBatch") && purses.get(hostId).coins == 1;
+            client.send(Kind.SPLIT, 1);
+            ticksUntil(() -> replicas(0).allMatch(group -> group.status().impairment() != null));
+            final RaftGroup parent = hosts.get(1).group(0);
+            final int replyCount = client.replies.size();
+            ticksUntil(() -> client.client.offerQuery(new UnsafeBuffer(new byte[1]), 0, 1, ReadMode.LOCAL) >= 0);
+            run(ELECTION_TICKS);
+            assertThat(parent.status().impairment().cause()).isEqualTo(Impairment.Cause.FULL_DISK);
+            assertThat(client.replies).hasSize(replyCount);
+
+            refused = (hostId, call) -> false;
+
+            ticksUntil(() -> client.replies.size() == 3);
+            assertThat(client.replies).containsOnly(ResponseStatus.OK);
+        }
+    }
+
+    @Test
     void shouldLoadAReceivedSnapshotWhenTheStateHasRoomAgain() {
         createOnDisk();
         final int fullId = leaderId(0) % 3 + 1;
@@ -471,6 +500,25 @@ class RestingGroupsTest {
             assertRest();
             assertThat(purses.values()).allMatch(purse -> purse.coins == 40);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldStartANewReplicaWhenItsFolderHasRoom(final boolean failsInMachine) {
+        refused = (hostId, call) -> failsInMachine && call.equals("open");
+        startOnDisk(1);
+        run(ELECTION_TICKS);
+        disks[0].leaveRoom(failsInMachine ? Long.MAX_VALUE : 0);
+        final CompletableFuture<Void> created = hosts.get(1).create(0, 1);
+        run(10 * ELECTION_TICKS);
+        assertThat(created).isNotDone();
+
+        refused = (hostId, call) -> false;
+        disks[0].leaveRoom(Long.MAX_VALUE);
+
+        ticksUntil(created::isDone);
+        assertThat(created).isCompleted();
+        ticksUntil(() -> leaderId(0) == 1);
     }
 
     @Test
@@ -503,6 +551,9 @@ class RestingGroupsTest {
 
     private void startOnDisk(final int hostId) {
         machines = groupId -> {
+            if (groupId > 0) {
+                return new JournaledMachine<>(new PurseMachine(), disks[hostId - 1]);
+            }
             purses.put(hostId, new PurseMachine());
             final StateMachine machine = new JournaledMachine<>(purses.get(hostId), disks[hostId - 1]);
             return (StateMachine) Proxy.newProxyInstance(
@@ -511,7 +562,11 @@ class RestingGroupsTest {
                             final IOException full = new IOException("planted");
                             throw method.getName().equals("beginCheckpoint") ? full : new NoRoomException("full", full);
                         }
-                        return method.invoke(machine, arguments);
+                        try {
+                            return method.invoke(machine, arguments);
+                        } catch (final InvocationTargetException e) {
+                            throw e.getCause();
+                        }
                     });
         };
         start(hostId);

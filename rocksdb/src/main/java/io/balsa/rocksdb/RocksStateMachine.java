@@ -279,10 +279,15 @@ public abstract class RocksStateMachine implements DiskStateMachine {
 
     @Override
     public final long open(final Path folder) throws IOException {
-        calls.use(
-                shared != null
-                        ? shared.open(keys, folder)
-                        : new Database(new Engine(folder, memoryBytes, false, this::configure), keys, null));
+        try {
+            calls.use(
+                    shared != null
+                            ? shared.open(keys, folder)
+                            : new Database(new Engine(folder, memoryBytes, false, this::configure), keys, null));
+        } catch (final IOException e) {
+            throwIfFull(e, folder);
+            throw e;
+        }
         stateFolder = folder;
         reserve = new DiskReserve(calls.database().folder().toFile(), System.nanoTime());
         reloadCache();
@@ -325,11 +330,15 @@ public abstract class RocksStateMachine implements DiskStateMachine {
             }
             return open(folder);
         } catch (final IOException | UncheckedIOException e) {
-            if (Engine.isNoRoom(e.getCause()) || DiskReserve.isUsedUp(folder.toFile())) {
-                throw new NoRoomException(
-                        "the disk has no room for the checkpoint: folder=" + folder + ", cause=" + e, e);
-            }
+            throwIfFull(e, folder);
             throw e;
+        }
+    }
+
+    private static void throwIfFull(final Exception error, final Path folder) {
+        if (Engine.isNoRoom(error.getCause()) || DiskReserve.isUsedUp(folder.toFile())) {
+            throw new NoRoomException(
+                    "the disk has no room for the state: folder=" + folder + ", cause=" + error, error);
         }
     }
 

@@ -140,6 +140,21 @@ class FullDiskTest {
         assertThat(open(true, 2).keys()).isEmpty();
     }
 
+    @Test
+    void shouldOpenANewDatabaseWhenThereIsRoom() throws Exception {
+        final DrivenMachine machine = closedLater(new DrivenMachine());
+        disk.fill(0);
+        assertThatThrownBy(() -> machine.openIn(disk.path().resolve("state"))).isInstanceOf(NoRoomException.class);
+
+        disk.free();
+
+        assertThat(machine.openIn(disk.path().resolve("state"))
+                        .put("a")
+                        .write(1)
+                        .keys())
+                .containsExactly("a");
+    }
+
     /** Returns the index of the refused batch. Each batch has one key. */
     private int writeUntilRefused(final DrivenMachine machine) {
         final byte[] value = new byte[100_000];
