@@ -365,6 +365,7 @@ final class Database {
             shared.claim(space, folderWithoutToken);
             folderWithoutToken = null;
         }
+        engine.awaitBuffer(unwrittenBytes);
         engine.write(writeBatch);
         isSealed = false;
         releaseBatch();

@@ -104,6 +104,10 @@ final class DatabaseOptions implements AutoCloseable {
         return options;
     }
 
+    long nodeBufferBytes() {
+        return ofNode.writeBufferSize();
+    }
+
     long writeBufferBytes() {
         return Math.min(ofService.writeBufferSize(), ofNode.writeBufferSize());
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -38,6 +39,8 @@ final class Engine {
     static final long POLL_NS = 1_000_000;
 
     private static final int READER_THREADS = 8;
+    /** How long a write waits for a flush that has not begun. */
+    private static final int FLUSH_START_POLLS = 1_000;
 
     /** A call of RocksDB that writes all or nothing. */
     @FunctionalInterface
@@ -56,6 +59,8 @@ final class Engine {
     final ExecutorService readers = Executors.newFixedThreadPool(READER_THREADS, daemons("balsa-rocksdb-reader"));
 
     private final AtomicInteger userCount = new AtomicInteger(1);
+    private final AtomicLong uncheckedBytes = new AtomicLong();
+    private final long bytesPerCheck;
     private final WriteOptions atOnce;
     private final WriteOptions throttled;
     /** Whether the last write was given up, because it waited for compactions that fail. */
@@ -79,6 +84,7 @@ final class Engine {
         ofService = families.get(0);
         ofNode = families.get(1);
         reading = newReading();
+        bytesPerCheck = options.writeBufferBytes() / 16;
         atOnce = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
         throttled = new WriteOptions().setDisableWAL(true);
         batches = new BatchPool(memoryBytes / 8);
@@ -135,6 +141,36 @@ final class Engine {
             final byte[] head = rocks.get(ofNode, onlyFiles, keys.first());
             return head == null ? 0 : ByteBuffer.wrap(head).getLong();
         }
+    }
+
+    /**
+     * Waits for a flush if the next write buffer is nearly full, too. RocksDB would soon reject a write with an exception, and a
+     * write must not allocate.
+     *
+     * @param bytes upper limit of what the caller writes next
+     */
+    void awaitBuffer(final long bytes) throws RocksDBException {
+        if (uncheckedBytes.getAndAdd(bytes) < bytesPerCheck) {
+            return;
+        }
+        uncheckedBytes.set(bytes);
+        for (int polls = 0; !lacksRoom && isAboutToStall(); polls++) {
+            // A flush that has failed does not run again until the disk has room.
+            if (polls >= FLUSH_START_POLLS && rocks.getLongProperty("rocksdb.num-running-flushes") == 0) {
+                return;
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+    }
+
+    private boolean isAboutToStall() throws RocksDBException {
+        return rocks.getLongProperty(ofNode, "rocksdb.num-immutable-mem-table") > 0
+                && (isNearlyFull(ofService, options.ofTables().writeBufferSize())
+                        || isNearlyFull(ofNode, options.nodeBufferBytes()));
+    }
+
+    private boolean isNearlyFull(final ColumnFamilyHandle family, final long bufferBytes) throws RocksDBException {
+        return rocks.getLongProperty(family, "rocksdb.cur-size-active-mem-table") > bufferBytes / 4 * 3;
     }
 
     /** Runs a write. It can be repeated after an error that {@link #isNoRoom}. */

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.Options;
+import org.rocksdb.RateLimiter;
 
 class RocksStateMachineTest {
     private static final byte[] KEY = {1};
@@ -393,6 +395,26 @@ class RocksStateMachineTest {
     }
 
     @Test
+    void shouldWaitForSlowFlushesWithoutAllocation() throws IOException {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        new Random(1).nextBytes(record.byteArray());
+        try (RateLimiter speed = new RateLimiter(1 << 20, 10_000);
+                Scripted slow = new Scripted()) {
+            slow.tuning = options -> options.setRateLimiter(speed);
+            slow.open(checkpoint);
+            long beforeBytes = 0;
+            for (int index = 1; index <= 300; index++) {
+                if (index == 100) {
+                    beforeBytes = threads.getCurrentThreadAllocatedBytes();
+                }
+                slow.writeBatch(index, record, 0, 4000);
+            }
+            assertThat((threads.getCurrentThreadAllocatedBytes() - beforeBytes) / 200)
+                    .isZero();
+        }
+    }
+
+    @Test
     void shouldWriteWithoutAllocation() {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final Consumer<Batch> command = batch -> batch.put(KEY, KEY);
@@ -454,8 +476,15 @@ class RocksStateMachineTest {
                 new Class<?>[] {CommittedCommand.class},
                 (proxy, method, arguments) -> version);
 
+        private Consumer<Options> tuning = options -> {};
+
         Scripted() {
             super(1 << 20);
+        }
+
+        @Override
+        protected void configure(final Options options) {
+            tuning.accept(options);
         }
 
         void run(final Consumer<Batch> command) {
