@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: as for {@link StateMachine}. Only the methods of {@link Checkpoint} run at the same time as other calls.
  *
- * <p>Errors: if a checkpoint fails, the node tries again later. An exception from another method of this interface stops the node. So does an
+ * <p>Errors: if a checkpoint fails, the node tries again later. It does the same after a {@link NoRoomException} from {@link #writeBatch},
+ * {@link #deleteRecords} or {@link #restore}. Any other exception from a method of this interface stops the node. So does an
  * exception from a command, a timer or a session callback, if an {@link ApplyException} is among its causes. Report each disk error that way.
  */
 public interface DiskStateMachine extends StateMachine {
@@ -27,6 +28,7 @@ public interface DiskStateMachine extends StateMachine {
      * @param folder an existing folder in the data directory that belongs to this state machine; empty at the first start
      * @return the index of the last {@link #writeBatch} that the state contains, 0 for an empty state, or -1 after an unfinished
      *     {@link #loadSnapshot}
+     * @throws NoRoomException if the call can be repeated. A running host does that for a new replica; otherwise the start fails
      */
     long open(Path folder) throws IOException;
 
@@ -39,6 +41,8 @@ public interface DiskStateMachine extends StateMachine {
      *
      * @param index index of the last entry of the batch; higher than in the previous call
      * @param record borrowed until the method returns. Records differ between nodes, so they must not be part of a hash of the state
+     * @throws NoRoomException if nothing was written, and the changes are kept. The node repeats the call with the same arguments, unless it
+     *     calls {@link #restore} first. It may run queries meanwhile, but no commands
      */
     void writeBatch(long index, DirectBuffer record, int offset, int length) throws IOException;
 
@@ -66,6 +70,7 @@ public interface DiskStateMachine extends StateMachine {
      *
      * @param checkpoint the folder of the checkpoint; an empty folder stands for the empty state
      * @return the index of the new state, as for {@link #open}
+     * @throws NoRoomException if the call can be repeated. The node uses the state only after that. A node that is starting fails instead
      */
     long restore(Path checkpoint) throws IOException;
 
@@ -102,7 +107,8 @@ public interface DiskStateMachine extends StateMachine {
 
     /**
      * Deletes what the state machine keeps outside its folder, such as its keys in a database of the whole host. A host calls this before
-     * {@link #close} if the group was removed. A crash can prevent the call, so an empty folder must always mean an empty state.
+     * {@link #close} if the group was removed, and so does a replay for its temporary state. A crash can prevent the call, so an empty folder
+     * must always mean an empty state.
      */
     default void delete() throws IOException {}
 

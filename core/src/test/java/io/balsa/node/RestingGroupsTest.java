@@ -2,12 +2,15 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.JournaledMachine;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressHandler;
 import io.balsa.client.EgressRing;
+import io.balsa.client.Impairment;
 import io.balsa.client.IngressRing;
 import io.balsa.client.PipelinedClient;
+import io.balsa.client.ReadMode;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.StatusSource;
@@ -26,11 +29,14 @@ import io.balsa.network.Transport;
 import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Thorough;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
@@ -41,6 +47,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -53,6 +61,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three hosts with the default timeouts, in simulated time. */
 class RestingGroupsTest {
@@ -73,6 +83,10 @@ class RestingGroupsTest {
     private final IngressRing[] requests = new IngressRing[3];
     private final EgressRing[] answers = new EgressRing[3];
     private final Random random = new Random(1);
+    private final Map<Integer, PurseMachine> purses = new TreeMap<>();
+
+    /** The calls of a state on disk that find no room, by host and name. */
+    private BiPredicate<Integer, String> refused = (hostId, call) -> false;
 
     private UnaryOperator<NodeConfig.Builder> settings = config -> config;
     private IntFunction<StateMachine> machines = groupId -> new PurseMachine();
@@ -415,6 +429,147 @@ class RestingGroupsTest {
 
             assertThat(ticksUntil(() -> !status.rejectsWrites())).isLessThan(BEAT_TICKS);
         }
+    }
+
+    @Test
+    void shouldHandOverAndContinueWhenTheStateHasNoRoomForABatch() {
+        createOnDisk();
+        final int fullId = leaderId(0);
+        final NodeStatus full = hosts.get(fullId).group(0).status();
+        try (Client client = new Client()) {
+            refused = (hostId, call) -> hostId == fullId && call.equals("writeBatch");
+            client.send(Kind.ADD, 1);
+            ticksUntil(() -> client.replies.size() == 1 && full.leaderId() != fullId && full.leaderId() != 0);
+            final long appliedIndex = full.appliedIndex();
+            run(10 * ELECTION_TICKS);
+            assertThat(full.impairment().cause()).isEqualTo(Impairment.Cause.FULL_DISK);
+            assertThat(full.appliedIndex()).isEqualTo(appliedIndex).isLessThan(full.commitIndex());
+
+            refused = (hostId, call) -> false;
+
+            assertRest();
+            assertThat(full.impairment()).isNull();
+            assertThat(purses.values()).allMatch(purse -> purse.coins == 1);
+        }
+    }
+
+    @Test
+    void shouldAnswerNoQueryWhileTheEndOfASplitHasNoRoom() {
+        startOnDisk(1);
+        ticksUntil(hosts.get(1).create(0, 1)::isDone);
+        ticksUntil(() -> leaderId(0) == 1);
+        try (Client client = new Client()) {
+            client.send(Kind.ADD, 2);
+            ticksUntil(() -> client.replies.size() == 1);
+            refused = (hostId, call) -> call.equals("writeBatch") && purses.get(hostId).coins == 1;
+            client.send(Kind.SPLIT, 1);
+            ticksUntil(() -> replicas(0).allMatch(group -> group.status().impairment() != null));
+            final RaftGroup parent = hosts.get(1).group(0);
+            final int replyCount = client.replies.size();
+            ticksUntil(() -> client.client.offerQuery(new UnsafeBuffer(new byte[1]), 0, 1, ReadMode.LOCAL) >= 0);
+            run(ELECTION_TICKS);
+            assertThat(parent.status().impairment().cause()).isEqualTo(Impairment.Cause.FULL_DISK);
+            assertThat(client.replies).hasSize(replyCount);
+
+            refused = (hostId, call) -> false;
+
+            ticksUntil(() -> client.replies.size() == 3);
+            assertThat(client.replies).containsOnly(ResponseStatus.OK);
+        }
+    }
+
+    @Test
+    void shouldLoadAReceivedSnapshotWhenTheStateHasRoomAgain() {
+        createOnDisk();
+        final int fullId = leaderId(0) % 3 + 1;
+        final NodeStatus leader = hosts.get(leaderId(0)).group(0).status();
+        try (Client client = new Client()) {
+            kill(fullId);
+            for (int sent = 1; sent <= 40; sent++) {
+                client.send(Kind.ADD, 1);
+                run(2);
+            }
+            ticksUntil(() -> leader.firstIndex() > 10);
+            refused = (hostId, call) -> call.equals("restore");
+            startOnDisk(fullId);
+            run(20 * ELECTION_TICKS);
+            assertThat(hosts.get(fullId).group(0).status().impairment().cause()).isEqualTo(Impairment.Cause.FULL_DISK);
+
+            refused = (hostId, call) -> false;
+
+            assertRest();
+            assertThat(purses.values()).allMatch(purse -> purse.coins == 40);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldStartANewReplicaWhenItsFolderHasRoom(final boolean failsInMachine) {
+        refused = (hostId, call) -> failsInMachine && call.equals("open");
+        startOnDisk(1);
+        run(ELECTION_TICKS);
+        disks[0].leaveRoom(failsInMachine ? Long.MAX_VALUE : 0);
+        final CompletableFuture<Void> created = hosts.get(1).create(0, 1);
+        run(10 * ELECTION_TICKS);
+        assertThat(created).isNotDone();
+
+        refused = (hostId, call) -> false;
+        disks[0].leaveRoom(Long.MAX_VALUE);
+
+        ticksUntil(created::isDone);
+        assertThat(created).isCompleted();
+        ticksUntil(() -> leaderId(0) == 1);
+    }
+
+    @Test
+    void shouldMakeUpAFailedSnapshotWithoutNewEntries() {
+        createOnDisk();
+        final NodeStatus status = hosts.get(1).group(0).status();
+        final AtomicInteger attempts = new AtomicInteger();
+        refused = (hostId, call) -> hostId == 1 && call.equals("beginCheckpoint") && attempts.incrementAndGet() > 0;
+        try (Client client = new Client()) {
+            while (status.failedSnapshotIndex() == 0) {
+                client.send(Kind.ADD, 1);
+                run(BEAT_TICKS);
+            }
+            run(3_000);
+            assertThat(attempts.get()).as("attempts in half a minute").isBetween(4, 9);
+
+            refused = (hostId, call) -> false;
+
+            ticksUntil(() -> status.snapshotIndex() >= status.failedSnapshotIndex());
+            assertRest();
+        }
+    }
+
+    private void createOnDisk() {
+        settings = config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 10).set(NodeSetting.LOG_TAIL_ENTRIES, 0);
+        IntStream.of(1, 2, 3).forEach(this::startOnDisk);
+        create(1, 1, 2, 3);
+        assertRest();
+    }
+
+    private void startOnDisk(final int hostId) {
+        machines = groupId -> {
+            if (groupId > 0) {
+                return new JournaledMachine<>(new PurseMachine(), disks[hostId - 1]);
+            }
+            purses.put(hostId, new PurseMachine());
+            final StateMachine machine = new JournaledMachine<>(purses.get(hostId), disks[hostId - 1]);
+            return (StateMachine) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), JournaledMachine.class.getInterfaces(), (proxy, method, arguments) -> {
+                        if (refused.test(hostId, method.getName())) {
+                            final IOException full = new IOException("planted");
+                            throw method.getName().equals("beginCheckpoint") ? full : new NoRoomException("full", full);
+                        }
+                        try {
+                            return method.invoke(machine, arguments);
+                        } catch (final InvocationTargetException e) {
+                            throw e.getCause();
+                        }
+                    });
+        };
+        start(hostId);
     }
 
     /** @param results returns the result for the name of a method, or null for its default */
