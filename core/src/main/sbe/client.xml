@@ -141,7 +141,7 @@
         <field name="window" id="3" type="int32" description="Most commands that may be unanswered at a time"/>
     </sbe:message>
 
-    <sbe:message name="SessionClose" id="6" description="Closes a session; answered by Reply">
+    <sbe:message name="SessionClose" id="6" description="Closes a session; answered by Reply. The id 0 stands for the session that this channel has asked for">
         <field name="correlationId" id="1" type="int64"/>
         <field name="sessionId" id="2" type="int64"/>
     </sbe:message>

@@ -126,6 +126,12 @@ final class ClientChannel implements NodeLine {
         return own;
     }
 
+    /** A close discards the channel's own buffer. */
+    @Override
+    public SendBuffer lastSendBuffer() {
+        return host == null ? sendBuffer() : host.bufferFor(number);
+    }
+
     @Override
     public void reserve(final int frameLength) {
         if (frameLength > KEPT_BYTES) {

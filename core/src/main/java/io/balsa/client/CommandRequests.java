@@ -230,10 +230,10 @@ final class CommandRequests {
         isDiskFull = false;
     }
 
-    /** Closes the session if the client is connected to the leader. */
+    /** Closes the session if the client is connected to the leader. The leader also closes a session whose id is still on its way. */
     void close() {
-        if (isConnected()) {
-            encoder.sessionClose(leader.sendBuffer(), --openCorrelationId, sessionId);
+        if (leader.isUp() && (sessionId != NO_SESSION || isSessionAsked)) {
+            encoder.sessionClose(leader.line.lastSendBuffer(), --openCorrelationId, sessionId);
         }
         sessionId = NO_SESSION;
     }
@@ -247,6 +247,9 @@ final class CommandRequests {
             window = Math.min(sessionOpened.window(), config.maxOutstanding());
             sessionBase = requests.next() - 1;
             isDiskFull = false;
+        } else if (sessionOpened.sessionId() != sessionId) {
+            // A repeated request has opened a second session.
+            encoder.sessionClose(leader.sendBuffer(), 0, sessionOpened.sessionId());
         }
         return true;
     }

@@ -1,6 +1,7 @@
 package io.balsa.client;
 
 import io.balsa.client.request.RequestEncoder;
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ChannelSwitchDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.link.MemberAddress;
@@ -88,6 +89,13 @@ final class HostConnection extends MemberConnection {
     /** Takes one frame of a channel, unless the frame would have to wait. */
     boolean trySend(final long number, final DirectBuffer frame, final int offset, final int length) {
         return waiting.isEmpty() && trySwitch(number) && line.append(frame, offset, length);
+    }
+
+    /** Returns the send buffer for a message of a channel that cannot wait for its turn. */
+    SendBuffer bufferFor(final long number) {
+        sendBuffer().makeRoom(ClientFrame.HEAD_LENGTH + ChannelSwitchDecoder.BLOCK_LENGTH);
+        trySwitch(number);
+        return sendBuffer();
     }
 
     private boolean tryMove(final long number, final SendBuffer frames) {

@@ -55,6 +55,11 @@ interface NodeLine extends FrameSink {
     /** Returns the buffer for messages that are encoded in place. They keep their order with those of {@link #append}. */
     SendBuffer sendBuffer();
 
+    /** Returns the buffer for one short message before {@link #close}. That message may overtake others. */
+    default SendBuffer lastSendBuffer() {
+        return sendBuffer();
+    }
+
     /** Allocates what {@link #append} needs for a frame of this length. */
     void reserve(int frameLength);
 

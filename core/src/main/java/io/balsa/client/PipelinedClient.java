@@ -264,6 +264,11 @@ public final class PipelinedClient implements AutoCloseable {
         return nowNs + untilDueNs(latestNs - nowNs);
     }
 
+    /** Returns whether the client has a session, but no leader that could close it. */
+    boolean isSessionUnreachable() {
+        return commands.sessionId() != 0 && !leader.isUp();
+    }
+
     /** Releases the memory that a burst of requests has taken. */
     void trim() {
         leader.line.trim();

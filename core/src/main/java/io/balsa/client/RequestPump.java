@@ -50,6 +50,8 @@ final class RequestPump implements Runnable, ReplyHandler {
     private final SessionHolders holders = new SessionHolders();
     /** Completes after the next step. Null if no thread waits for that. */
     private volatile @Nullable CompletableFuture<Boolean> nextStep;
+    /** Until this time, a released pump looks for the leader in order to close its session. */
+    private volatile long releaseDeadlineNs;
 
     // With many groups, each object costs a cache miss. These flags let a step skip the objects that its group has
     // never used.
@@ -190,6 +192,7 @@ final class RequestPump implements Runnable, ReplyHandler {
      * must continue for now.
      */
     CompletableFuture<?> release() {
+        releaseDeadlineNs = clock.nanoTime() + config.requestTimeoutNs();
         final CompletableFuture<Boolean> decided =
                 holders.tryRelease() ? awaitStep() : CompletableFuture.completedFuture(true);
         client.wakeup();
@@ -262,7 +265,7 @@ final class RequestPump implements Runnable, ReplyHandler {
             if (!closed) {
                 final CompletableFuture<Boolean> awaited = nextStep == null ? null : takeAwaitedStep();
                 work();
-                if (!holders.isReleased() || !hasNoRequests() || !holders.tryEnd(this::hasNoRequests)) {
+                if (!holders.isReleased() || !mayEnd() || !holders.tryEnd(this::hasNoRequests)) {
                     if (awaited != null) {
                         awaited.complete(true);
                     }
@@ -279,6 +282,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         return false;
     }
 
+    private boolean mayEnd() {
+        return hasNoRequests() && (!client.isSessionUnreachable() || clock.nanoTime() - releaseDeadlineNs >= 0);
+    }
+
     private void work() {
         try {
             if (isShared) {
@@ -293,6 +300,7 @@ final class RequestPump implements Runnable, ReplyHandler {
             }
             List.of(newCommands, newQueries, newLocalQueries).forEach(queue -> failForUnknownGroup(queue, e));
             holders.onGroupUnknown();
+            releaseDeadlineNs = clock.nanoTime();
         } catch (final ConnectionRefusedException e) {
             if (!isStarted) {
                 throw e;

@@ -10,6 +10,7 @@ import io.balsa.codec.sbe.client.HostRequestDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.PingDecoder;
 import io.balsa.codec.sbe.client.RefusalReason;
+import io.balsa.codec.sbe.client.SessionCloseDecoder;
 import io.balsa.codec.sbe.client.StatusRequestDecoder;
 import io.balsa.gateway.RequestDispatcher.Verdict;
 import java.nio.ByteOrder;
@@ -34,6 +35,7 @@ final class ChannelDispatcher {
     private final RequestDispatcher requests;
     private final HostRequests host;
     private final ParkedFrames parked;
+    private final SessionCloses closes;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ClientHelloDecoder hello = new ClientHelloDecoder();
     private final ChannelSwitchDecoder channelSwitch = new ChannelSwitchDecoder();
@@ -55,14 +57,19 @@ final class ChannelDispatcher {
         this.writer = writer;
         this.counters = counters;
         this.refusalLog = refusalLog;
-        requests = new RequestDispatcher(config, writer, counters, refusalLog);
+        closes = new SessionCloses(config.gatewayId());
+        requests = new RequestDispatcher(config, writer, counters, refusalLog, closes);
+    }
+
+    SessionCloses closes() {
+        return closes;
     }
 
     /** Starts a duty cycle. Returns the amount of work. */
     int beginCycle(final long currentNs) {
         nowNs = currentNs;
         requests.beginCycle();
-        return parked.retry(nowNs) + host.beginCycle();
+        return parked.retry(nowNs) + closes.retry() + host.beginCycle();
     }
 
     /** Handles a complete, undamaged frame of at least {@link ClientFrame#MIN_LENGTH} bytes. */
@@ -119,6 +126,12 @@ final class ChannelDispatcher {
     private Verdict onRequest(
             final GatewayChannel channel, final DirectBuffer buffer, final int offset, final int length) {
         channel.usedNs = nowNs;
+        // The close of a session must not be parked, because the channel is about to end.
+        if (header.schemaId() == SessionCloseDecoder.SCHEMA_ID
+                && header.templateId() == SessionCloseDecoder.TEMPLATE_ID
+                && requests.onFrame(channel, buffer, offset, length) == Verdict.TAKEN) {
+            return Verdict.TAKEN;
+        }
         final Verdict verdict = channel.parked != null ? Verdict.LATER : dispatch(channel, buffer, offset, length);
         // Only the ring of this thread is sure to have room again in the next cycle.
         if (verdict == Verdict.LATER

@@ -87,14 +87,14 @@ public final class ClientGateway implements ClientPort {
         this.config = config;
         egressRings.add(egress);
         addresses = new ClientAddresses(config);
-        groups.put(0, new GatewayGroup(new ServedGroup(0, ingress, status, SessionGuard.NONE, nodeId -> true, null)));
+        groups.put(0, new GatewayGroup(new ServedGroup(0, ingress, status, SessionGuard.NONE, nodeId -> true, null), 0));
         memory = new ConnectionBuffers(config.connectionBufferBytes(), config.bufferMemoryBytes());
         connections = new ConnectionTable(config.maxConnections(), memory, counters);
         writer = new ReplyWriter(config, addresses, connections, counters);
-        router = new ReplyRouter(config.gatewayId(), connections, groups, writer);
         localPort = new GatewayLocalPort(config, addresses, wakeUp);
         hostRequests = new HostRequests(config, addresses, connections, writer, localPort::signal);
         dispatcher = new ChannelDispatcher(config, groups, connections, writer, counters, refusalLog, hostRequests);
+        router = new ReplyRouter(config.gatewayId(), connections, groups, writer, dispatcher.closes());
         reader = new RequestReader(
                 config.connectionBufferBytes(), connections, dispatcher, writer, counters, refusalLog);
         acceptor = new ConnectionAcceptor(selector, config.bindAddress(), connections, reader, counters);
@@ -129,14 +129,16 @@ public final class ClientGateway implements ClientPort {
                 "egress",
                 egressRings.get(0).forGroup(group.groupId()).maxResponseBytes());
         removeGroup(group.groupId());
-        groups.put(group.groupId(), new GatewayGroup(group));
+        groups.put(group.groupId(), new GatewayGroup(group, connections.highestId()));
     }
 
     @Override
     public void removeGroup(final int groupId) {
         if (groups.containsKey(groupId)) {
             drainEgress();
-            groups.remove(groupId).channels().forEach(writer::end);
+            final GatewayGroup group = groups.remove(groupId);
+            group.onLeaderChanged(0, false);
+            group.channels().forEach(writer::end);
         }
     }
 

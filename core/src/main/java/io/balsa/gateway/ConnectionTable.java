@@ -72,6 +72,11 @@ final class ConnectionTable {
         return (int) (connectionId & SLOT_MASK);
     }
 
+    /** Returns an id that is at least that of each connection and channel so far, and less than that of each later one. */
+    long highestId() {
+        return (lastNumber << SLOT_BITS) | SLOT_MASK;
+    }
+
     int capacity() {
         return slots.length;
     }

@@ -32,8 +32,11 @@ final class GatewayChannel {
     long leadershipVersion;
     long sessionId = NO_SESSION;
 
-    /** The session that the client has opened on this channel, if a check of its owner would have to ask another loop. */
+    /** The last session that the client has opened on this channel. */
     long openedSessionId = NO_SESSION;
+
+    /** Whether the client has closed its session before it knew the id. */
+    boolean wantsNoSession;
 
     /** Time of the last request. */
     long usedNs;

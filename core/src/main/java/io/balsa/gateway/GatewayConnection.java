@@ -68,6 +68,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     private boolean overLimit;
     private boolean readPaused;
     private boolean writePending;
+    private boolean isWriteBroken;
     private boolean flushQueued;
     /**
      * Whether the client has read any bytes since the previous call of {@link #waitingSinceNs(long)}. Used only while the connection is
@@ -108,6 +109,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         overLimit = isOverLimit;
         readPaused = false;
         writePending = false;
+        isWriteBroken = false;
         readsLastMessages = false;
         login = null;
         channels = new ConnectionChannels(new GatewayChannel(this, GatewayChannel.ROOT, newId));
@@ -231,7 +233,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         // some.
         final boolean isLookingForProgress = state == State.ENDING && writePending;
         final long unsentBytes = isLookingForProgress ? unsentBytes() : 0;
-        final boolean done = send(current);
+        final boolean done = isWriteBroken || send(current);
         readsLastMessages |= isLookingForProgress && unsentBytes() < unsentBytes;
         if (done) {
             releaseSent();
@@ -243,6 +245,14 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         if (done && state == State.ENDING) {
             current.shutdownOutput();
         }
+    }
+
+    /** Discards all present and later messages, after a write has failed. */
+    void stopWriting() {
+        isWriteBroken = true;
+        releaseSent();
+        writePending = false;
+        updateInterest();
     }
 
     /** Returns whether the link has accepted all bytes. */

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class GatewayGroup {
     private final List<GatewayChannel> channels = new ArrayList<>(0);
     private final IngressRing ingress;
+    private final long lastEarlierChannelId;
     /** One channel with a session. It is not in the map, so a group with one client needs no map. */
     private @Nullable GatewayChannel firstAttached;
 
@@ -29,8 +30,11 @@ final class GatewayGroup {
     private int leaderId;
     private boolean isLeader;
     private long leadershipVersion;
+    private long lastOpenedSessionId;
 
-    GatewayGroup(final ServedGroup served) {
+    /** @param lastEarlierChannelId no channel has a higher id so far */
+    GatewayGroup(final ServedGroup served, final long lastEarlierChannelId) {
+        this.lastEarlierChannelId = lastEarlierChannelId;
         this.served = served;
         ingress = served.ingress();
     }
@@ -62,6 +66,17 @@ final class GatewayGroup {
     /** Returns the id of the leader, 0 if unknown. */
     int leaderId() {
         return leaderId;
+    }
+
+    boolean isLeader() {
+        return isLeader;
+    }
+
+    /** Returns whether a session is reported for the first time. A replica that applies its log again also reports sessions that are in use. */
+    boolean noteOpened(final long channelId, final long sessionId) {
+        final boolean isNew = channelId > lastEarlierChannelId && sessionId > lastOpenedSessionId;
+        lastOpenedSessionId = Math.max(lastOpenedSessionId, sessionId);
+        return isNew;
     }
 
     /** Returns whether this node is the leader and has been since the handshake of the channel. */

@@ -18,13 +18,16 @@ final class ReplyRouter implements EgressHandler {
     private final ConnectionTable connections;
     private final Int2ObjectHashMap<GatewayGroup> groups;
     private final ReplyWriter writer;
+    private final SessionCloses closes;
     private int groupId;
 
     ReplyRouter(
             final long gatewayId,
             final ConnectionTable connections,
             final Int2ObjectHashMap<GatewayGroup> groups,
-            final ReplyWriter writer) {
+            final ReplyWriter writer,
+            final SessionCloses closes) {
+        this.closes = closes;
         this.gatewayId = gatewayId;
         this.connections = connections;
         this.groups = groups;
@@ -66,11 +69,17 @@ final class ReplyRouter implements EgressHandler {
             final long correlationId,
             final long sessionId,
             final int window) {
-        final GatewayChannel channel = openerGatewayId == gatewayId ? connections.find(connectionId) : null;
-        if (channel != null) {
-            channel.openedSessionId =
-                    channel.hasGroup() && channel.group().isOnOtherLoop() ? sessionId : GatewayChannel.NO_SESSION;
+        final GatewayGroup group = groups.get(groupId);
+        if (openerGatewayId != gatewayId || group == null) {
+            return;
+        }
+        final boolean isNew = group.noteOpened(connectionId, sessionId);
+        final GatewayChannel channel = connections.find(connectionId);
+        if (channel != null && !channel.wantsNoSession) {
+            channel.openedSessionId = sessionId;
             writer.sessionOpened(channel, correlationId, sessionId, window);
+        } else if (isNew) {
+            closes.onUnclaimed(group, sessionId);
         }
     }
 

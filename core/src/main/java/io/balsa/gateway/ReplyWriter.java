@@ -283,7 +283,12 @@ final class ReplyWriter {
             connection.flush();
         } catch (final IOException e) {
             // The client reset the connection. It sends its unanswered requests again on its next connection.
-            connections.close(connection);
+            if (connection.state() == GatewayConnection.State.OPEN && !connection.isReadPaused()) {
+                // Its last bytes may close its session. The reader closes the connection after them.
+                connection.stopWriting();
+            } else {
+                connections.close(connection);
+            }
         }
     }
 

@@ -21,7 +21,6 @@ import io.balsa.codec.sbe.client.SessionOpenDecoder;
 import io.balsa.codec.sbe.client.StatusRequestDecoder;
 import io.balsa.codec.sbe.client.TakeSnapshotDecoder;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
-import io.balsa.codec.sbe.entry.SessionCloseEntryEncoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryEncoder;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +56,7 @@ final class RequestDispatcher {
     private final ReplyWriter writer;
     private final GatewayCounters counters;
     private final RefusalLog refusalLog;
+    private final SessionCloses closes;
     private int statusRepliesLeft = MAX_STATUS_REPLIES_PER_CYCLE;
 
     /** Reads the header of any message. The header has the same layout in all schemas that clients use. */
@@ -77,14 +77,15 @@ final class RequestDispatcher {
     private final io.balsa.codec.sbe.entry.MessageHeaderEncoder entryHeader =
             new io.balsa.codec.sbe.entry.MessageHeaderEncoder();
     private final SessionOpenEntryEncoder sessionOpenEntry = new SessionOpenEntryEncoder();
-    private final SessionCloseEntryEncoder sessionCloseEntry = new SessionCloseEntryEncoder();
     private final UnsafeBuffer entry = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
 
     RequestDispatcher(
             final GatewayConfig config,
             final ReplyWriter writer,
             final GatewayCounters counters,
-            final RefusalLog refusalLog) {
+            final RefusalLog refusalLog,
+            final SessionCloses closes) {
+        this.closes = closes;
         this.config = config;
         this.writer = writer;
         this.counters = counters;
@@ -231,16 +232,21 @@ final class RequestDispatcher {
     }
 
     private Decision mayUse(final GatewayChannel channel, final long sessionId) {
-        if (channel.sessionId == sessionId || channel.openedSessionId == sessionId) {
+        if (channel.sessionId == sessionId
+                || (channel.openedSessionId == sessionId && channel.group().isOnOtherLoop())) {
             return Decision.YES;
         }
         final Decision decision = askGuard(channel, sessionId);
         if (decision == Decision.NO) {
-            refusalLog.onRefused("the session does not belong to this client: sessionId=" + sessionId + ", user="
-                    + channel.connection().user() + ", nodeId=" + config.nodeId()
-                    + "; the client must open a new session");
+            logForeignSession(channel, sessionId);
         }
         return decision;
+    }
+
+    private void logForeignSession(final GatewayChannel channel, final long sessionId) {
+        refusalLog.onRefused("the session does not belong to this client: sessionId=" + sessionId + ", user="
+                + channel.connection().user() + ", nodeId=" + config.nodeId()
+                + "; the client must open a new session");
     }
 
     private static Decision askGuard(final GatewayChannel channel, final long sessionId) {
@@ -317,25 +323,19 @@ final class RequestDispatcher {
         if (!channel.group().leads(channel)) {
             return notLeader(channel, correlationId);
         }
-        final Decision decision = mayUse(channel, sessionClose.sessionId());
-        if (decision == Decision.LATER) {
-            return Verdict.LATER;
-        }
-        if (decision == Decision.NO) {
+        // The client does not know the id of its session yet. The answer is on its way, or the session opens later.
+        final boolean isUnnamed = sessionClose.sessionId() == GatewayChannel.NO_SESSION;
+        channel.wantsNoSession |= isUnnamed;
+        final long sessionId = isUnnamed ? channel.openedSessionId : sessionClose.sessionId();
+        if (sessionId == GatewayChannel.NO_SESSION) {
             writer.reply(channel, correlationId, ResponseStatus.SESSION_UNKNOWN.code(), NOTHING, 0, 0);
             return Verdict.TAKEN;
         }
-        sessionCloseEntry
-                .wrapAndApplyHeader(entry, 0, entryHeader)
-                .sessionId(sessionClose.sessionId())
-                .gatewayId(config.gatewayId())
-                .connectionId(channel.id())
-                .correlationId(correlationId);
-        return channel.group()
-                        .ingress()
-                        .offerSessionClose(channel.id(), correlationId, entry, 0, sessionCloseEntry.limit())
-                ? Verdict.TAKEN
-                : Verdict.BLOCKED;
+        final Runnable onForbidden = () -> {
+            logForeignSession(channel, sessionId);
+            writer.reply(channel, correlationId, ResponseStatus.SESSION_UNKNOWN.code(), NOTHING, 0, 0);
+        };
+        return closes.offer(channel, correlationId, sessionId, onForbidden) ? Verdict.TAKEN : Verdict.BLOCKED;
     }
 
     private Verdict onStatusRequest(final GatewayChannel channel, final DirectBuffer buffer, final int offset) {

@@ -262,6 +262,51 @@ class GroupClientTest {
     }
 
     @Test
+    void shouldEndTheSessionWhenTheLeaderHasChangedSinceTheLastRequest() {
+        final FakeHosts.Group group = hosts.place(7, 1, 1, 2, 3);
+        hosts.await(commands(7, 1, 10));
+        hosts.place(7, 2, 2, 3);
+        group.decision = SessionGuard.Decision.LATER;
+        hosts.runFor(Duration.ofSeconds(1));
+
+        hosts.client.release(7);
+        hosts.runFor(Duration.ofSeconds(1));
+        assertThat(group.lastSequence).as("before the check of the owner").isOne();
+        group.decision = SessionGuard.Decision.YES;
+        hosts.runFor(Duration.ofSeconds(1));
+
+        assertThat(group.lastSequence).isZero();
+    }
+
+    @Test
+    void shouldReleaseAGroupWhenItFindsNoLeaderInTime() {
+        hosts.place(7, 1, 1, 2, 3);
+        hosts.await(commands(7, 1, 10));
+        final BalsaClient client = hosts.client.group(7);
+        hosts.place(7, 0, 1, 2, 3);
+        hosts.runFor(Duration.ofSeconds(1));
+
+        client.close();
+        hosts.runFor(Duration.ofSeconds(12));
+
+        assertThat(client.isClosed()).isTrue();
+    }
+
+    @Test
+    void shouldEndTheSessionWhenAnotherGroupFillsTheConnection() {
+        final FakeHosts.Group group = hosts.place(1, 1, 1);
+        hosts.place(2, 1, 1);
+        hosts.await(commands(1, 1, 10));
+        hosts.await(commands(2, 1, 10));
+        final CompletableFuture<Void> flood = commands(2, 1000, 4000);
+
+        hosts.client.release(1);
+
+        hosts.await(flood);
+        assertThat(group.lastSequence).isZero();
+    }
+
+    @Test
     void shouldAnswerOpenRequestsBeforeTheSessionEnds() {
         hosts.place(1, 1, 1);
         final CompletableFuture<Void> open = commands(1, 10, 10);

@@ -131,18 +131,16 @@ public final class RequestEncoder {
         return true;
     }
 
-    public boolean sessionClose(final SendBuffer out, final long correlationId, final long sessionId) {
+    /** The buffer grows if it is full. */
+    public void sessionClose(final SendBuffer out, final long correlationId, final long sessionId) {
         final int length = ClientFrame.HEAD_LENGTH + SessionCloseEncoder.BLOCK_LENGTH;
+        out.makeRoom(length);
         final int at = out.claim(length);
-        if (at == SendBuffer.FULL) {
-            return false;
-        }
         sessionClose
                 .wrapAndApplyHeader(out.buffer(), at + WireFrame.HEADER_LENGTH, header)
                 .correlationId(correlationId)
                 .sessionId(sessionId);
         out.commit(length);
-        return true;
     }
 
     public boolean statusRequest(final SendBuffer out, final long correlationId) {
