@@ -251,8 +251,8 @@ public final class BalsaClient implements AutoCloseable {
      */
     @Override
     public void close() {
-        pump.holders().dropHold();
-        wrappers.close(this).end();
+        final boolean isForAll = pump.holders().dropHold();
+        wrappers.close(this).end(isForAll);
     }
 
     /**
@@ -271,20 +271,18 @@ public final class BalsaClient implements AutoCloseable {
      * @hidden only {@code TypedClient} uses it
      */
     public void removeWrapper() {
-        pump.holders().dropHold();
+        final boolean isForAll = pump.holders().dropHold();
         final BalsaClient unused = wrappers.remove();
         if (unused != null) {
-            unused.end();
+            unused.end(isForAll);
         }
     }
 
-    /** See {@link GroupClient#release}. */
-    void closeForAll() {
-        pump.holders().dropAllHolds();
-        end();
-    }
-
-    private void end() {
+    /** @param isForAll whether the session of a group ends although other threads hold it, see {@link GroupClient#release} */
+    void end(final boolean isForAll) {
+        if (isForAll) {
+            pump.holders().dropAllHolds();
+        }
         if (groups == null) {
             pump.close();
             join(thread);

@@ -94,8 +94,9 @@ public final class GroupClient implements AutoCloseable {
      * Returns the client of a group, at once. Later calls return the same object and allocate nothing, until its session ends.
      *
      * <p>Each thread may close the result, for example with a {@code try} block. That ends the session with this group only, and releases its
-     * memory. But the session stays until its requests are answered, and while another thread has got the client and has not closed it. No
-     * call fails because of a close: a later call opens a new session.
+     * memory. But the session stays until its requests are answered, and while another thread has got the client and has not closed it. A close
+     * without any call before it, as in {@code group(id).close()}, does the same as {@link #release}. No call fails because of a close: a later
+     * call opens a new session.
      *
      * <p>If no host has the group, its requests fail with an {@link UnknownGroupException}. The client waits for silent hosts for a
      * quarter of the request timeout. If it has last seen the group on one of them, requests time out with a {@link NoLeaderException}.
@@ -111,13 +112,13 @@ public final class GroupClient implements AutoCloseable {
     }
 
     /**
-     * Ends the session with a group once its requests are answered, and releases its memory. Unlike a close, this does not wait for threads
+     * Ends the session with a group once its requests are answered, and releases its memory. This does not wait for threads
      * that have called {@link #group} without closing the result. No call fails: a later call opens a new session.
      */
     public void release(final int groupId) {
         final BalsaClient client = find(groupId);
         if (client != null) {
-            client.closeForAll();
+            client.end(true);
         }
     }
 

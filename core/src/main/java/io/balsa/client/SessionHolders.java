@@ -1,16 +1,27 @@
 package io.balsa.client;
 
 import java.util.function.BooleanSupplier;
+import org.agrona.collections.LongHashSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the session of a group ends. {@link GroupClient#group} hands the same client to all threads, and each of them may close it.
  *
  * <p>Many callers never close the client, as in {@code group(id).command(...)}. So the thread that took it first can end the session with
- * one close, however often it has taken it. Every other thread must have closed what it has taken.
+ * one close, however often it has taken it. Every other thread must have closed what it has taken. But a thread that takes the client
+ * and closes it without a call, as in {@code group(id).close()}, ends the session for all threads.
  *
  * <p>Threading: any thread.
  */
 final class SessionHolders {
+    private static final long NO_THREAD = 0;
+    /** Limits the memory for threads that take the client and then neither call nor close it. */
+    private static final int MOST_TAKERS = 1024;
+
+    /** A thread that has made no call since it last took the client. The set has further such threads, and is rarely needed. */
+    private long takerId = NO_THREAD;
+
+    private @Nullable LongHashSet otherTakerIds;
     private long firstThreadId;
     private long firstHolds;
     private long otherHolds;
@@ -31,22 +42,44 @@ final class SessionHolders {
         } else {
             otherHolds++;
         }
+        addTaker();
         isReleased = false;
         wasClosed = false;
         return !hasEnded;
+    }
+
+    private void addTaker() {
+        if (takerId != NO_THREAD && takerId != threadId()) {
+            if (otherTakerIds == null || otherTakerIds.size() >= MOST_TAKERS) {
+                otherTakerIds = new LongHashSet();
+            }
+            otherTakerIds.add(takerId);
+        }
+        takerId = threadId();
+    }
+
+    private boolean removeTaker() {
+        final boolean isLast = takerId == threadId();
+        takerId = isLast ? NO_THREAD : takerId;
+        return (otherTakerIds != null && otherTakerIds.remove(threadId())) || isLast;
     }
 
     synchronized boolean isHeld() {
         return firstHolds + otherHolds > 0;
     }
 
-    /** Removes one hold. The calling thread may have got the client from the thread that took it. */
-    synchronized void dropHold() {
+    /**
+     * Removes one hold. The calling thread may have got the client from the thread that took it.
+     *
+     * @return whether the calling thread has taken the client, and has made no call since then
+     */
+    synchronized boolean dropHold() {
         if (otherHolds > 0 && (firstThreadId != threadId() || firstHolds == 0)) {
             otherHolds--;
         } else if (firstHolds > 0) {
             firstHolds--;
         }
+        return removeTaker();
     }
 
     synchronized void dropAllHolds() {
@@ -77,6 +110,7 @@ final class SessionHolders {
 
     /** Keeps the session until {@link #endSubmit}. Returns false if it has ended. */
     synchronized boolean tryBeginSubmit() {
+        removeTaker();
         submitters += hasEnded ? 0 : 1;
         return !hasEnded;
     }

@@ -324,7 +324,12 @@ class GroupClientTest {
         useGroups(1);
         final BalsaClient client = hosts.client.group(0);
 
-        Background.run(() -> hosts.client.group(0).close()).join();
+        hosts.await(Background.supply(() -> {
+                    try (BalsaClient own = hosts.client.group(0)) {
+                        return own.commandAsync(new byte[1]);
+                    }
+                })
+                .join());
         hosts.runFor(Duration.ofSeconds(6));
         assertThat(client.isClosed()).isFalse();
 

@@ -73,6 +73,36 @@ class SharedClientsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReleaseAGroupWhenAThreadTakesItsClientOnlyToCloseIt(final boolean isOfHost) {
+        try (GroupClient groups = GroupClient.open(hosts.clientAddresses())) {
+            final Supplier<BalsaClient> clients = isOfHost ? hosts.host(1).group(1)::client : () -> groups.group(1);
+            inThreads(() -> new TypedClient<>(clients.get(), SessionEcho.CODECS).command("a"));
+            clients.get().command(SessionEcho.COMMAND);
+            assertThat(machine.sessions).hasSize(1);
+
+            clients.get().close();
+
+            Spin.until(machine.sessions::isEmpty);
+        }
+    }
+
+    @Test
+    void shouldFailNoCallWhenOtherThreadsReleaseTheGroup() {
+        try (GroupClient groups = GroupClient.open(hosts.clientAddresses())) {
+            inThreads(() -> {
+                try (BalsaClient client = groups.group(1)) {
+                    assertThat(client.command(SessionEcho.COMMAND)).isNotEmpty();
+                    groups.group(1).close();
+                    assertThat(client.command(SessionEcho.COMMAND)).isNotEmpty();
+                }
+            });
+
+            Spin.until(machine.sessions::isEmpty);
+        }
+    }
+
     @Test
     void shouldFailNoCallWhenAllThreadsCloseOneObject() {
         final RaftGroup group = hosts.host(1).group(1);
