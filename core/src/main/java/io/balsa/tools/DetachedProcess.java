@@ -6,6 +6,7 @@ import io.balsa.disk.OwnerOnly;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -44,9 +45,11 @@ public class DetachedProcess {
     private static final String JAR = "balsa.jar";
     /**
      * Makes the node ignore Ctrl-C and the closing of the terminal. Both should end only the program that started the node. The shell prints
-     * the process id and ends, because a JVM with a running child needs 0.3 seconds to exit.
+     * the process id and ends, because a JVM with a running child needs 0.3 seconds to exit. But first it waits for a line, which says that
+     * the id is stored. Without that line it kills the node, which no later command could find.
      */
-    private static final String DETACHED = "trap '' HUP INT; \"$@\" >&2 & echo $!";
+    private static final String DETACHED =
+            "trap '' HUP INT; \"$@\" >&2 & trap '' PIPE; echo $!; read stored || kill -9 $!";
 
     /** Held while a process is started and its id is written to a file. Without that file, the process could not be stopped later. */
     private static final ReentrantLock STARTING = new ReentrantLock();
@@ -105,10 +108,10 @@ public class DetachedProcess {
             final String classPath = classPath(ownClassPath);
             final Process shell = new ProcessBuilder(command(arguments.of(classPath)))
                     .directory(classPath.equals(JAR) ? folder.toFile() : null)
-                    .redirectInput(new File("/dev/null"))
                     .redirectError(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
                     .start();
-            try (BufferedReader output = shell.inputReader(UTF_8)) {
+            try (BufferedReader output = shell.inputReader(UTF_8);
+                    OutputStream input = shell.getOutputStream()) {
                 // A node that has already ended needs no mark.
                 final Optional<ProcessHandle> process = Optional.ofNullable(output.readLine())
                         .map(Long::valueOf)
@@ -117,8 +120,10 @@ public class DetachedProcess {
                     PropertyFiles.store(
                             processFile(),
                             ProcessMark.of(process.get(), folder.toRealPath()).toProperties());
+                    input.write('\n');
                 }
             }
+            shell.onExit().join();
         } catch (final IOException e) {
             throw new ClusterException("the node cannot be started: node=" + nodeId + ", cause=" + e, e);
         } finally {
