@@ -81,6 +81,11 @@ public final class RightsGuard {
         return machine == null || (progress.appliedIndex() >= neededIndex && hasWholeLog.getAsBoolean());
     }
 
+    /** See {@link StateGuard#needsNoRights}. */
+    public boolean needsNoRights(final DirectBuffer query, final int offset, final int length) {
+        return machine == null || machine.needsNoRights(query, offset, length);
+    }
+
     /** Called with each new commit index. A node that has got its lost entries back must still apply them. */
     void onCommit(final long index) {
         if (machine == null) {

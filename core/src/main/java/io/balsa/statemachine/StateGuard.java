@@ -35,6 +35,11 @@ public interface StateGuard {
     /** Returns why the state rejects ordinary writes of all users, or an empty text. Any thread may call this. */
     String whyNoWrites();
 
+    /** Returns whether every client may send a query, so that outdated rights do no harm. The bytes may be invalid. */
+    default boolean needsNoRights(final DirectBuffer query, final int offset, final int length) {
+        return false;
+    }
+
     /** Returns whether a command may change the rights. The result depends only on the bytes, which may be invalid. */
     boolean changesRights(DirectBuffer command, int offset, int length);
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /** Runs nodes of the key-value store in this process, in a folder with the layout of {@code scripts/cluster}. */
@@ -61,6 +62,13 @@ public final class InProcessNodes implements AutoCloseable {
 
     public RaftNode node(final int nodeId) {
         return nodes.get(nodeId - 1);
+    }
+
+    /** Stops these nodes, and then starts them again. */
+    public void restart(final int... nodeIds) {
+        IntStream.of(nodeIds).forEach(id -> node(id).close());
+        IntStream.of(nodeIds)
+                .forEach(id -> nodes.set(id - 1, RaftNode.launch(node(id).config(), new KvStateMachine())));
     }
 
     /** Starts a node again with wrong peer ports for all members. Clients can then reach the node, but the other nodes cannot. */

@@ -217,8 +217,8 @@ public final class KvAccess {
     }
 
     /**
-     * Checks whether a client may administer the cluster. The client is identified by a token or by its certificate. The client's user
-     * needs the role root.
+     * Checks whether a client may administer the cluster. The client is identified by a token, by the proof of a password, or by its
+     * certificate. The client's user needs the role root.
      */
     public void checkAdministrator(final String certified, final byte[] token, final long nowMs) {
         if (!callers.isEnabled()) {
@@ -226,7 +226,7 @@ public final class KvAccess {
         }
         final String user = token.length == 0 && callers.isUser(certified)
                 ? certified
-                : callers.userOf(certified, callers.stored(token), nowMs);
+                : callers.userOfCredentials(certified, token, nowMs);
         if (user == null) {
             throw new CommandRejectedException(
                     "administration needs a user with the role " + KvRights.ROOT + "; log in, for example with --user");

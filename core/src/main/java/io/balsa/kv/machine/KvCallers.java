@@ -111,6 +111,14 @@ public final class KvCallers {
         return user == null && certified.isEmpty() ? gateways.userOf(stored) : user;
     }
 
+    /** Returns the user of a client's token, or of a {@link KvLogins#proof}; null if it is not valid. */
+    @Nullable
+    String userOfCredentials(final String certified, final byte[] credentials, final long nowMs) {
+        return credentials.length > NAME_OFFSET
+                ? provenUser(false, credentials, false, nowMs)
+                : userOf(certified, stored(credentials), nowMs);
+    }
+
     /** Returns the user of a token that is still stored, or null. */
     private @Nullable String userOf(final byte @Nullable [] token) {
         return token == null ? null : userOf("", stored(token), Long.MIN_VALUE);

@@ -40,6 +40,12 @@ public record KvGuard(KvStateMachine store, GatewayKeys keys, Runnable publish) 
     }
 
     @Override
+    public boolean needsNoRights(final DirectBuffer query, final int offset, final int length) {
+        return length >= KvRequestLayout.HEADER_LENGTH
+                && KvRequestLayout.operation(query, offset) == KvRequestLayout.SALT;
+    }
+
+    @Override
     public int concealsSince() {
         return KvRequestLayout.CONCEALED_SINCE;
     }

@@ -62,17 +62,10 @@ public final class KvLogins {
             final UnaryOperator<byte[]> queries,
             final String name,
             final BiFunction<byte[], Integer, byte[]> key) {
-        final byte[] nameBytes = name.getBytes(UTF_8);
-        final DirectBuffer response = KvResponses.checked(queries.apply(request(KvRequestLayout.SALT, nameBytes)));
         final byte[] salt = new byte[KvPasswordKeys.SALT_LENGTH];
-        response.getBytes(KvResultLayout.HEADER_LENGTH, salt);
-        final int iterations = response.getInt(KvResultLayout.HEADER_LENGTH + salt.length, ByteOrder.BIG_ENDIAN);
+        final int iterations = readSalt(queries, name, salt);
         final byte[] token = newToken();
-        final byte[] proof = ByteBuffer.allocate(TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH + nameBytes.length)
-                .put(token)
-                .put(key.apply(salt, iterations))
-                .put(nameBytes)
-                .array();
+        final byte[] proof = proof(token, key.apply(salt, iterations), name);
         if (KvResultLayout.isThen(KvResponses.checked(commands.apply(request(KvRequestLayout.LOGIN, proof))))) {
             new SecureRandom().nextBytes(salt);
             final byte[] replacement = ByteBuffer.allocate(salt.length + KvPasswordKeys.KEY_LENGTH)
@@ -83,6 +76,30 @@ public final class KvLogins {
             final byte[] unused = commands.apply(asUser(token, request(KvRequestLayout.REPLACE_KEY, replacement)));
         }
         return token;
+    }
+
+    /** Returns the value of a login, without sending it. It serves as the credentials of an administrator while no write can commit. */
+    public static byte[] proof(final UnaryOperator<byte[]> queries, final String name, final String password) {
+        final byte[] salt = new byte[KvPasswordKeys.SALT_LENGTH];
+        final int iterations = readSalt(queries, name, salt);
+        return proof(new byte[TOKEN_LENGTH], KvPasswordKeys.key(password, salt, iterations), name);
+    }
+
+    private static byte[] proof(final byte[] token, final byte[] key, final String name) {
+        final byte[] nameBytes = name.getBytes(UTF_8);
+        return ByteBuffer.allocate(TOKEN_LENGTH + KvPasswordKeys.KEY_LENGTH + nameBytes.length)
+                .put(token)
+                .put(key)
+                .put(nameBytes)
+                .array();
+    }
+
+    /** Fills {@code salt}, and returns the iterations. */
+    private static int readSalt(final UnaryOperator<byte[]> queries, final String name, final byte[] salt) {
+        final DirectBuffer response =
+                KvResponses.checked(queries.apply(request(KvRequestLayout.SALT, name.getBytes(UTF_8))));
+        response.getBytes(KvResultLayout.HEADER_LENGTH, salt);
+        return response.getInt(KvResultLayout.HEADER_LENGTH + salt.length, ByteOrder.BIG_ENDIAN);
     }
 
     /**

@@ -315,7 +315,7 @@ public final class ClientRequests implements IngressHandler {
             return false;
         }
         agenda.mark(Topic.APPLY);
-        if (proof.covers(maxAgeNs)) {
+        if (proof.covers(maxAgeNs, buffer, offset, length)) {
             return apply.takesQueries() && apply.tryAnswer(connectionId, correlationId, buffer, offset, length);
         }
         if (maxAgeNs < 0) {

@@ -5,6 +5,7 @@ import io.balsa.client.ReadMode;
 import io.balsa.consensus.Raft;
 import io.balsa.network.Feature;
 import io.balsa.network.Transport;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -76,12 +77,12 @@ public final class StateProof {
      *
      * @param maxAgeNs maximum age in nanoseconds; negative for a linearizable query that accepts the lease of the leader
      */
-    boolean covers(final long maxAgeNs) {
+    boolean covers(final long maxAgeNs, final DirectBuffer query, final int offset, final int length) {
         if (apply.isAwaitingRestore() || apply.exceptions().isInDoubt()) {
             return false;
         }
         if (maxAgeNs == ReadMode.ANY_AGE) {
-            return apply.rights().areRightsTrusted();
+            return apply.rights().areRightsTrusted() || apply.rights().needsNoRights(query, offset, length);
         }
         // Read the clock again: the process may have been paused since the start of the duty cycle.
         final long nowNs = clock.nanoTime();
