@@ -47,23 +47,33 @@ public final class ClusterChange {
      * Adds a new node as a learner, before that node is started. Start the node with the returned settings, its own data directory, and its
      * address in {@code advertise}. Use the same settings whenever the node restarts. No other node needs new settings or a restart.
      *
-     * <p>With an id, the call is safe to repeat until the node has started. Without one, a change of the leader during the call may add a
-     * second learner. Remove that learner, because no node will run with its id.
+     * <p>With an id, the call is safe to repeat until the node has started. Without one, each call adds another learner; see
+     * {@link #join(ClientConfig, int, long)}.
      *
      * @param nodeId id of the new node; 0 lets the leader choose an unused one
      * @return the settings {@code cluster.id}, {@code node.id}, {@code members} and {@code first.members}
      * @throws ClientException as for {@link #send}
      */
     public static Properties join(final ClientConfig config, final int nodeId) {
+        return join(config, nodeId, new SecureRandom().nextLong());
+    }
+
+    /**
+     * Like {@link #join(ClientConfig, int)}, but the call is safe to repeat until the node has started, also without a node id. Only if the
+     * leader fails while it adds the learner, a second learner may remain. Remove that learner, because no node will run with its id.
+     *
+     * @param requestId a random number that the caller stores before the first call; two nodes must never use the same number
+     */
+    public static Properties join(final ClientConfig config, final int nodeId, final long requestId) {
         if (nodeId < 0) {
             throw new IllegalArgumentException(
                     "not a node id: nodeId=" + nodeId + "; ids begin at 1; pass 0 to let the leader choose an id");
         }
         final ClusterOperation operation = ClusterOperation.JOIN;
         // The leader recognises a repeated join by its negative, random id.
-        final long requestId = new SecureRandom().nextLong() | Long.MIN_VALUE;
+        final Question question = new Question(requestId | Long.MIN_VALUE, operation, nodeId);
         final Properties settings = new Properties();
-        LeaderRequest.send(config, operation.name(), new Question(requestId, operation, nodeId))
+        LeaderRequest.send(config, operation.name(), question)
                 .lines()
                 .map(line -> line.split("=", 2))
                 .forEach(setting -> settings.setProperty(setting[0], setting[1]));

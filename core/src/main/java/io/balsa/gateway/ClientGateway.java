@@ -87,7 +87,8 @@ public final class ClientGateway implements ClientPort {
         this.config = config;
         egressRings.add(egress);
         addresses = new ClientAddresses(config);
-        groups.put(0, new GatewayGroup(new ServedGroup(0, ingress, status, SessionGuard.NONE, nodeId -> true, null), 0));
+        groups.put(
+                0, new GatewayGroup(new ServedGroup(0, ingress, status, SessionGuard.NONE, nodeId -> true, null), 0));
         memory = new ConnectionBuffers(config.connectionBufferBytes(), config.bufferMemoryBytes());
         connections = new ConnectionTable(config.maxConnections(), memory, counters);
         writer = new ReplyWriter(config, addresses, connections, counters);

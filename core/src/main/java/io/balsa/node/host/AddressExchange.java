@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the consensus duty cycle, except for {@link #members} and {@link #nodeIds}. Allocates memory only for changes.
  */
 public final class AddressExchange implements Addresses, AnnouncementHandler {
+    /** Starts the label that names the request of a join. It sorts before a URL, so the label of an etcd member replaces it. */
+    private static final String JOIN_LABEL = AddressBook.LABEL + "#join-";
+
     static final int GUEST_MS = 10_000;
 
     /**
@@ -167,9 +170,19 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     }
 
     @Override
-    public void reserve(final int nodeId) {
-        book.reserve(nodeId);
+    public void reserve(final int nodeId, final long requestId) {
+        final String text = requestId == 0 ? AddressBook.UNKNOWN : JOIN_LABEL + Long.toHexString(requestId);
+        book.merge(new Announcement(nodeId, Announcement.FROM_SETTINGS, text));
         update();
+    }
+
+    @Override
+    public int reservedBy(final long requestId) {
+        return book.announcements().stream()
+                .filter(each -> each.address().equals(JOIN_LABEL + Long.toHexString(requestId)))
+                .mapToInt(Announcement::nodeId)
+                .findAny()
+                .orElse(0);
     }
 
     @Override
@@ -260,7 +273,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
                 .forEach(member -> NodeEvents.addressLearned(config.nodeId(), member));
         known = now;
         labels = book.announcements().stream()
-                .filter(AddressBook::isLabel)
+                .filter(each -> AddressBook.isLabel(each) && !each.address().startsWith(JOIN_LABEL))
                 .collect(Collectors.toMap(
                         Announcement::nodeId, each -> each.address().substring(AddressBook.LABEL.length())));
         nodeIds = now.stream().mapToInt(Member::nodeId).toArray();

@@ -8,6 +8,7 @@ import io.balsa.kv.tools.nodes.ClusterSurvey;
 import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.tools.ClusterException;
 import java.io.PrintStream;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -76,7 +77,7 @@ final class ClusterGrowth {
 
     private boolean tryJoin(final ClusterMembers members, final int nodeId) {
         try {
-            members.join(nodeId);
+            members.join(nodeId, new SecureRandom().nextLong());
             return true;
         } catch (final ClientException e) {
             out.println("restarting the nodes so that they learn the new address: reason=" + e.getMessage());

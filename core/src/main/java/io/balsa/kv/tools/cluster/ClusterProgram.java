@@ -187,22 +187,34 @@ public final class ClusterProgram {
     int status(
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ClusterMembers.ADDRESSES)
                     final @Nullable String addresses,
-            @Option(names = "--json", description = "Print one JSON object instead of the table.")
-                    final boolean isJson) {
+            @Option(names = "--json", description = "Print one JSON object instead of the table.") final boolean isJson,
+            @Option(
+                            names = "--check",
+                            description = "Exit with 1 and name the problems, unless there is a leader and each"
+                                    + " member serves.")
+                    final boolean isCheck) {
         final ClusterSurvey survey = addresses == null
                 ? ClusterSurvey.of(cluster())
                 : members(addresses).surveyRunning();
         if (survey.isOfHosts()) {
             final HostTables tables = new HostTables(members(addresses).surveyHosts());
             (isJson ? List.of(tables.json()) : tables.status(terminalWidth())).forEach(out::println);
+            if (isCheck) {
+                StatusCheck.checkHosts(tables.survey(), null);
+            }
             return CommandLine.ExitCode.OK;
         }
         if (isJson) {
             out.println(StatusTable.of(survey).json(survey.notesOnMissingAddresses()));
-            return CommandLine.ExitCode.OK;
+        } else {
+            StatusTable.of(survey).lines(terminalWidth()).forEach(out::println);
+            survey.notesOnMissingAddresses().forEach(note -> out.println(System.lineSeparator() + note));
         }
-        StatusTable.of(survey).lines(terminalWidth()).forEach(out::println);
-        survey.notesOnMissingAddresses().forEach(note -> out.println(System.lineSeparator() + note));
+        if (isCheck && groupId != null) {
+            StatusCheck.checkHosts(members(addresses).surveyGroup(), groupId);
+        } else if (isCheck) {
+            StatusCheck.checkNodes(survey, addresses == null ? membersOf(cluster()) : members(addresses));
+        }
         return CommandLine.ExitCode.OK;
     }
 

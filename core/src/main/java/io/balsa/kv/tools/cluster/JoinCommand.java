@@ -202,15 +202,14 @@ final class JoinCommand implements Callable<Integer> {
         if (node.isOn(NodeSetting.WITNESS)) {
             members.checkRoomForWitness();
         }
-        settings.putAll(members.join(nodeId));
         try {
+            settings.putAll(members.join(nodeId, JoinedNode.requestId(folder.get())));
             return JoinedNode.create(
                     folder.get(), settings, NodeProfile.ofDefaults().jvmArguments());
         } catch (final IOException e) {
             throw new ClusterException(
                     "the folder cannot be written: dir=" + folder.get() + ", cause=" + e
-                            + "; repeat the command with another --dir and with --node-id "
-                            + settings.getProperty("node.id"),
+                            + "; remove the cause, and repeat the command",
                     e);
         }
     }

@@ -91,6 +91,11 @@ public final class ClusterMembers {
         return HostAdmin.of(clientConfig().build()).survey();
     }
 
+    /** Asks the hosts only for their replicas of the group. */
+    public HostSurvey surveyGroup() {
+        return HostAdmin.of(clientConfig().build()).survey(groupId);
+    }
+
     /**
      * Asks all nodes for their status.
      *
@@ -126,8 +131,15 @@ public final class ClusterMembers {
 
     /** Sets whether an entry must be stored in two zones before it is committed. */
     public void twoZones(final boolean isNeeded) {
-        out.println((isNeeded ? "commits need two zones: " : "commits need only a majority: ")
-                + ClusterChange.twoZones(administrator(), isNeeded));
+        if (isNeeded) {
+            out.println("commits need two zones: " + ClusterChange.twoZones(administrator(), true));
+            return;
+        }
+        final String members = user.withoutLogin(
+                clientConfig().build(),
+                credentials -> ClusterChange.twoZones(
+                        clientConfig().credentials(credentials).build(), false));
+        out.println("commits need only a majority: " + members);
     }
 
     /**
@@ -158,9 +170,10 @@ public final class ClusterMembers {
      * Adds a learner that is not running yet, and returns its settings.
      *
      * @param nodeId id for the new node; 0 to let the cluster choose one
+     * @param requestId see {@link ClusterChange#join(ClientConfig, int, long)}
      */
-    public Properties join(final int nodeId) {
-        final Properties settings = ClusterChange.join(administrator(), nodeId);
+    public Properties join(final int nodeId, final long requestId) {
+        final Properties settings = ClusterChange.join(administrator(), nodeId, requestId);
         out.println("node " + settings.getProperty("node.id") + " is a learner");
         return settings;
     }
@@ -262,7 +275,7 @@ public final class ClusterMembers {
         if (groupId < 0) {
             return ClusterSurvey.of(List.of(addresses.split(",", -1)), clusterId, timeout);
         }
-        final List<String> holders = HostAdmin.of(clientConfig().build()).survey(groupId).hosts().values().stream()
+        final List<String> holders = surveyGroup().hosts().values().stream()
                 .filter(host -> !host.replicas().isEmpty())
                 .map(HostStatus::address)
                 .toList();

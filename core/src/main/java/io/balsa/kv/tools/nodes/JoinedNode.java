@@ -10,6 +10,7 @@ import io.balsa.tools.ServerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  *
  * <pre>
  *   FOLDER/joined.properties    the checked settings of the last start
+ *   FOLDER/joining.properties   the request of a join whose settings are not stored yet
  *   FOLDER/node-4/              see {@link NodeProcess}
  * </pre>
  *
@@ -29,6 +31,8 @@ import java.util.stream.Collectors;
  */
 public final class JoinedNode extends ClusterFolder {
     static final String FILE = "joined.properties";
+    private static final String REQUEST_FILE = "joining.properties";
+    private static final String REQUEST_ID = "request.id";
     private static final String ADVICE = """
         # The cluster command writes this file at each start. It keeps your settings, but not your comments.
         """;
@@ -62,12 +66,25 @@ public final class JoinedNode extends ClusterFolder {
         }
     }
 
+    /** Returns the number by which the cluster recognises a repeated join of this folder. The number is stored before its first use. */
+    public static long requestId(final Path folder) throws IOException {
+        final Path file = folder.resolve(REQUEST_FILE);
+        if (!Files.exists(file)) {
+            final Properties request = new Properties();
+            request.setProperty(REQUEST_ID, Long.toString(new SecureRandom().nextLong()));
+            PropertyFiles.store(file, request);
+        }
+        return Long.parseLong(PropertyFiles.load(file).getProperty(REQUEST_ID));
+    }
+
     /** Writes the files of a new node. {@code settings} must contain every setting except the data directory. */
     public static JoinedNode create(final Path folder, final Properties settings, final List<String> jvmArguments)
             throws IOException {
         final int nodeId = Integer.parseInt(settings.getProperty("node.id"));
         NodeProcess.configure(nodeFolder(folder, nodeId), ADVICE, settings, jvmArguments);
-        return takeOverSettings(folder, nodeId);
+        final JoinedNode node = takeOverSettings(folder, nodeId);
+        Files.deleteIfExists(folder.resolve(REQUEST_FILE));
+        return node;
     }
 
     public int nodeId() {

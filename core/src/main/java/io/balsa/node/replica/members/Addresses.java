@@ -25,8 +25,15 @@ public interface Addresses {
     /** Returns the highest id of any node that this node has heard of. */
     int highestId();
 
-    /** Records the id of a node that was added to the cluster but is not running yet. */
-    void reserve(int nodeId);
+    /**
+     * Records the id of a node that was added to the cluster but is not running yet. All members store the record.
+     *
+     * @param requestId the request that has got this id; 0 for none
+     */
+    void reserve(int nodeId, long requestId);
+
+    /** Returns the id that a request has reserved; 0 if there is none, or if that node has started. */
+    int reservedBy(long requestId);
 
     /** Returns whether this node or a connected node cannot announce addresses, because its protocol version is too old. */
     boolean isTooOld(int nodeId);

@@ -128,22 +128,23 @@ public final class AdminRequests {
      * Asks the cluster to add a learner that is not running yet; see {@link Newcomers}.
      *
      * @param wantedId id for the new node, 0 for any
+     * @param requestId see {@link Newcomers#chooseId}
      * @return a future that completes with the settings for the new node
      */
-    public CompletableFuture<String> join(final int wantedId) {
+    public CompletableFuture<String> join(final int wantedId, final long requestId) {
         final CompletableFuture<String> done = new CompletableFuture<>();
-        ask(new Request(() -> beginJoin(wantedId, done), done::completeExceptionally));
+        ask(new Request(() -> beginJoin(wantedId, requestId, done), done::completeExceptionally));
         return done;
     }
 
-    private void beginJoin(final int wantedId, final CompletableFuture<String> done) {
+    private void beginJoin(final int wantedId, final long requestId, final CompletableFuture<String> done) {
         if (!raft.isLeader()) {
             done.completeExceptionally(ChangeFailures.refused("join", nodeId, Refusal.NOT_LEADER, raft.leaderId()));
             return;
         }
         final int newId;
         try {
-            newId = newcomers().chooseId(wantedId);
+            newId = newcomers().chooseId(wantedId, requestId);
         } catch (final IllegalArgumentException e) {
             done.completeExceptionally(e);
             return;
@@ -151,7 +152,7 @@ public final class AdminRequests {
         final CompletableFuture<Membership> added = new CompletableFuture<>();
         final CompletableFuture<Membership> unused = added.whenComplete((membership, failure) -> {
             if (failure == null) {
-                done.complete(newcomers().onAdded(newId));
+                done.complete(newcomers().onAdded(newId, requestId));
             } else {
                 done.completeExceptionally(failure);
             }

@@ -40,7 +40,7 @@ public final class ChangeRequests implements Part {
     private final AdministratorCheck administrators;
     private final EgressRing egress;
     private final List<Waiting> waiting = new ArrayList<>();
-    /** The latest joins, the newest first. */
+    /** The joins that may be under way, the newest first. {@link Newcomers} recognises the completed ones. */
     private List<Join> joins = List.of();
 
     public ChangeRequests(
@@ -147,7 +147,7 @@ public final class ChangeRequests implements Part {
                 case ADD_VOTER -> change(Operation.ADD_VOTER, targetId);
                 case ADD_WITNESS -> change(Operation.ADD_WITNESS, targetId);
                 case REMOVE -> remove(targetId);
-                case JOIN -> correlationId < 0 ? joinOnce(correlationId, targetId) : adminRequests.join(targetId);
+                case JOIN -> correlationId < 0 ? joinOnce(correlationId, targetId) : adminRequests.join(targetId, 0);
                 case REQUIRE_ZONES -> adminRequests.changeMembership(MembershipChange.twoZones(true));
                 case LIFT_ZONES -> adminRequests.changeMembership(MembershipChange.twoZones(false));
                 case NULL_VAL ->
@@ -161,15 +161,14 @@ public final class ChangeRequests implements Part {
 
     /** A client repeats its request if the connection breaks. A second learner would never run, and so would block upgrades. */
     private CompletableFuture<String> joinOnce(final long requestId, final int targetId) {
-        final List<Join> earlier = joins.stream()
-                .filter(join -> !join.settings().isCompletedExceptionally())
-                .toList();
+        final List<Join> earlier =
+                joins.stream().filter(join -> !join.settings().isDone()).toList();
         for (final Join join : earlier) {
             if (join.requestId() == requestId) {
                 return join.settings();
             }
         }
-        final Join join = new Join(requestId, adminRequests.join(targetId));
+        final Join join = new Join(requestId, adminRequests.join(targetId, requestId));
         joins = Stream.concat(Stream.of(join), earlier.stream())
                 .limit(REMEMBERED_JOINS)
                 .toList();

@@ -35,9 +35,10 @@ final class Newcomers {
      * Returns the id for a new node.
      *
      * @param wantedId the requested id, or 0 to get an id that was never used, as far as this node knows
+     * @param requestId a repeated request gets the same id again; 0 for none
      * @throws IllegalArgumentException if the id is in use, or no node can join this cluster; the message says what to do
      */
-    int chooseId(final int wantedId) {
+    int chooseId(final int wantedId, final long requestId) {
         if (addresses.hasGroups()) {
             throw new IllegalArgumentException(
                     "one group cannot choose the id of a new host, because another group could choose the same;"
@@ -50,7 +51,8 @@ final class Newcomers {
                 IntStream.concat(IntStream.of(config.firstMembers()), IntStream.of(membership.members()))
                         .max()
                         .orElse(0));
-        final int nodeId = wantedId != 0 ? wantedId : highestId + 1;
+        final int knownId = wantedId != 0 ? wantedId : addresses.reservedBy(requestId);
+        final int nodeId = knownId != 0 ? knownId : highestId + 1;
         if (nodeId < 1) {
             throw new IllegalArgumentException(
                     "invalid id for a new node: nodeId=" + nodeId + "; choose an unused id of 1 or higher");
@@ -84,8 +86,8 @@ final class Newcomers {
     }
 
     /** Records that an id is in use. Called after the learner with this id was added. Returns the settings of the new node. */
-    String onAdded(final int nodeId) {
-        addresses.reserve(nodeId);
+    String onAdded(final int nodeId, final long requestId) {
+        addresses.reserve(nodeId, requestId);
         return settingsOf(nodeId);
     }
 

@@ -16,7 +16,10 @@ import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.node.Member;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
+import io.balsa.tools.ClusterException;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -164,6 +167,47 @@ class JoinCommandTest {
                     .hasLineCount(1);
             assertThat(exitCode).isEqualTo(1);
             assertThat(nodes.node(1).status().membership().contains(2)).isFalse();
+        } finally {
+            ClusterFolder.in(folder.resolve("new")).ifPresent(ClusterFolder::close);
+        }
+    }
+
+    /** The first run ends at its first line. It then has a learner, but has not stored the id. */
+    @Thorough
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"same leader", "other leader", "restart", "learner removed"})
+    void shouldLeaveNoLearnerWhenAnInterruptedJoinIsRepeated(final String event, @TempDir final Path folder) {
+        try (InProcessNodes nodes = new InProcessNodes(folder.resolve("old"), 11, 2)) {
+            final ClusterMembers members = new ClusterMembers(nodes.clientAddresses(), 0, new StoreUser(), System.out);
+            members.lead(1);
+            final Member free = InProcessNodes.onFreePorts(1).get(0);
+            final String[] join = {
+                "join",
+                "--seed=" + nodes.clientAddresses(),
+                "--advertise=" + free.address(),
+                "--dir=" + folder.resolve("new")
+            };
+            final PrintStream broken = new PrintStream(OutputStream.nullOutputStream()) {
+                @Override
+                public void println(final String line) {
+                    throw new ClusterException("killed");
+                }
+            };
+            assertThat(ClusterProgram.commandLine(broken).execute(join)).isOne();
+            assertThat(nodes.node(1).status().membership().learners()).containsExactly(3);
+            switch (event) {
+                case "other leader" -> members.lead(2);
+                case "restart" -> nodes.restart(1, 2);
+                case "learner removed" -> members.remove(3);
+                default -> {}
+            }
+            // The learner of another machine, which has not started yet.
+            assertThat(ClusterChange.join(members.clientConfig().build(), 0)).containsEntry("node.id", "4");
+
+            assertThat(ClusterProgram.commandLine(System.out).execute(join)).isZero();
+
+            assertThat(ClusterChange.send(members.clientConfig().build(), ClusterOperation.LEAD, 1))
+                    .isEqualTo("voters=(1 2 3) learners=(4)");
         } finally {
             ClusterFolder.in(folder.resolve("new")).ifPresent(ClusterFolder::close);
         }
