@@ -234,7 +234,7 @@ public final class KvStateMachine implements TimedStateMachine {
         parts.operations.answer(response);
     }
 
-    /** {@inheritDoc} The credentials are the token of a login, see {@link KvLogin#token}. */
+    /** {@inheritDoc} The credentials are the token of a login, see {@link KvLogin#token}, or the proof of a password. */
     @Override
     public void checkAdministrator(final byte[] credentials) {
         checkAdministrator("", credentials);
