@@ -324,12 +324,14 @@ class GroupClientTest {
         useGroups(1);
         final BalsaClient client = hosts.client.group(0);
 
-        hosts.await(Background.supply(() -> {
+        final List<CompletableFuture<byte[]>> calls = new ArrayList<>();
+        Background.run(() -> {
                     try (BalsaClient own = hosts.client.group(0)) {
-                        return own.commandAsync(new byte[1]);
+                        calls.add(own.commandAsync(new byte[1]));
                     }
                 })
-                .join());
+                .join();
+        calls.forEach(hosts::await);
         hosts.runFor(Duration.ofSeconds(6));
         assertThat(client.isClosed()).isFalse();
 
