@@ -26,10 +26,10 @@ final class Room {
                 .forEach(replica -> take(replicas.get(0), replica.hostId(), 1)));
     }
 
-    /** Returns what a host lacks for a group, or the empty text. Half of the group's size comes on top, for loading and for snapshots. */
+    /** Returns what a host lacks for a group, or the empty text. The group must fit twice, because it may have to load a further snapshot. */
     String lack(final List<ReplicaReport> replicas, final int hostId) {
-        final boolean lacksDisk = replicas.get(0).sizeBytes() * 3 / 2 >= of(hostId).diskBytes;
-        final boolean lacksHeap = replicas.get(0).heapBytes() * 3 / 2 >= of(hostId).heapBytes;
+        final boolean lacksDisk = replicas.get(0).sizeBytes() * 2 >= of(hostId).diskBytes;
+        final boolean lacksHeap = replicas.get(0).heapBytes() * 2 >= of(hostId).heapBytes;
         return (!lacksDisk && !lacksHeap) || isWorkingMember(replicas, hostId) ? "" : lacksDisk ? "disk space" : "heap";
     }
 

@@ -65,10 +65,11 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
 
     /** Runs right before the replica stops. To become a voter after the answers, it would have needed later entries. */
     private void check(final HostedGroup group, final Map<Integer, Standing> answers, final boolean hasAskedAll) {
-        final Replica running = group.isRunning() ? group.replica() : null;
+        final Replica running = group.isRunning() && group.published.impairment() == null ? group.replica() : null;
         if (running != null
                 && group.published.get(Figure.APPLIED_INDEX) < running.raft().commitIndex()) {
-            // One of these entries may hand this host the state of a child.
+            // One of these entries may hand this host the state of a child, which saves a transfer. A full disk must
+            // not wait for that.
             throw new IllegalStateException(
                     "the replica is kept until it has applied its entries: groupId=" + group.id);
         }

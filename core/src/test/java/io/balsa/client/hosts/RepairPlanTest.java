@@ -32,7 +32,7 @@ class RepairPlanTest {
     private long spareHeapBytes = Long.MAX_VALUE;
 
     @ParameterizedTest
-    @CsvSource({"360, 9999, 3, disk space", "9999, 510, 2, heap", "150, 9999, 0, disk space"})
+    @CsvSource({"401, 9999, 3, disk space", "9999, 601, 2, heap", "200, 9999, 0, disk space"})
     void shouldRepairOnlyTheGroupsThatFit(
             final long diskBytes, final long heapBytes, final int fitting, final String lack) {
         groups = 5;

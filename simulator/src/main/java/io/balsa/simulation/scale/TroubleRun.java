@@ -152,7 +152,7 @@ public final class TroubleRun {
         final double tightShare = random.below(3) / 2.0;
         for (final TroubledHost host : hosts) {
             // Enough for its own next snapshots, and for a few more groups at most.
-            final long bytes = random.between(4, 10) * Ballast.MAX_BYTES;
+            final long bytes = random.between(4, 12) * Ballast.MAX_BYTES;
             if (random.happens(tightShare) && random.happens(0.5)) {
                 host.leaveDisk(bytes);
             } else if (random.happens(tightShare)) {

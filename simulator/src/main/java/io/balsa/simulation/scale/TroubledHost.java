@@ -45,9 +45,9 @@ final class TroubledHost implements HostFaults {
         heapBytes = usedHeapBytes + bytes;
     }
 
-    /** Returns whether a state would leave half of the heap free, and room for six of the largest snapshots. Placement must not refuse that. */
+    /** Returns whether a state would leave half of the heap free, and room for seven of the largest snapshots. Placement must not refuse that. */
     boolean hasAmpleRoom(final long stateBytes) {
-        return disk.usedBytes() + stateBytes + 6L * Ballast.MAX_BYTES < diskBytes
+        return disk.usedBytes() + stateBytes + 7L * Ballast.MAX_BYTES < diskBytes
                 && 2 * (usedHeapBytes + 2 * Ballast.HEAP_FACTOR * stateBytes) < heapBytes;
     }
 

@@ -193,9 +193,10 @@ final class VoterAdmission {
     private boolean passes(final long refusal) {
         // Uncommitted entries may block this change. If this change turns off the two-zone rule, it waits instead of
         // failing. In that case the leader has already suspended the rule, so the entries will soon be committed.
+        // A move often follows a transfer of the leadership at once, and waits too.
         final boolean isBlocked = refusal == Refusal.MEMBERSHIP_PENDING || refusal == Refusal.NO_OWN_TERM_COMMIT;
         return refusal == Refusal.NOT_CAUGHT_UP
-                || (isBlocked && wanted.liftsZoneRule())
+                || (isBlocked && (wanted.liftsZoneRule() || expectedVoters != null))
                 || (refusal == Refusal.MEMBERSHIP_PENDING && voterIds.length > 0)
                 || (hasBegun && (refusal == Refusal.BACK_PRESSURED || refusal == Refusal.TRANSFERRING));
     }

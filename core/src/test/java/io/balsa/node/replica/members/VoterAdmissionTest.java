@@ -96,6 +96,13 @@ class VoterAdmissionTest {
     }
 
     @Test
+    void shouldLetAMoveWaitForTheFirstCommitOfANewLeader() {
+        admission.expect(new int[] {1});
+
+        assertThat(admission.proceed(change -> Refusal.NO_OWN_TERM_COMMIT)).isZero();
+    }
+
+    @Test
     void shouldPromoteTheLearnerOnlyWhenItHasAppliedTheFirstEntry() {
         raft.propose(3);
         persist();
