@@ -221,11 +221,12 @@
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
     </sbe:message>
 
-    <sbe:message name="Applied" id="37" sinceVersion="10" blockLength="16"
+    <sbe:message name="Applied" id="37" sinceVersion="10" blockLength="24"
                  description="How far a learner has applied its log. The leader repeats the question until the learner may become a voter">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="question" id="2" type="int32" description="1 asks for the receiver's index; 0 is the answer"/>
         <field name="index" id="3" type="int64" description="Last index that the sender's state contains"/>
+        <field name="parts" id="4" type="int64" description="Grows while the sender's host receives any snapshot"/>
     </sbe:message>
 
     <!-- Hosts with many groups. A node with one group ignores HostBeat, Link, Invitation, Dissolved and PlacementCall. -->

@@ -11,6 +11,7 @@ import io.balsa.client.hosts.RestoreCall;
 import io.balsa.client.hosts.RestoreCall.Step;
 import io.balsa.client.hosts.RestoreMark;
 import io.balsa.client.hosts.RestoreMembers;
+import io.balsa.codec.TermStart;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
@@ -131,12 +132,13 @@ final class GroupRestore {
         final int fewestVoters = all.groups().values().stream()
                 .mapToInt(replicas -> replicas.get(0).voters().size())
                 .reduce(backup.head().membership().voters().length, Math::min);
-        final boolean isAbsent = hosts.missingHosts().isEmpty()
+        final List<String> missing = hosts.missingHosts();
+        final boolean isAbsent = missing.isEmpty()
                 || hosts.marks().stream().anyMatch(mark -> mark.isDissolved() && mark.origin() == newest)
-                || (newest == 0 && all.silentHosts().size() < fewestVoters);
+                || (newest == 0 && missing.size() < fewestVoters);
         if (!isAbsent) {
             throw new ClientException("a group with this id may run on silent hosts: groupId=" + hosts.groupId + ", "
-                    + String.join("; ", hosts.missingHosts())
+                    + String.join("; ", missing)
                     + "; start these hosts, or end any such group and lose its writes with --replace");
         }
     }
@@ -263,7 +265,7 @@ final class GroupRestore {
         for (final ReplicaReport replica : old) {
             if (replica.commitIndex() > 0
                     && replica.logOrigin() != 0
-                    && !Origin.fit(newest.number(), replica.logOrigin())
+                    && !TermStart.fit(newest.number(), replica.logOrigin())
                     && !newest.replaces(hosts.originOf(replica.logOrigin()))
                     && !Origin.replaces(target.origin, replica.logOrigin())) {
                 throw new ClientException("two groups have this id: groupId=" + hosts.groupId + ", one is on host "

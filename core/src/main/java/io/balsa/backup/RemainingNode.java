@@ -1,5 +1,6 @@
 package io.balsa.backup;
 
+import io.balsa.codec.TermStart;
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
@@ -110,7 +111,7 @@ public record RemainingNode(
                 nodes.stream().filter(node -> node.origin() != 0).toList();
         for (final RemainingNode one : known) {
             for (final RemainingNode other : known) {
-                if (!Origin.fit(one.origin(), other.origin())) {
+                if (!TermStart.fit(one.origin(), other.origin())) {
                     throw new IllegalArgumentException("the cluster was started twice with empty directories, so"
                             + " there are different logs: " + one.directory() + " has origin "
                             + Origin.text(one.origin()) + ", " + other.directory() + " has "

@@ -22,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
@@ -93,14 +92,7 @@ final class RestoreCalls implements AutoCloseable {
 
     /** Describes each host that did not answer, including those that no survey asks any longer. */
     List<String> missingHosts() {
-        return Stream.concat(
-                        hosts.silentHosts().stream(),
-                        marks.values().stream()
-                                .flatMap(mark -> mark.distantIds().stream())
-                                .filter(id -> !answers(id))
-                                .distinct()
-                                .map(id -> "host " + id + " is not connected"))
-                .toList();
+        return calls.missingHosts(hosts);
     }
 
     Collection<RestoreMark> marks() {

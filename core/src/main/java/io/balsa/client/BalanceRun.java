@@ -87,7 +87,7 @@ final class BalanceRun {
             final List<List<BalanceStep>> groups = plan.steps();
             final int work = groups.stream().mapToInt(List::size).sum()
                     + PROBLEM_STEPS * plan.problems().size();
-            if (work == 0 && (!spreads || failures.avoided().isEmpty())) {
+            if (work == 0 && (!spreads || failures.reasons().isEmpty())) {
                 leaving.forEach(id -> warnOfRemains(id, survey.hosts().get(id)));
                 progress.accept("done: " + moved());
                 return;
@@ -95,8 +95,8 @@ final class BalanceRun {
             // Steps that succeed are no proof of progress, because something else may undo them. New groups and hosts
             // bring new work.
             final int parts = survey.groups().size() + survey.hosts().size();
-            if (work < leastWork.getOrDefault(failures.avoided().keySet(), Integer.MAX_VALUE) || parts > mostParts) {
-                leastWork.put(failures.avoided().keySet(), work);
+            if (work < leastWork.getOrDefault(failures.reasons().keySet(), Integer.MAX_VALUE) || parts > mostParts) {
+                leastWork.put(failures.reasons().keySet(), work);
                 mostParts = Math.max(parts, mostParts);
                 fruitlessRounds = 0;
                 progressNs = System.nanoTime();

@@ -2,6 +2,7 @@ package io.balsa.client;
 
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostCall.Operation;
+import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.Standing;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -166,10 +167,7 @@ public final class HostAdmin {
                 survey.groups()
                         .values()
                         .forEach(replicas -> chosen.addAll(replicas.get(0).voters()));
-                if (!survey.silentHosts().isEmpty()) {
-                    IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count))
-                            .forEach(id -> checkNotHidden(calls, survey, id));
-                }
+                checkNotHidden(calls, survey, IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count)));
             }
             chosen.forEach(hostId -> HostCalls.addressOf(survey, hostId));
             final List<HostCall> dissolutions = hostIds.length == 0 ? dissolutions(survey) : List.of();
@@ -193,34 +191,32 @@ public final class HostAdmin {
         }
     }
 
-    /** Fails unless the hosts that answer show where a group is, or that it was removed. It may have moved to the silent ones. */
-    private static void checkNotHidden(final HostCalls calls, final HostSurvey survey, final int groupId) {
-        final List<ReplicaReport> replicas = survey.groups().getOrDefault(groupId, List.of());
-        final boolean isFound = !replicas.isEmpty()
+    /** Fails unless the hosts that answer show where each group is, or that it was removed. It may have moved to the others. */
+    private static void checkNotHidden(final HostCalls calls, final HostSurvey survey, final IntStream groupIds) {
+        final int[] unseenIds =
+                groupIds.filter(id -> !isFound(survey.groups().get(id))).toArray();
+        final List<String> missing = unseenIds.length == 0 ? List.of() : calls.missingHosts(survey);
+        for (int i = 0; i < unseenIds.length && !missing.isEmpty(); i++) {
+            final HostCall call = Standing.call(unseenIds[i]);
+            if (survey.hosts().keySet().stream()
+                    .map(hostId -> calls.askIfKnown(survey, hostId, call))
+                    .noneMatch(answer ->
+                            answer.length > 0 && Standing.decode(answer).kind() == Standing.Kind.DISSOLVED)) {
+                throw new ClientException(
+                        "the group may be on hosts that do not answer, so nothing was removed: groupId=" + unseenIds[i]
+                                + ", " + String.join("; ", missing)
+                                + "; start them, or name the hosts whose replicas to remove");
+            }
+        }
+    }
+
+    private static boolean isFound(final @Nullable List<ReplicaReport> replicas) {
+        return replicas != null
                 && (replicas.get(0).isLeader()
                         || replicas.stream()
                                 .map(ReplicaReport::hostId)
                                 .toList()
                                 .containsAll(replicas.get(0).voters()));
-        if (!isFound
-                && survey.hosts().keySet().stream().noneMatch(hostId -> hasDissolved(calls, survey, hostId, groupId))) {
-            throw new ClientException("the group may be on hosts that do not answer, so nothing was removed: groupId="
-                    + groupId + ", silent hosts=" + survey.silentHosts()
-                    + "; start them, or name the hosts whose replicas to remove");
-        }
-    }
-
-    private static boolean hasDissolved(
-            final HostCalls calls, final HostSurvey survey, final int hostId, final int groupId) {
-        try {
-            return Standing.decode(calls.change(survey, hostId, Standing.call(groupId)))
-                            .kind()
-                    == Standing.Kind.DISSOLVED;
-        } catch (final RequestRejectedException e) {
-            throw e;
-        } catch (final ClientException olderRelease) {
-            return false;
-        }
     }
 
     /** Also a host without a replica gets these calls, because a split or a move may be about to create one. */
@@ -234,13 +230,9 @@ public final class HostAdmin {
     }
 
     private static long originOf(final List<ReplicaReport> replicas) {
-        if (replicas.stream()
-                        .filter(replica -> replica.commitIndex() > 0)
-                        .mapToLong(ReplicaReport::logOrigin)
-                        .filter(origin -> origin != 0)
-                        .distinct()
-                        .count()
-                > 1) {
+        final List<ReplicaReport> used =
+                replicas.stream().filter(replica -> replica.commitIndex() > 0).toList();
+        if (used.stream().anyMatch(one -> used.stream().anyMatch(other -> Leftovers.differ(one, other)))) {
             throw new ClientException("two groups have this id: groupId="
                     + replicas.get(0).groupId() + "; name the hosts of the one to remove");
         }

@@ -5,6 +5,7 @@ import io.balsa.client.hosts.HostDesk.Answer;
 import io.balsa.client.hosts.HostPage;
 import io.balsa.codec.ClientFrame;
 import io.balsa.link.MemberAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -83,6 +85,34 @@ public final class HostCalls implements AutoCloseable {
         }
         silent.keySet().removeIf(address -> goneIds.contains(expectedIds.getOrDefault(address, 0)));
         return new HostSurvey(reports.values(), List.copyOf(silent.values()));
+    }
+
+    /** Describes each host that a survey lacks. A host that shares no group drops out of the surveys soon after it stops, so this asks the others. */
+    public List<String> missingHosts(final HostSurvey survey) {
+        final Set<Integer> ids = new TreeSet<>();
+        for (final int hostId : survey.hosts().keySet()) {
+            final ByteBuffer known =
+                    ByteBuffer.wrap(askIfKnown(survey, hostId, HostCall.of(HostCall.Operation.HOSTS, 0, 0, List.of())));
+            while (known.hasRemaining()) {
+                ids.add(known.getInt());
+            }
+        }
+        ids.removeAll(survey.hosts().keySet());
+        return ids.size() > survey.silentHosts().size()
+                ? ids.stream().map(id -> "host " + id + " does not answer").toList()
+                : survey.silentHosts();
+    }
+
+    /** Like {@link #change}, but returns no bytes if the host runs an older release, or has stopped. */
+    byte[] askIfKnown(final HostSurvey survey, final int hostId, final HostCall call) {
+        try {
+            return change(survey, hostId, call);
+        } catch (final RequestRejectedException e) {
+            throw e;
+        } catch (final ClientException e) {
+            checkInterrupt();
+            return new byte[0];
+        }
     }
 
     private HostStatus list(final StatusProbe probe, final String address, final int firstId, final int lastId) {

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.hosts.Leftovers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -91,7 +92,7 @@ public final class HostSurvey {
             if (!replica.problem().isEmpty() && ignoredHostIds.contains(replica.hostId())) {
                 continue;
             }
-            if (replica.logOrigin() != first.logOrigin() && replica.logOrigin() != 0 && first.logOrigin() != 0) {
+            if (Leftovers.differ(replica, first)) {
                 problems.add("host " + replica.hostId() + " has another group with this id");
             } else if (!replica.problem().isEmpty()) {
                 problems.add("host " + replica.hostId() + ": " + replica.problem());

@@ -84,4 +84,14 @@ public final class TermStart {
                         .origin()
                 : NO_ORIGIN;
     }
+
+    /** Returns the origin that the first leader writes in place of a pending one. Its lower half is the same, but even. */
+    public static long following(final long pendingNumber, final long random) {
+        return random << Integer.SIZE | Integer.toUnsignedLong((int) pendingNumber ^ 1);
+    }
+
+    /** Returns whether two origins are equal, or one is {@link #following} the other. */
+    public static boolean fit(final long one, final long other) {
+        return one == other || (int) (one ^ other) == 1;
+    }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.balsa.client.ClientConfig;
+import io.balsa.client.HostAdmin;
 import io.balsa.client.RawHostCalls;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.consensus.membership.MembershipChange;
@@ -125,6 +127,23 @@ class DeletionGuardTest extends AdministeredHosts {
         hosts.stop(1);
 
         assertThat(admin().remove(GROUP, 1)).isZero();
+    }
+
+    @Test
+    @Thorough
+    void shouldRefuseARemovalWhenTheHolderHasDroppedOutOfTheSurveys() {
+        start(1, settings -> settings.adminUsers("*"));
+        admin().create(0, 1, 1);
+        hosts.start(2);
+        Spin.until(() -> admin().survey().hosts().containsKey(2));
+        admin().create(GROUP, 1, 2);
+        hosts.stop(2);
+        final HostAdmin admin =
+                HostAdmin.of(ClientConfig.of(hosts.host(1).config().self().clientAddress()));
+        Spin.until(() -> admin.survey().silentHosts().isEmpty());
+
+        assertThatThrownBy(() -> admin.remove(GROUP, 1))
+                .hasMessageContainingAll("nothing was removed", "host 2 does not answer");
     }
 
     private void begin(final int hostCount, final int... voterIds) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.JournaledMachine;
 import io.balsa.client.ClientConfig;
+import io.balsa.client.HostAdmin;
 import io.balsa.consensus.Raft;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.Folders;
@@ -188,6 +189,26 @@ class HostToolsTest {
                     .forEach(id -> Spin.until(() -> !events.linesWith("group " + id + ": two replicas ignore")
                             .isEmpty()));
             IntStream.range(0, GROUPS).forEach(id -> check(hosts, id));
+        }
+    }
+
+    @Test
+    void shouldDrainARestoredHostThatStartsAfterItWasReplaced() throws IOException {
+        backUpTwice();
+        backup(0, "restore ROOT/monday --cluster-id 46 --nodes 4 --to ROOT/unused");
+        backup(0, "restore ROOT/monday --cluster-id 46 --nodes 4 --to ROOT/new");
+        try (TestHosts hosts = start("new", 4, config -> config.clusterId(46).adminUsers("*"))) {
+            final HostAdmin admin = HostAdmin.of(ClientConfig.of(hosts.clientAddresses()));
+            IntStream.range(0, GROUPS).forEach(hosts::leader);
+            hosts.stop(3);
+            admin.drain(3, line -> {});
+            final RaftHost late = hosts.start(
+                    hosts.config(3).dataDirectory(root.resolve("unused/host-3")).build());
+            assertThat(late.groups()).isNotEmpty();
+
+            admin.drain(3, line -> {});
+
+            assertThat(late.groups()).isEmpty();
         }
     }
 

@@ -18,6 +18,7 @@ import io.balsa.log.state.ReplicaState;
 import io.balsa.node.replica.members.MembershipRequests;
 import io.balsa.node.replica.members.PeerFacts;
 import io.balsa.node.replica.members.WitnessRule;
+import io.balsa.node.replica.peers.CatchUp;
 import io.balsa.node.replica.peers.DirectPeers;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.PeerIndexes;
@@ -62,7 +63,7 @@ class MembershipRequestsTest {
                 config,
                 leader,
                 doingNothing(LogStore.class),
-                new PeerFacts(connected, nodeId -> false, nodeId -> Long.MAX_VALUE),
+                new PeerFacts(connected, nodeId -> false, nodeId -> CatchUp.UNKNOWN, () -> 0),
                 rule);
     }
 

@@ -57,7 +57,7 @@ class RestoreEvidenceTest extends SplittingHosts {
         hosts.start(1);
         Spin.until(() -> admin().survey().silentHosts().isEmpty());
 
-        assertThatThrownBy(() -> backups().restore(file, 0, 1)).hasMessageContaining("host 2 is not connected");
+        assertThatThrownBy(() -> backups().restore(file, 0, 1)).hasMessageContaining("host 2 does not answer");
     }
 
     @Test

@@ -37,6 +37,9 @@ import org.agrona.collections.Int2IntCounterMap;
 public final class BalancePlan {
     private static final int NAMED_HOSTS = 3;
 
+    /** A shared zone weighs more than all cut links of a group together. */
+    private static final int ZONE_WEIGHT = 64;
+
     private final HostSurvey survey;
     private final Set<Integer> leaving;
     /** The hosts that can take replicas. */
@@ -189,6 +192,9 @@ public final class BalancePlan {
             return ", because " + String.join(" and ", lacks) + ": sizeBytes=" + group.now.sizeBytes()
                     + "; make room, or add a host";
         }
+        if (survey.hosts().keySet().stream().anyMatch(id -> faults.hasFailed(group.now.groupId(), id))) {
+            return ", because its moves have failed; see the logs of their targets";
+        }
         final boolean hasOthers =
                 survey.hosts().keySet().stream().anyMatch(id -> !leaving.contains(id) && !group.voters.contains(id));
         return "; add a host" + (hasOthers ? ", mend or make room on another one, or readmit a drained one" : "");
@@ -197,6 +203,7 @@ public final class BalancePlan {
     /** A host cannot take a group while it keeps a replica of it that the plan cannot delete, or that it has just given up. */
     private boolean canTake(final Placement group, final int hostId) {
         return !group.voters.contains(hostId)
+                && !faults.avoids(group.now.groupId(), hostId)
                 && !group.has(
                         hostId,
                         replica -> Faults.hangs(replica)
@@ -252,13 +259,13 @@ public final class BalancePlan {
         return best.isPresent();
     }
 
-    /** Returns how many voters that stay, other than {@code exceptId}, are in the zone of a host, or cut off from it. */
+    /** Returns how many voters that stay, other than {@code exceptId}, are in the zone of a host or cut off from it, by weight. */
     private int neighbours(final Placement group, final int exceptId, final int hostId) {
         final int zone = zones.get(hostId);
         int count = 0;
         for (final int id : group.voters) {
             if (id != exceptId && !leaving.contains(id)) {
-                count += (zone != 0 && zones.get(id) == zone ? 1 : 0) + (faults.isCut(id, hostId) ? 1 : 0);
+                count += (zone != 0 && zones.get(id) == zone ? ZONE_WEIGHT : 0) + (faults.isCut(id, hostId) ? 1 : 0);
             }
         }
         return count;
@@ -335,7 +342,7 @@ public final class BalancePlan {
                 steps.add(BalanceStep.discard(group.now, toId, group.now.appliedIndex()));
             }
             if (!isOn(toId, group.replicas) || group.hasStopped(toId)) {
-                steps.add(new BalanceStep(toId, HostCall.join(group.now)));
+                steps.add(new BalanceStep(toId, HostCall.joinIfRoom(group.now)));
             }
             steps.add(BalanceStep.replace(groupId, leaderId, voters, fromId, toId));
             voters.remove(fromId);
@@ -352,12 +359,20 @@ public final class BalancePlan {
         return steps;
     }
 
-    /** A stopped learner goes only if a move has left it, or needs its place. An operator's learner may run again after a restart. */
+    /** A stopped learner goes only if a move has left it or needs its place, or if it never had a state. An operator's learner may run again after a restart. */
     private boolean isSpareLearner(final Placement group, final int hostId) {
         final boolean isTarget = group.voters.contains(hostId);
         return leaving.contains(hostId)
                 || (survey.hosts().containsKey(hostId) && !isOn(hostId, group.replicas) && !isTarget)
-                || (group.hasStopped(hostId) && (isTarget || faults.hasFailed(group.now.groupId(), hostId)));
+                || (group.hasStopped(hostId)
+                        && (isTarget
+                                || faults.hasFailed(group.now.groupId(), hostId)
+                                || group.has(hostId, BalancePlan::hasNeverLoaded)));
+    }
+
+    /** A replica that could not start reports no commit index either. */
+    private static boolean hasNeverLoaded(final ReplicaReport replica) {
+        return replica.appliedIndex() == 0 && replica.commitIndex() > 0;
     }
 
     /** A group as its leader reports it, and its planned voters and leader. */

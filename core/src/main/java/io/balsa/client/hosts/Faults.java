@@ -23,7 +23,7 @@ public final class Faults {
 
     private final LongHashSet cuts = new LongHashSet();
     private final Set<Integer> avoidedIds;
-    private final Set<Targets.Move> failedMoves;
+    private final Map<Targets.Move, Boolean> failedMoves;
     private final long lastingMs;
 
     /**
@@ -36,9 +36,9 @@ public final class Faults {
             final Set<Integer> missedIds,
             final long lastingMs) {
         this.lastingMs = lastingMs;
-        failedMoves = failures.moves();
+        failedMoves = failures.failedMoves();
         avoidedIds = new HashSet<>(missedIds);
-        avoidedIds.addAll(failures.avoided().keySet());
+        avoidedIds.addAll(failures.avoidedIds());
         survey.hosts().forEach((id, host) -> {
             final PlacementReport report = host.placement();
             final Map<Integer, Long> missedMs = report == null ? null : report.missedMs();
@@ -58,12 +58,16 @@ public final class Faults {
         return !cuts.isEmpty() && cuts.contains(link(hostId, otherId));
     }
 
+    boolean avoids(final int groupId, final int hostId) {
+        return (!failedMoves.isEmpty() && failedMoves.getOrDefault(new Targets.Move(groupId, hostId), false));
+    }
+
     boolean avoids(final int hostId) {
         return avoidedIds.contains(hostId);
     }
 
     boolean hasFailed(final int groupId, final int hostId) {
-        return failedMoves.contains(new Targets.Move(groupId, hostId));
+        return failedMoves.containsKey(new Targets.Move(groupId, hostId));
     }
 
     /** If the leader is impaired too, the cause is probably in the group, and would follow it to another host. */

@@ -52,7 +52,9 @@ public record HostCall(
         /** Exchanges {@link PlacementMarks}, which take the place of {@code origins}. From a host, it is also a claim for {@code index} ms. */
         MARK,
         /** Reports the {@link Standing} of the host in one group. */
-        STANDING
+        STANDING,
+        /** Reports the ids of all hosts with an address, except drained ones, in 4 bytes each. */
+        HOSTS
     }
 
     public HostCall(
@@ -79,6 +81,20 @@ public record HostCall(
     /** Returns the call that joins the group of a replica. */
     public static HostCall join(final ReplicaReport other) {
         return of(Operation.JOIN, other.groupId(), 1, other.firstMembers()).with(List.of(other.logOrigin()));
+    }
+
+    /** Like {@link #join}, but the host refuses unless the group fits. The index carries its size, and {@code fromId} its heap in KiB. */
+    static HostCall joinIfRoom(final ReplicaReport other) {
+        final int heapKib = (int) Math.min(Integer.MAX_VALUE, other.heapBytes() >> 10);
+        return new HostCall(
+                Operation.JOIN,
+                other.groupId(),
+                1,
+                heapKib,
+                0,
+                other.sizeBytes(),
+                other.firstMembers(),
+                List.of(other.logOrigin()));
     }
 
     public HostCall with(final List<Long> newOrigins) {

@@ -2,6 +2,7 @@ package io.balsa.client.hosts;
 
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
+import io.balsa.codec.TermStart;
 import java.util.List;
 
 /**
@@ -22,10 +23,12 @@ public final class Leftovers {
     }
 
     static boolean isOfOtherLog(final ReplicaReport replica, final ReplicaReport leader) {
-        return leader.isLeader()
-                && leader.logOrigin() != 0
-                && replica.logOrigin() != 0
-                && replica.logOrigin() != leader.logOrigin();
+        return leader.isLeader() && differ(replica, leader);
+    }
+
+    /** Returns whether two replicas are known to have different logs. A restored one that has met no leader has only a pending origin. */
+    public static boolean differ(final ReplicaReport one, final ReplicaReport other) {
+        return one.logOrigin() != 0 && other.logOrigin() != 0 && !TermStart.fit(one.logOrigin(), other.logOrigin());
     }
 
     private static boolean areAllWaiting(final List<ReplicaReport> replicas) {

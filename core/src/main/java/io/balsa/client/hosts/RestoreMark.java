@@ -1,7 +1,6 @@
 package io.balsa.client.hosts;
 
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param originTerm term of that origin. Older releases send neither this field nor the later ones
  * @param isDissolved whether the tombstone says that the group was removed from all hosts
  * @param members as they will be after a running change; no voters if the host knows none, and null from an older release
- * @param distantIds hosts that this host has once heard of, but no longer names to its clients
  */
 public record RestoreMark(
         long origin,
@@ -25,13 +23,11 @@ public record RestoreMark(
         int pieceBytes,
         long originTerm,
         boolean isDissolved,
-        @Nullable RestoreMembers members,
-        List<Integer> distantIds) {
+        @Nullable RestoreMembers members) {
 
     public byte[] encode() {
         final byte[] tail = Objects.requireNonNull(members).encode();
-        final ByteBuffer out = ByteBuffer.allocate(
-                        4 * Long.BYTES + 3 + (1 + distantIds.size()) * Integer.BYTES + tail.length)
+        return ByteBuffer.allocate(4 * Long.BYTES + 2 + Integer.BYTES + tail.length)
                 .putLong(origin)
                 .putLong(lastIndex)
                 .putLong(lastTerm)
@@ -39,9 +35,8 @@ public record RestoreMark(
                 .putInt(pieceBytes)
                 .putLong(originTerm)
                 .put((byte) (isDissolved ? 1 : 0))
-                .put(tail);
-        HostPage.putIds(out, distantIds);
-        return out.array();
+                .put(tail)
+                .array();
     }
 
     public static RestoreMark decode(final byte[] bytes) {
@@ -54,7 +49,6 @@ public record RestoreMark(
                 in.getInt(),
                 in.hasRemaining() ? in.getLong() : 0,
                 in.hasRemaining() && in.get() != 0,
-                in.hasRemaining() ? RestoreMembers.decode(in) : null,
-                in.hasRemaining() ? HostPage.getIds(in) : List.of());
+                in.hasRemaining() ? RestoreMembers.decode(in) : null);
     }
 }

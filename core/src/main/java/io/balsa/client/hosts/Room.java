@@ -20,9 +20,11 @@ final class Room {
             of(id).diskBytes = host.spareDiskBytes();
             of(id).heapBytes = host.spareHeapBytes();
         });
-        // These members are about to get their state.
+        // A host has already counted the groups that are moving to it, but not the voters that it has lost and gets
+        // back.
         survey.groups().values().forEach(replicas -> replicas.stream()
-                .filter(replica -> replica.appliedIndex() == 0 && isWorkingMember(replicas, replica.hostId()))
+                .filter(replica ->
+                        replica.appliedIndex() == 0 && replicas.get(0).voters().contains(replica.hostId()))
                 .forEach(replica -> take(replicas.get(0), replica.hostId(), 1)));
     }
 

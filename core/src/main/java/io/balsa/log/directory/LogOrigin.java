@@ -199,7 +199,7 @@ public final class LogOrigin {
             return 0;
         }
         final long number =
-                pending.isKnown() && !origin.isKnown() ? Origin.following(pending.number(), chosen) : chosen;
+                pending.isKnown() && !origin.isKnown() ? TermStart.following(pending.number(), chosen) : chosen;
         TermStart.encode(number, payload, 0);
         if (!origin.isKnown()) {
             change(new Origin(number, index, term), false);

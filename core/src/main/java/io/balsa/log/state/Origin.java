@@ -52,16 +52,6 @@ public record Origin(long number, long index, long term) {
         return index % PENDING_INDEX;
     }
 
-    /** Returns the number that the first leader writes in place of a pending one. Its lower half is the same, but even. */
-    public static long following(final long pendingNumber, final long random) {
-        return random << Integer.SIZE | Integer.toUnsignedLong((int) pendingNumber ^ 1);
-    }
-
-    /** Returns whether two numbers are equal, or one is {@link #following} the other. */
-    public static boolean fit(final long one, final long other) {
-        return one == other || (int) (one ^ other) == 1;
-    }
-
     /**
      * Returns the number for a log that is restored in place of another. Its upper half counts on from the old number, so that a replica
      * of the old log can tell that it was replaced. Its lower half identifies the backup.

@@ -4,6 +4,7 @@ import io.balsa.client.Impairment;
 import io.balsa.client.hosts.HostDesk.Presence;
 import io.balsa.client.hosts.Standing;
 import io.balsa.client.hosts.Standing.Kind;
+import io.balsa.codec.TermStart;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.ReplicaLog;
@@ -88,7 +89,7 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
         final long lastTerm = StoppedReplica.termAt(log, log.lastIndex());
         final List<Standing> witnesses = answers.values().stream()
                 .filter(other ->
-                        other.kind() == Kind.SERVING && (log.lastIndex() == 0 || other.origin() == originOf(group)))
+                        other.kind() == Kind.SERVING && (log.lastIndex() == 0 || hasOrigin(group, other.origin())))
                 .filter(other ->
                         !other.voters().contains(nodeId) && !other.learners().contains(nodeId))
                 // Entries of an older term after the applied index can never be committed.
@@ -118,8 +119,16 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
 
     /** Returns whether the dissolution of a log concerns a replica: it has that origin, or neither an origin nor entries. On its loop. */
     static boolean isDissolved(final HostedGroup group, final long origin) {
-        final long own = originOf(group);
-        return own != 0 ? own == origin : group.loop.log().open(group.id).log().lastIndex() == 0;
+        return originOf(group) != 0
+                ? hasOrigin(group, origin)
+                : group.loop.log().open(group.id).log().lastIndex() == 0;
+    }
+
+    /** A restored replica that has met no leader knows only its backup. */
+    private static boolean hasOrigin(final HostedGroup group, final long origin) {
+        final boolean isPending =
+                group.loop.log().originMarkOf(group.id).origin().isPending();
+        return isPending ? TermStart.fit(originOf(group), origin) : originOf(group) == origin;
     }
 
     private static long originOf(final HostedGroup group) {

@@ -14,7 +14,6 @@ import io.balsa.node.restore.ReplicaReplay;
 import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.snapshot.SnapshotHead;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -39,7 +38,7 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
                 .thenCompose(none -> result);
     }
 
-    CompletableFuture<RestoreMark> markOf(final int groupId, final int pieceBytes, final List<Integer> distantIds) {
+    CompletableFuture<RestoreMark> markOf(final int groupId, final int pieceBytes) {
         return inTurn(groupId, () -> {
             final SharedLog log = groups.loopOf(groupId).log();
             final Origin origin = log.originMarkOf(groupId).origin();
@@ -52,8 +51,7 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
                     pieceBytes,
                     origin.term(),
                     log.isDissolved(groupId),
-                    membersOf(groups.find(groupId)),
-                    distantIds));
+                    membersOf(groups.find(groupId))));
         });
     }
 

@@ -18,6 +18,7 @@ import io.balsa.node.placement.Placement;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,7 @@ final class RemoteAdmin implements HostDesk {
     private final NodeStatus process;
     private final NanoClock clock;
     private final SpareRoom room;
+    private final Supplier<IntStream> hostIds;
     private final DeletionGuard guard;
     private final long startNs;
     private @Nullable Placement placement;
@@ -63,9 +66,8 @@ final class RemoteAdmin implements HostDesk {
         this.process = process;
         clock = host.environment().clock();
         room = new SpareRoom(config, host.environment(), groups);
-        guard = new DeletionGuard(config.nodeId(), groups, calls, () -> IntStream.of(
-                        host.addresses().addressedIds())
-                .filter(id -> !isDrained(id)));
+        hostIds = () -> IntStream.of(host.addresses().addressedIds()).filter(id -> !isDrained(id));
+        guard = new DeletionGuard(config.nodeId(), groups, calls, hostIds);
         startNs = clock.nanoTime();
     }
 
@@ -140,7 +142,10 @@ final class RemoteAdmin implements HostDesk {
         return switch (call.operation()) {
             case LIST -> CompletableFuture.completedFuture(list(call, maxBytes, cpuNs.getAsLong()));
             case CREATE -> forEach(call, groupId -> groups.create(groupId, memberIds));
-            case JOIN -> forEach(call, groupId -> groups.join(groupId, memberIds, call.originOf(groupId)));
+            case JOIN -> {
+                room.promise(call.groupId(), call.index(), (long) call.fromId() << 10);
+                yield forEach(call, groupId -> groups.join(groupId, memberIds, call.originOf(groupId)));
+            }
             case REMOVE ->
                 forEach(
                         call,
@@ -151,6 +156,7 @@ final class RemoteAdmin implements HostDesk {
             case STANDING ->
                 guard.standingIn(call.groupId())
                         .thenApply(standing -> new Answer(ResponseStatus.OK, standing.encode()));
+            case HOSTS -> CompletableFuture.completedFuture(listHosts(maxBytes));
             case LEAD -> onReplica(call, replica -> lead(replica, call.toId()));
             case REPLACE -> onReplica(call, replica -> replace(replica, call, memberIds));
             case MARK ->
@@ -179,6 +185,13 @@ final class RemoteAdmin implements HostDesk {
                 room.diskBytes(),
                 room.heapBytes());
         return new Answer(ResponseStatus.OK, HostPage.encode(host, maxBytes, call.wantsDetails()));
+    }
+
+    private Answer listHosts(final int maxBytes) {
+        final int[] ids = hostIds.get().limit(maxBytes / Integer.BYTES).toArray();
+        final ByteBuffer out = ByteBuffer.allocate(ids.length * Integer.BYTES);
+        out.asIntBuffer().put(ids);
+        return new Answer(ResponseStatus.OK, out.array());
     }
 
     private ReplicaReport report(final HostedGroup group) {

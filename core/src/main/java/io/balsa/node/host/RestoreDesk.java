@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -28,7 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +114,7 @@ final class RestoreDesk implements AutoCloseable {
         final Run run = new Run(
                 new RestoreFiles(disk, folder.resolve(Long.toString(++runCount)), groups.identity()),
                 call,
-                groups.markOf(call.groupId(), pieceBytes, distantIds()).thenApply(RestoreMark::encode));
+                groups.markOf(call.groupId(), pieceBytes).thenApply(RestoreMark::encode));
         run.usedNs = host.environment().clock().nanoTime();
         runs.put(call.groupId(), run);
         return run;
@@ -154,15 +152,6 @@ final class RestoreDesk implements AutoCloseable {
                                 .getBytes(StandardCharsets.UTF_8)));
             case READ -> blocking(() -> files.read(call.position(), maxBytes));
         };
-    }
-
-    /** A host that shares no group with this one drops out of the surveys soon after it stops. */
-    private List<Integer> distantIds() {
-        final int[] peerIds = host.addresses().nodeIds();
-        return IntStream.of(host.addresses().addressedIds())
-                .filter(id -> IntStream.of(peerIds).noneMatch(peerId -> peerId == id))
-                .boxed()
-                .toList();
     }
 
     private static Membership membersOf(final RestoreCall adopt) {

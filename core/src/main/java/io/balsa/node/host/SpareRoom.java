@@ -5,15 +5,18 @@ import io.balsa.node.HeapUse;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.Replica;
+import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.snapshot.SnapshotStore;
+import java.util.HashMap;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
  * Estimates how many bytes of further groups fit on this host, so that it still has room to work.
  *
  * <p>The JVM cannot tell the heap of one state. So each state counts with the length of its snapshot and log, times a factor that the last
- * collection of old objects has shown for all states together.
+ * collection of old objects has shown for all states together. That collection may be long ago, so a state counts at least with its snapshot.
  *
  * <p>Threading: the first loop.
  */
@@ -32,6 +35,10 @@ final class SpareRoom {
     /** With a higher factor, the heap holds mostly other objects, and says nothing about the states. */
     private static final int MOST_FACTOR = 8;
 
+    /** The room of a group that has joined, and has not loaded its state yet. */
+    private record Promise(long diskBytes, long heapBytes) {}
+
+    private final Map<Integer, Promise> promises = new HashMap<>();
     private final Environment environment;
     private final Groups groups;
     private final LongSupplier freeBytes;
@@ -54,6 +61,7 @@ final class SpareRoom {
 
     /** Takes time in proportion to the number of groups. */
     void measure() {
+        promises.keySet().removeIf(groupId -> !awaitsState(groupId));
         final LongSummaryStatistics sizes =
                 groups.running().mapToLong(SpareRoom::sizeOf).summaryStatistics();
         final long free = freeBytes.getAsLong();
@@ -71,13 +79,41 @@ final class SpareRoom {
                         .sum());
         if (heap.liveBytes() != seenLiveBytes) {
             seenLiveBytes = heap.liveBytes();
-            measuredFactor = seenLiveBytes / states >= MOST_FACTOR ? 1 : Math.max(1, (double) seenLiveBytes / states);
+            measuredFactor = seenLiveBytes / states >= MOST_FACTOR ? 1 : (double) seenLiveBytes / states;
             otherHeapBytes = Math.max(0, seenLiveBytes - (long) (measuredFactor * states));
         }
-        // A long log may belong to a small state.
+        // A long log may belong to a small state, also before the first collection.
         factor = Math.min(measuredFactor, (double) heap.usedBytes() / states);
-        final long used = Math.min(heap.usedBytes(), otherHeapBytes + (long) (factor * states));
+        final long used = Math.min(
+                heap.usedBytes(),
+                otherHeapBytes + groups.running().mapToLong(this::heapBytesOf).sum());
         heapBytes = Math.max(0, heap.maxBytes() - heap.maxBytes() / HEAP_RESERVE_DIVISOR - used);
+        promises.values().forEach(this::deduct);
+    }
+
+    /** Sets room aside for a joining group, or throws. A plan may be outdated, and several may run at once. */
+    void promise(final int groupId, final long sizeBytes, final long stateHeapBytes) {
+        if (sizeBytes > 0 && groups.find(groupId) == null && !promises.containsKey(groupId)) {
+            if (sizeBytes > diskBytes / 2 || stateHeapBytes > heapBytes / 2) {
+                throw new IllegalStateException("the host lacks " + (sizeBytes > diskBytes / 2 ? "disk space" : "heap")
+                        + ": groupId=" + groupId + ", sizeBytes=" + sizeBytes + "; make room, or add a host");
+            }
+            final Promise promise = new Promise(sizeBytes, stateHeapBytes);
+            promises.put(groupId, promise);
+            deduct(promise);
+        }
+    }
+
+    private void deduct(final Promise promise) {
+        diskBytes = Math.max(0, diskBytes - promise.diskBytes);
+        heapBytes = Math.max(0, heapBytes - promise.heapBytes);
+    }
+
+    private boolean awaitsState(final int groupId) {
+        final HostedGroup group = groups.find(groupId);
+        return group == null
+                ? groups.isChanging(groupId)
+                : group.isRunning() && group.published.get(Figure.APPLIED_INDEX) == 0;
     }
 
     long diskBytes() {
@@ -89,7 +125,11 @@ final class SpareRoom {
     }
 
     long heapBytesOf(final Replica replica) {
-        return isOnHeap(replica) ? (long) (factor * sizeOf(replica)) : 0;
+        return isOnHeap(replica)
+                ? Math.max(
+                        (long) (factor * sizeOf(replica)),
+                        replica.local().store().newestBytes())
+                : 0;
     }
 
     static long sizeOf(final Replica replica) {

@@ -27,6 +27,9 @@ final class HostWatch {
     /** An operator may restart a host a few times in a row. */
     private static final int RESTLESS_BREAKS = 4;
 
+    /** The time between two silences counts for at most the time of a recovery, divided by this. So a few rare breaks evict no host. */
+    private static final int HEARD_DIVISOR = 8;
+
     /** A row of silences of one host. */
     private static final class Trouble {
         private int breaks;
@@ -35,10 +38,10 @@ final class HostWatch {
         private long heardMs;
         private boolean wasGone;
 
-        void onSilent(final long passedMs, final boolean isConnected) {
+        void onSilent(final long passedMs, final boolean isConnected, final long mostHeardMs) {
             if (breaks == 0 || heardMs > 0) {
                 breaks++;
-                totalMs += heardMs;
+                totalMs += Math.min(heardMs, mostHeardMs);
                 heardMs = 0;
                 silentMs = 0;
                 wasGone = false;
@@ -87,7 +90,8 @@ final class HostWatch {
                 troubles.computeIfPresent(id, (any, trouble) -> trouble.onHeard(passedMs, recoveryMs) ? null : trouble);
                 lead++;
             } else {
-                troubles.computeIfAbsent(id, any -> new Trouble()).onSilent(passedMs, isConnected.test(id));
+                troubles.computeIfAbsent(id, any -> new Trouble())
+                        .onSilent(passedMs, isConnected.test(id), recoveryMs / HEARD_DIVISOR);
                 lead -= marks.isSet(id) ? 0 : 1;
             }
         }

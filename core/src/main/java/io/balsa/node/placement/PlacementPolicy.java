@@ -103,7 +103,7 @@ final class PlacementPolicy {
             unevenSurveys = byMove.getOrDefault(true, List.of()).isEmpty() ? 0 : unevenBefore + 1;
             if (unevenSurveys < UNEVEN_SURVEYS) {
                 final Aim aim = unevenSurveys == 0
-                                && round.failures.avoided().isEmpty()
+                                && round.failures.reasons().isEmpty()
                                 && wide.withoutTarget().isEmpty()
                         ? Aim.REST
                         : Aim.OTHER;
@@ -192,9 +192,9 @@ final class PlacementPolicy {
                     lacks.size(),
                     state
                             + (groups.isEmpty() ? "" : "; groups left=" + groups.size())
-                            + (failures.avoided().isEmpty()
+                            + (failures.reasons().isEmpty()
                                     ? ""
-                                    : "; avoids the hosts " + failures.avoided().keySet() + " after failed moves")
+                                    : "; avoids the hosts " + failures.reasons().keySet() + " after failed moves")
                             + (problems.isEmpty()
                                     ? ""
                                     : "; groups that cannot move=" + problems.size() + ", such as "

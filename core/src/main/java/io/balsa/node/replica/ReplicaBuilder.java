@@ -22,6 +22,7 @@ import io.balsa.node.replica.members.ChangeRequests;
 import io.balsa.node.replica.members.PeerFacts;
 import io.balsa.node.replica.members.WitnessRule;
 import io.balsa.node.replica.peers.AnnouncementHandler;
+import io.balsa.node.replica.peers.CatchUp;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.PeerDispatcher;
 import io.balsa.node.replica.peers.PeerIndexes;
@@ -42,11 +43,13 @@ import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.replica.turn.Topic;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.LocalReplica;
+import io.balsa.node.snapshot.SnapshotThread;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.NodeCounters;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,7 +171,8 @@ public final class ReplicaBuilder {
                 new PeerFacts(
                         peers::isConnected,
                         peerId -> peers.isTooOld(peerId, agent.commandVersion()),
-                        peers::askApplied),
+                        peers::askApplied,
+                        agent::appliedIndex),
                 witnessRule,
                 seat.schedule());
     }
@@ -264,7 +268,7 @@ public final class ReplicaBuilder {
     public Replica start(final AnnouncementHandler announcements) {
         reports.exchangeKeysOf(apply.rights().machine());
         reports.connect(output);
-        reports.reportApplied(apply::appliedIndex);
+        reports.reportApplied(catchUpOf(apply, host.snapshots()));
         states.connect(output);
         addAvailability();
         agenda.add(Topic.REPORTS, reports);
@@ -277,6 +281,10 @@ public final class ReplicaBuilder {
         statusWriter.open();
         seat.peers().listen(new Inbox(newDispatcher(announcements), raft, core, agenda, reports, seat));
         return new Replica(this);
+    }
+
+    private static Supplier<CatchUp> catchUpOf(final ApplyAgent agent, final SnapshotThread snapshots) {
+        return () -> new CatchUp(agent.appliedIndex(), snapshots.receivedParts());
     }
 
     private void addAvailability() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -35,6 +36,7 @@ public final class SnapshotThread implements Agent {
     final NanoClock clock;
     final SnapshotBudget budget;
     final boolean hasGroups;
+    final AtomicLong receivedParts = new AtomicLong();
 
     private final Queue<SnapshotJobs> woken = new ConcurrentLinkedQueue<>();
     private final Queue<SnapshotJobs> active = new ArrayDeque<>();
@@ -152,6 +154,11 @@ public final class SnapshotThread implements Agent {
     /** Returns the disk space that a shared log must leave free, so that any replica can write its next snapshot. Thread-safe. */
     public long reservedBytes() {
         return budget.reservedBytes();
+    }
+
+    /** Returns a number that grows while any snapshot arrives. Any thread. */
+    public long receivedParts() {
+        return receivedParts.get();
     }
 
     /** Returns the strategy that parks the thread until a replica has work. */

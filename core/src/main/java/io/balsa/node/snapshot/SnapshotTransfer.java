@@ -422,6 +422,7 @@ final class SnapshotTransfer implements Agent {
      * help, because the requested parts would wait behind the parts that are already arriving.
      */
     private void onArriving(final boolean isIncomplete) {
+        thread.receivedParts.incrementAndGet();
         if (wanted != null) {
             isInPart = isIncomplete;
             silentTicks = 0;

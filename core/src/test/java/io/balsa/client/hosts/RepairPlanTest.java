@@ -27,6 +27,7 @@ class RepairPlanTest {
     private List<Integer> voters = List.of(1, 2, 3);
     private List<Integer> learners = List.of();
     private Map<Integer, Long> missedByFirst = Map.of();
+    private List<Integer> zones = List.of(0, 0, 0, 0, 0, 0);
     private int groups = 1;
     private long spareDiskBytes = Long.MAX_VALUE;
     private long spareHeapBytes = Long.MAX_VALUE;
@@ -96,6 +97,15 @@ class RepairPlanTest {
         assertThat(steps(true)).anyMatch(step -> step.matches("move the voter from host [13] to host 4"));
     }
 
+    @Test
+    void shouldKeepTheZonesOfAGroupWithACutLink() {
+        hostIds.add(3);
+        zones = List.of(1, 2, 3, 2);
+        missedByFirst = Map.of(2, LASTING_MS, 3, LASTING_MS);
+
+        assertThat(steps(true)).noneMatch(step -> step.matches("move the voter from host [13].*"));
+    }
+
     /** An older release takes any further bytes of a host's record for the report of placement. */
     @Test
     void shouldSendDetailsOnlyToACallerThatAsksForThem() {
@@ -147,6 +157,7 @@ class RepairPlanTest {
                         200))
                 .toList();
         final PlacementReport report = new PlacementReport(1, "", hostId == 1 ? missedByFirst : Map.of());
-        return new HostStatus(hostId, "", 0, 0, 0, replicas, true, report, spareDiskBytes, spareHeapBytes);
+        return new HostStatus(
+                hostId, "", zones.get(hostId - 1), 0, 0, replicas, true, report, spareDiskBytes, spareHeapBytes);
     }
 }

@@ -27,7 +27,8 @@ class HostWatchTest {
     @CsvSource({
         "one restart,               1, 3000, 1000, false,",
         "three restarts,            3, 1000, 1000, false,",
-        "a crash loop,              4, 200,  3000, false, 9800",
+        "a crash loop,              4, 200,  3000, false, 2300",
+        "a longer crash loop,       9, 200,  3000, false, 5800",
         "restarts with recoveries,  9, 1000, 4000, false,",
         "collections of garbage,    9, 500,  1000, true,",
         "a loop that mostly blocks, 4, 1000, 200,  true,  4600"

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * Gives placement bad hosts. The groups have one, two, three and five voters, with and without a learner. Each seed draws from these faults:
  *
  * <ul>
- *   <li>a new host that cannot load snapshots, and disks and heaps that are nearly full
+ *   <li>a new host that cannot load snapshots or hangs while it receives one, and disks and heaps that are nearly full
  *   <li>a host that dies, whose syncs stall, or that crashes again and again; and one cut link
  *   <li>a power cut in the middle of a move, and a caller that asks for the deletion of any replica
  * </ul>
@@ -147,7 +147,8 @@ public final class TroubleRun {
     }
 
     private void storm() {
-        host(HOSTS).cannotLoad = random.happens(0.5);
+        host(HOSTS).cannotLoad = random.happens(0.4);
+        host(HOSTS).hangsInTransfer = !host(HOSTS).cannotLoad && random.happens(0.3);
         cluster.start(HOSTS);
         final double tightShare = random.below(3) / 2.0;
         for (final TroubledHost host : hosts) {
@@ -277,7 +278,11 @@ public final class TroubleRun {
         final CompletableFuture<?> unused =
                 fault == Fault.STALL && members.isVoter(victimId) && random.happens(0.1) ? write(groupId) : null;
         final int targetId = IntStream.rangeClosed(1, HOSTS)
-                .filter(id -> id != victimId && !members.isVoter(id) && !host(id).cannotLoad && !cutIds.contains(id))
+                .filter(id -> id != victimId
+                        && !members.isVoter(id)
+                        && !host(id).cannotLoad
+                        && !host(id).hangsInTransfer
+                        && !cutIds.contains(id))
                 .filter(id -> host(id).hasAmpleRoom(stateBytes[groupId]))
                 .findFirst()
                 .orElse(0);
@@ -305,6 +310,7 @@ public final class TroubleRun {
         fault = Fault.NONE;
         cutLink(false);
         hosts.forEach(host -> {
+            host.hangsInTransfer = false;
             host.stallsSyncs = false;
             host.stallsOtherThreads = false;
         });

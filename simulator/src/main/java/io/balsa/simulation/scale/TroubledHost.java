@@ -19,6 +19,9 @@ final class TroubledHost implements HostFaults {
     /** Whether each load of a snapshot fails. */
     boolean cannotLoad;
 
+    /** Whether the other threads stop for good when the host has got its first replica. */
+    boolean hangsInTransfer;
+
     boolean stallsSyncs;
     boolean stallsOtherThreads;
 
@@ -93,7 +96,9 @@ final class TroubledHost implements HostFaults {
             return replica != null && replica.isLoadingSnapshot();
         });
         loadTicksLeft = isLoading ? loadTicksLeft - 1 : random.below(MOST_LOAD_TICKS);
-        return stallsOtherThreads || (isLoading && loadTicksLeft > 0);
+        return stallsOtherThreads
+                || (hangsInTransfer && host.host().groups().length > 0)
+                || (isLoading && loadTicksLeft > 0);
     }
 
     @Override

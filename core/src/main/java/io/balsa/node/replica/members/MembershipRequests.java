@@ -57,7 +57,7 @@ public final class MembershipRequests {
     private final int electionTicks;
     /** A change fails if its new voter stores no further entries for this number of ticks. */
     private final int storeTicks;
-    /** A new voter that has the log gets this number of further ticks to load its state, or to apply the next entry. */
+    /** A new voter gets this number of further ticks for the next part of its snapshot, and to load it. */
     private final int applyTicks;
 
     private boolean confirmationOwed;

@@ -6,6 +6,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.progress.Progress;
+import io.balsa.node.replica.peers.CatchUp;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * may vote, even if it had lost entries.
  *
  * <p>A learner acknowledges entries while it still loads its snapshot, and that load may fail. So it must also report that it has applied the
- * first entry. Otherwise the change could replace a working voter with one that is about to stop.
+ * first entry, and is at most an election timeout behind the leader. Otherwise the change could replace a working voter with one that is about
+ * to stop, or that cannot keep up.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -65,7 +67,13 @@ final class VoterAdmission {
     private long firstIndex;
 
     private long heldIndex;
-    private long appliedIndex;
+    private long receivedParts;
+
+    /** What the leader had applied at most an election timeout ago. */
+    private long goalIndex;
+
+    private int goalTicks;
+    private long leastGap = Long.MAX_VALUE;
     /** Whether the voter that is being admitted is receiving a snapshot, which may take long. */
     private boolean isLoading;
 
@@ -118,22 +126,23 @@ final class VoterAdmission {
 
     /** Handles a tick. */
     void tick() {
-        idleTicks += isLoading ? 0 : 1;
+        idleTicks++;
+        if (++goalTicks >= raft.status().config().electionTicks()) {
+            goalTicks = 0;
+            goalIndex = peers.appliedIndex().getAsLong();
+        }
         transferTicks += isLoading ? 1 : 0;
         absentTicks = absentId() == 0 ? 0 : absentTicks + 1;
     }
 
-    /**
-     * Returns the number of ticks for which a new voter has made no progress. Ticks during a snapshot transfer do not count, unless the
-     * voter rejected the previous snapshot.
-     */
+    /** Returns the number of ticks for which a new voter has made no progress. Parts of a snapshot count, unless it has rejected the previous one. */
     int idleTicks() {
         return idleTicks;
     }
 
-    /** Returns the further idle ticks that a new voter gets because it has the log, but may still load its state. */
+    /** Returns the further idle ticks that a new voter gets while it receives or loads its state. */
     long loadTicks(final int leastTicks) {
-        return awaitsApply() ? leastTicks + (long) LOAD_FACTOR * transferTicks : 0;
+        return isLoading ? leastTicks : awaitsApply() ? leastTicks + (long) LOAD_FACTOR * transferTicks : 0;
     }
 
     private boolean awaitsApply() {
@@ -220,6 +229,11 @@ final class VoterAdmission {
         }
         final Progress progress = raft.status().progressAt(slot);
         isLoading = progress.isLoading();
+        if (isLoading) {
+            final CatchUp reported = peers.askApplied().apply(voterIds[admittedVoters]);
+            idleTicks = reported.receivedParts() == receivedParts && !reported.equals(CatchUp.UNKNOWN) ? idleTicks : 0;
+            receivedParts = reported.receivedParts();
+        }
         if (progress.matchIndex() != heldIndex && !awaitsApply()) {
             heldIndex = progress.matchIndex();
             idleTicks = 0;
@@ -231,15 +245,18 @@ final class VoterAdmission {
         }
         if ((awaitsApply() && hasApplied()) || members.isVoter(voterIds[admittedVoters])) {
             admittedVoters++;
+            leastGap = Long.MAX_VALUE;
             acknowledgedEntries = 0;
             awaitedIndex = 0;
         }
     }
 
+    /** A learner that applies entries more slowly than they arrive makes no progress. */
     private boolean hasApplied() {
-        final long reportedIndex = peers.askApplied().applyAsLong(voterIds[admittedVoters]);
-        idleTicks = reportedIndex == appliedIndex ? idleTicks : 0;
-        appliedIndex = reportedIndex;
-        return appliedIndex >= firstIndex;
+        final long gap = Math.max(firstIndex, goalIndex)
+                - peers.askApplied().apply(voterIds[admittedVoters]).appliedIndex();
+        idleTicks = gap < leastGap ? 0 : idleTicks;
+        leastGap = Math.min(leastGap, gap);
+        return gap <= 0;
     }
 }

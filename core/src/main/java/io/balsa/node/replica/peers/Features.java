@@ -36,9 +36,9 @@ public final class Features {
         return isConnected(peerId) && !reports.isLagging(peerId);
     }
 
-    /** See {@link PeerReports#askApplied}. A peer of an older release cannot answer, and counts as having applied everything. */
-    public long askApplied(final int peerId) {
-        return isBlockedBy(peerId, Feature.APPLY_REPORTS) ? Long.MAX_VALUE : reports.askApplied(peerId);
+    /** See {@link PeerReports#askApplied}. */
+    public CatchUp askApplied(final int peerId) {
+        return isBlockedBy(peerId, Feature.APPLY_REPORTS) ? CatchUp.UNKNOWN : reports.askApplied(peerId);
     }
 
     /** Returns whether a connected peer runs as a witness. */

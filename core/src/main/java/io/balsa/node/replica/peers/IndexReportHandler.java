@@ -38,5 +38,5 @@ public interface IndexReportHandler {
     default void onLagging(final int from) {}
 
     /** Receives the question how far this node has applied its log, or the answer of a peer. */
-    default void onApplied(final int from, final boolean isQuestion, final long index) {}
+    default void onApplied(final int from, final boolean isQuestion, final CatchUp answer) {}
 }

@@ -245,7 +245,7 @@ public final class PeerDispatcher implements FrameHandler {
             }
             case AppliedDecoder.TEMPLATE_ID -> {
                 final AppliedDecoder message = new AppliedDecoder().wrap(buffer, block, AppliedDecoder.BLOCK_LENGTH, 0);
-                indexReports.onApplied(from, message.question() != 0, message.index());
+                indexReports.onApplied(from, message.question() != 0, new CatchUp(message.index(), message.parts()));
                 yield null;
             }
             case RestDecoder.TEMPLATE_ID -> onRest(from, buffer, block);

@@ -340,13 +340,14 @@ public class PeerPublisher {
     }
 
     /** See {@link IndexReportHandler#onApplied}. If the message is lost, the question is repeated. */
-    void sendApplied(final int peerId, final boolean isQuestion, final long index) {
+    void sendApplied(final int peerId, final boolean isQuestion, final CatchUp own) {
         new AppliedEncoder()
                 .wrap(
                         sender.begin(groupId, AppliedEncoder.TEMPLATE_ID, AppliedEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
                 .question(isQuestion ? 1 : 0)
-                .index(index);
+                .index(own.appliedIndex())
+                .parts(own.receivedParts());
         sender.send(transport, peerId);
     }
 

@@ -13,7 +13,7 @@ import io.balsa.statemachine.StateGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public final class PeerReports implements IndexReportHandler, Part {
         private int commandVersion = UNHEARD;
         private long toldIndex = UNTOLD;
         private long laggingUntilTick;
-        private long appliedIndex;
+        private CatchUp catchUp = CatchUp.NONE;
 
         Peer(final PeerIndexes.HeldIndex held, final boolean hasConnected) {
             nodeId = held.nodeId();
@@ -89,7 +89,7 @@ public final class PeerReports implements IndexReportHandler, Part {
     private long ownIndex;
     private long dueTick;
     private long askedTick = -1;
-    private LongSupplier appliedIndex = () -> 0;
+    private Supplier<CatchUp> own = () -> CatchUp.NONE;
 
     /** @param commandVersion newest version that this node can apply */
     public PeerReports(
@@ -127,9 +127,9 @@ public final class PeerReports implements IndexReportHandler, Part {
         guard = owner;
     }
 
-    /** Sets the source of this node's applied index. Called before the first duty cycle. */
-    public void reportApplied(final LongSupplier index) {
-        appliedIndex = index;
+    /** Sets the source of this node's answers to {@link #askApplied}. Called before the first duty cycle. */
+    public void reportApplied(final Supplier<CatchUp> answers) {
+        own = answers;
     }
 
     @Override
@@ -277,23 +277,23 @@ public final class PeerReports implements IndexReportHandler, Part {
         }
     }
 
-    /** Asks a peer how far it has applied its log, at most once per tick. Returns its last answer on the current connection, or 0. */
-    long askApplied(final int peerId) {
+    /** Asks a peer how far it has applied its log, at most once per tick. Returns its last answer on the current connection. */
+    CatchUp askApplied(final int peerId) {
         if (peers != null && askedTick != schedule.elapsedTicks()) {
             askedTick = schedule.elapsedTicks();
-            peers.sendApplied(peerId, true, 0);
+            peers.sendApplied(peerId, true, CatchUp.NONE);
         }
         final Peer peer = find(peerId);
-        return peer == null ? 0 : peer.appliedIndex;
+        return peer == null ? CatchUp.NONE : peer.catchUp;
     }
 
     @Override
-    public void onApplied(final int from, final boolean isQuestion, final long index) {
+    public void onApplied(final int from, final boolean isQuestion, final CatchUp answer) {
         final Peer peer = find(from);
         if (isQuestion && peers != null) {
-            peers.sendApplied(from, false, appliedIndex.getAsLong());
+            peers.sendApplied(from, false, own.get());
         } else if (peer != null) {
-            peer.appliedIndex = index;
+            peer.catchUp = answer;
         }
     }
 

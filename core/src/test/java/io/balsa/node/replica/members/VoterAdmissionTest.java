@@ -11,8 +11,10 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChanger;
+import io.balsa.node.replica.peers.CatchUp;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +30,8 @@ class VoterAdmissionTest {
     private VoterAdmission admission;
     private long sequence;
     private long appliedIndex;
+    private long receivedParts;
+    private long ownIndex;
 
     private final RaftOutput output = (RaftOutput) Proxy.newProxyInstance(
             RaftOutput.class.getClassLoader(), new Class<?>[] {RaftOutput.class}, (proxy, method, values) -> {
@@ -58,7 +62,11 @@ class VoterAdmissionTest {
                 new CompletableFuture<>(),
                 new int[] {NEW_ID},
                 raft,
-                new PeerFacts(nodeId -> true, nodeId -> false, nodeId -> appliedIndex));
+                new PeerFacts(
+                        nodeId -> true,
+                        nodeId -> false,
+                        nodeId -> new CatchUp(appliedIndex, receivedParts),
+                        () -> ownIndex));
         answer();
     }
 
@@ -102,8 +110,7 @@ class VoterAdmissionTest {
         assertThat(admission.proceed(change -> Refusal.NO_OWN_TERM_COMMIT)).isZero();
     }
 
-    @Test
-    void shouldPromoteTheLearnerOnlyWhenItHasAppliedTheFirstEntry() {
+    private void storeBothEntries() {
         raft.propose(3);
         persist();
         for (long index = 5; index <= 6; index++) {
@@ -111,6 +118,11 @@ class VoterAdmissionTest {
             assertThat(admission.proceed(change -> entryIndex)).isZero();
             raft.onAppendReply(NEW_ID, raft.term(), false, entryIndex, 0, 0, 0);
         }
+    }
+
+    @Test
+    void shouldPromoteTheLearnerOnlyWhenItHasAppliedTheFirstEntry() {
+        storeBothEntries();
         appliedIndex = 4;
         assertThat(admission.proceed(change -> 9)).isZero();
 
@@ -129,21 +141,51 @@ class VoterAdmissionTest {
     void shouldWaitForASlowSnapshot() {
         for (int i = 0; i < TIMES; i++) {
             tick();
+            receivedParts++;
         }
+        admission.proceed(change -> 0);
 
         assertThat(admission.idleTicks()).isZero();
+    }
+
+    /** The disk of the node may have stalled. */
+    @Test
+    void shouldNotWaitForeverWhenNoPartArrives() {
+        for (int i = 0; i < TIMES; i++) {
+            tick();
+        }
+
+        assertThat(admission.idleTicks()).isEqualTo(TIMES);
+    }
+
+    @Test
+    void shouldNotPromoteALearnerThatFallsFurtherBehind() {
+        ownIndex = 1_000;
+        IntStream.range(0, TIMES).forEach(i -> admission.tick());
+        storeBothEntries();
+        for (int i = 0; i < 10 * TIMES; i++) {
+            ownIndex += 2;
+            appliedIndex++;
+            assertThat(admission.proceed(change -> 9)).isZero();
+            admission.tick();
+        }
+        assertThat(admission.idleTicks()).isGreaterThan(9 * TIMES);
+
+        appliedIndex = ownIndex;
+        assertThat(admission.proceed(change -> 9)).isEqualTo(9);
     }
 
     /** The disk of the node may be full. */
     @Test
     void shouldNotWaitForeverWhenTheNodeCannotStoreSnapshots() {
         for (int i = 0; i < TIMES; i++) {
+            receivedParts++;
             tick();
             raft.onSnapshotReport(NEW_ID, false);
             tick();
             answer();
         }
 
-        assertThat(admission.idleTicks()).as("all but the first").isEqualTo(2 * TIMES - 1);
+        assertThat(admission.idleTicks()).isEqualTo(2 * TIMES);
     }
 }

@@ -1,0 +1,14 @@
+package io.balsa.node.replica.peers;
+
+/**
+ * How far a replica has got.
+ *
+ * @param receivedParts grows while its host receives a snapshot. That may be one of another group, behind which this replica waits
+ */
+public record CatchUp(long appliedIndex, long receivedParts) {
+    /** Stands for a peer that has not answered. */
+    public static final CatchUp NONE = new CatchUp(0, 0);
+
+    /** Stands for a peer of an older release, which cannot answer. */
+    public static final CatchUp UNKNOWN = new CatchUp(Long.MAX_VALUE, 0);
+}
