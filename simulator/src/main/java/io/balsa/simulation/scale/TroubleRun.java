@@ -114,7 +114,7 @@ public final class TroubleRun {
     }
 
     private void create() {
-        cluster.ask(1, PlacementMarks.NONE.with(PlacementMarks.PAUSE, true).call(0));
+        pause(true);
         for (int id = 0; id < GROUPS; id++) {
             cluster.create(
                     randomIds(FIRST_HOSTS).limit(VOTERS[id % VOTERS.length]).toArray());
@@ -130,6 +130,16 @@ public final class TroubleRun {
         cluster.awaitCalls();
         await(SERVES, () -> problemOfAny(this::problemOf));
         groups.forEach(WorkingCopies::begin);
+    }
+
+    /** Like the command, this waits for a majority. */
+    private void pause(final boolean isPaused) {
+        final HostCall call = PlacementMarks.NONE
+                .with(PlacementMarks.PAUSE, true)
+                .with(PlacementMarks.PAUSE, isPaused)
+                .call(0);
+        IntStream.rangeClosed(1, FIRST_HOSTS).forEach(id -> cluster.ask(id, call));
+        cluster.awaitCalls();
     }
 
     private void addLearner(final int groupId) {
@@ -152,7 +162,7 @@ public final class TroubleRun {
         cluster.start(HOSTS);
         final double tightShare = random.below(3) / 2.0;
         for (final TroubledHost host : hosts) {
-            // Enough for its own next snapshots, and for a few more groups at most.
+            // Room for a few snapshots, and for a few more groups at most.
             final long bytes = random.between(4, 12) * Ballast.MAX_BYTES;
             if (random.happens(tightShare) && random.happens(0.5)) {
                 host.leaveDisk(bytes);
@@ -162,12 +172,7 @@ public final class TroubleRun {
         }
         powerCutsLeft = random.below(3);
         isStormy = true;
-        cluster.ask(
-                1,
-                PlacementMarks.NONE
-                        .with(PlacementMarks.PAUSE, true)
-                        .with(PlacementMarks.PAUSE, false)
-                        .call(0));
+        pause(false);
         if (random.happens(0.5)) {
             cluster.later(random.below(STORM_MS), () -> {
                 randomIds(HOSTS).limit(2).forEach(cutIds::add);

@@ -1,11 +1,14 @@
 package io.balsa.simulation.scale;
 
+import io.balsa.client.Impairment;
 import io.balsa.disk.SimDisk;
 import io.balsa.node.HeapUse;
 import io.balsa.node.ReplicaView;
 import io.balsa.node.SteppedHost;
 import io.balsa.simulation.SimRandom;
+import io.balsa.simulation.SimViolation;
 import io.balsa.statemachine.StateMachine;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -32,6 +35,8 @@ final class TroubledHost implements HostFaults {
     private long heapBytes = UNLIMITED;
     private long usedHeapBytes;
     private int loadTicksLeft;
+    private int[] ownGroupIds = {};
+    private boolean hasGained;
 
     TroubledHost(final SimRandom random, final Consumer<SteppedHost> onCycle) {
         this.random = random;
@@ -104,5 +109,21 @@ final class TroubledHost implements HostFaults {
     @Override
     public void afterCycle(final SteppedHost host) {
         onCycle.accept(host);
+        final int[] groupIds = host.host().groups();
+        if (diskBytes == UNLIMITED) {
+            ownGroupIds = groupIds;
+            return;
+        }
+        // A disk that its own groups fill is not the fault of placement.
+        hasGained |= IntStream.of(groupIds).anyMatch(id -> Arrays.binarySearch(ownGroupIds, id) < 0);
+        for (final int id : groupIds) {
+            final Impairment impairment = host.host().group(id).status().impairment();
+            SimViolation.require(
+                    !hasGained || impairment == null || impairment.cause() != Impairment.Cause.FULL_DISK,
+                    WorkingCopies.PROPERTY,
+                    "placement has filled a disk: group=%d, host=%d",
+                    id,
+                    host.host().config().nodeId());
+        }
     }
 }

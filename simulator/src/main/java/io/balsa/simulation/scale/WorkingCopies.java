@@ -2,13 +2,13 @@ package io.balsa.simulation.scale;
 
 import static io.balsa.simulation.SimViolation.require;
 
-import io.balsa.client.Impairment;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.ReplicaView;
 import io.balsa.node.SteppedHost;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -53,13 +53,6 @@ final class WorkingCopies {
             }
             return false;
         }
-        final Impairment impairment = replica.replica().status().impairment();
-        require(
-                impairment == null || impairment.cause() != Impairment.Cause.FULL_DISK,
-                PROPERTY,
-                "a disk is full: group=%d, host=%d",
-                groupId,
-                hostId);
         if (replica.isLoadingSnapshot() || replica.appliedIndex() == 0) {
             return false;
         }
@@ -81,13 +74,16 @@ final class WorkingCopies {
     /** The group must not need the replica, not even after a restart of its voters. */
     private void onLost(final int hostId, final String failure) {
         holderIds.remove(hostId);
-        views.remove(hostId);
+        // A move may add a former member again while its host deletes the old replica. That only fails the move.
+        final Membership own = Objects.requireNonNull(views.remove(hostId));
+        final boolean isNeeded =
+                members.isVoter(hostId) || (members.contains(hostId) && own.contains(hostId) && !own.isVoter(hostId));
         final long informed = IntStream.of(members.voters())
                 .mapToObj(id -> views.getOrDefault(id, Membership.NONE))
                 .filter(view -> view.voters().length > 0 && !view.isVoter(hostId))
                 .count();
         require(
-                !members.contains(hostId) && 2 * informed > members.voters().length,
+                !isNeeded && 2 * informed > members.voters().length,
                 PROPERTY,
                 "a needed replica is gone: group=%d, host=%d, failure=%s, %s, views=%s",
                 groupId,
