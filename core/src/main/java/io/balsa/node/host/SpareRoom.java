@@ -5,6 +5,7 @@ import io.balsa.node.HeapUse;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.Replica;
+import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.snapshot.SnapshotStore;
 import java.util.HashMap;
@@ -35,14 +36,18 @@ final class SpareRoom {
     /** With a higher factor, the heap holds mostly other objects, and says nothing about the states. */
     private static final int MOST_FACTOR = 8;
 
+    /** Time for which a promise lasts without a leader, in election timeouts. */
+    private static final int PATIENCE_ELECTIONS = 10;
+
     /** The room of a group that has joined, and has not loaded its state yet. */
-    private record Promise(long diskBytes, long heapBytes) {}
+    private record Promise(long diskBytes, long heapBytes, long madeNs) {}
 
     private final Map<Integer, Promise> promises = new HashMap<>();
     private final Environment environment;
     private final Groups groups;
     private final LongSupplier freeBytes;
     private final long nextSegmentsBytes;
+    private final long patienceNs;
 
     private long seenLiveBytes;
     private double measuredFactor = 1;
@@ -55,13 +60,14 @@ final class SpareRoom {
         this.environment = environment;
         this.groups = groups;
         freeBytes = environment.disk().freeBytes(config.dataDirectory());
+        patienceNs = PATIENCE_ELECTIONS * PartSettings.electionTimeoutNs(config);
         nextSegmentsBytes =
                 2 * config.get(NodeSetting.SEGMENT_BYTES) * groups.loops().size();
     }
 
     /** Takes time in proportion to the number of groups. */
     void measure() {
-        promises.keySet().removeIf(groupId -> !awaitsState(groupId));
+        promises.entrySet().removeIf(each -> !awaitsState(each.getKey(), each.getValue()));
         final LongSummaryStatistics sizes =
                 groups.running().mapToLong(SpareRoom::sizeOf).summaryStatistics();
         final long free = freeBytes.getAsLong();
@@ -98,7 +104,8 @@ final class SpareRoom {
                 throw new IllegalStateException("the host lacks " + (sizeBytes > diskBytes / 2 ? "disk space" : "heap")
                         + ": groupId=" + groupId + ", sizeBytes=" + sizeBytes + "; make room, or add a host");
             }
-            final Promise promise = new Promise(sizeBytes, stateHeapBytes);
+            final Promise promise =
+                    new Promise(sizeBytes, stateHeapBytes, environment.clock().nanoTime());
             promises.put(groupId, promise);
             deduct(promise);
         }
@@ -109,11 +116,15 @@ final class SpareRoom {
         heapBytes = Math.max(0, heapBytes - promise.heapBytes);
     }
 
-    private boolean awaitsState(final int groupId) {
+    /** A move that has got stuck must not keep a repair from the room. */
+    private boolean awaitsState(final int groupId, final Promise promise) {
         final HostedGroup group = groups.find(groupId);
         return group == null
                 ? groups.isChanging(groupId)
-                : group.isRunning() && group.published.get(Figure.APPLIED_INDEX) == 0;
+                : group.isRunning()
+                        && group.published.get(Figure.APPLIED_INDEX) == 0
+                        && (group.published.get(Figure.LEADER_ID) != 0
+                                || environment.clock().nanoTime() - promise.madeNs < patienceNs);
     }
 
     long diskBytes() {

@@ -96,11 +96,13 @@ final class Election implements VoteRequests {
         }
     }
 
+    /** An outgoing voter counts too. It may have the longest log, and each new choice would hold it back again. */
     private int nextVoterAfter(final int memberId) {
         final Membership members = raft.membership();
         for (int i = 1; i < members.memberCount(); i++) {
             final int slot = (members.slotOf(memberId) + i) % members.memberCount();
-            if (members.incoming(slot) && ((presentMask >>> slot & 1) != 0 || members.memberAt(slot) == ownId())) {
+            if (members.isVoter(members.memberAt(slot))
+                    && ((presentMask >>> slot & 1) != 0 || members.memberAt(slot) == ownId())) {
                 return members.memberAt(slot);
             }
         }
