@@ -4,13 +4,11 @@ import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
-import io.balsa.client.hosts.GroupWeights.Weight;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +17,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.collections.Int2IntCounterMap;
@@ -52,7 +49,7 @@ public final class BalancePlan {
     private final Tolerance tolerance;
     private final Faults faults;
     private final Room room;
-    private final List<Placement> groups = new ArrayList<>();
+    private final List<PlannedGroup> groups = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final Map<Integer, String> withoutTarget = new TreeMap<>();
 
@@ -89,12 +86,16 @@ public final class BalancePlan {
                 .mapToInt(id -> id)
                 .toArray();
         survey.hosts().values().forEach(host -> zones.addAndGet(host.hostId(), host.zone()));
-        survey.groups().forEach((id, replicas) -> add(new Placement(replicas, weights.of(id)), spreads));
+        survey.groups()
+                .forEach((id, replicas) -> add(
+                        new PlannedGroup(
+                                replicas, weights.of(id), survey.hosts().keySet(), leaving, faults),
+                        spreads));
         voterShares.spreadOver(staying.length);
         leaderShares.spreadOver(staying.length);
         // A learner may be left from a move that failed. Its group goes first, so that the move is likely to be
         // completed. Heavy groups follow, because they achieve most with one move.
-        groups.sort(Comparator.<Placement, Boolean>comparing(
+        groups.sort(Comparator.<PlannedGroup, Boolean>comparing(
                         group -> group.now.learners().isEmpty())
                 .thenComparingDouble(group -> -voterShares.heaviness(group.weight)));
         groups.forEach(this::evacuate);
@@ -102,9 +103,10 @@ public final class BalancePlan {
             improve(this::improveVoters);
         }
         groups.stream()
-                .filter(group -> !group.voters.contains(group.leaderId)
-                        || unfitness(group, group.leaderId) > unfitness(group, idlest(group, group.voters)))
-                .forEach(group -> lead(group, idlest(group, group.voters)));
+                .filter(group -> !group.plannedVoters.contains(group.plannedLeaderId)
+                        || unfitness(group, group.plannedLeaderId)
+                                > unfitness(group, idlest(group, group.plannedVoters)))
+                .forEach(group -> lead(group, idlest(group, group.plannedVoters)));
         if (spreads) {
             improve(this::improveLeader);
         }
@@ -113,7 +115,7 @@ public final class BalancePlan {
     /** Returns the steps of each group that needs any, in order. A replica that has moved away is deleted by the next plan. */
     public List<List<BalanceStep>> steps() {
         return groups.stream()
-                .map(this::stepsOf)
+                .map(group -> group.steps(hostIds -> idlest(group, hostIds)))
                 .filter(steps -> !steps.isEmpty())
                 .toList();
     }
@@ -128,19 +130,19 @@ public final class BalancePlan {
         return List.copyOf(withoutTarget.values());
     }
 
-    private void add(final Placement group, final boolean spreads) {
+    private void add(final PlannedGroup group, final boolean spreads) {
         final ReplicaReport first = group.now;
         first.voters().forEach(id -> voterShares.add(id, group.weight, 1));
         leaderShares.add(first.leaderId(), group.leadWeight, 1);
         if (spreads
-                || first.voters().stream().anyMatch(id -> mustGo(group, id))
-                || leaving.stream().anyMatch(id -> first.hasMember(id) || isOn(id, group.replicas))) {
+                || first.voters().stream().anyMatch(group::mustGo)
+                || leaving.stream().anyMatch(id -> first.hasMember(id) || group.isOn(id))) {
             // Only working voters need to wait for the others. A repair helps even while another voter is down.
             final boolean isRepair =
-                    !spreads && first.voters().stream().anyMatch(id -> mustGo(group, id) && !works(group, id));
+                    !spreads && first.voters().stream().anyMatch(id -> group.mustGo(id) && !group.works(id));
             final Set<Integer> ignored = Stream.concat(
                             first.voters().stream(), group.replicas.stream().map(ReplicaReport::hostId))
-                    .filter(id -> isRepair || !first.voters().contains(id) || mustGo(group, id))
+                    .filter(id -> isRepair || !first.voters().contains(id) || group.mustGo(id))
                     .collect(Collectors.toSet());
             final String problem = survey.problemOf(first.groupId(), ignored);
             if (problem.isEmpty()) {
@@ -151,29 +153,17 @@ public final class BalancePlan {
         }
     }
 
-    private boolean mustGo(final Placement group, final int voterId) {
-        return leaving.contains(voterId) || group.has(voterId, replica -> faults.isLost(replica, group.now));
-    }
-
-    private static boolean works(final Placement group, final int hostId) {
-        return group.has(hostId, replica -> replica.problem().isEmpty() && replica.impairment() == null);
-    }
-
     private static boolean hasFullDisk(final ReplicaReport replica) {
         final Impairment impairment = replica.impairment();
         return impairment != null && impairment.cause() == Impairment.Cause.FULL_DISK;
     }
 
-    private static boolean isOn(final int hostId, final List<ReplicaReport> replicas) {
-        return replicas.stream().anyMatch(replica -> replica.hostId() == hostId);
-    }
-
-    private void evacuate(final Placement group) {
+    private void evacuate(final PlannedGroup group) {
         // If there is room for only some of them, those that do not work get it.
         for (final int fromId : group.now.voters().stream()
-                .sorted(Comparator.comparing(id -> works(group, id)))
+                .sorted(Comparator.comparing(group::works))
                 .toList()) {
-            if (mustGo(group, fromId) && !moveVoter(group, fromId, toId -> true)) {
+            if (group.mustGo(fromId) && !moveVoter(group, fromId, toId -> true)) {
                 final String problem = "group " + group.now.groupId() + ": no other host can take the voter of host "
                         + fromId + lacks(group);
                 problems.add(problem);
@@ -182,9 +172,9 @@ public final class BalancePlan {
         }
     }
 
-    private String lacks(final Placement group) {
+    private String lacks(final PlannedGroup group) {
         final List<String> lacks = Arrays.stream(staying)
-                .filter(id -> canTake(group, id))
+                .filter(group::canTake)
                 .limit(NAMED_HOSTS)
                 .mapToObj(id -> "host " + id + " lacks " + room.lack(group.replicas, id))
                 .toList();
@@ -195,38 +185,27 @@ public final class BalancePlan {
         if (survey.hosts().keySet().stream().anyMatch(id -> faults.hasFailed(group.now.groupId(), id))) {
             return ", because its moves have failed; see the logs of their targets";
         }
-        final boolean hasOthers =
-                survey.hosts().keySet().stream().anyMatch(id -> !leaving.contains(id) && !group.voters.contains(id));
+        final boolean hasOthers = survey.hosts().keySet().stream()
+                .anyMatch(id -> !leaving.contains(id) && !group.plannedVoters.contains(id));
         return "; add a host" + (hasOthers ? ", mend or make room on another one, or readmit a drained one" : "");
     }
 
-    /** A host cannot take a group while it keeps a replica of it that the plan cannot delete, or that it has just given up. */
-    private boolean canTake(final Placement group, final int hostId) {
-        return !group.voters.contains(hostId)
-                && !faults.avoids(group.now.groupId(), hostId)
-                && !group.has(
-                        hostId,
-                        replica -> Faults.hangs(replica)
-                                || Leftovers.isOfOtherLog(replica, group.now)
-                                || (group.now.voters().contains(hostId) && mustGo(group, hostId)));
-    }
-
     /** First takes only from hosts above the average. Otherwise a host could give away what it must later get back. */
-    private void improve(final BiPredicate<Placement, Boolean> change) {
+    private void improve(final BiPredicate<PlannedGroup, Boolean> change) {
         for (final boolean takesFromAll : new boolean[] {false, true}) {
             boolean hasChanged = true;
             while (hasChanged) {
                 hasChanged = false;
-                for (final Placement group : groups) {
+                for (final PlannedGroup group : groups) {
                     hasChanged |= change.test(group, takesFromAll);
                 }
             }
         }
     }
 
-    private boolean improveVoters(final Placement group, final boolean takesFromAll) {
-        group.voters.sort(Comparator.comparingDouble(id -> -voterShares.pressure(id, group.weight)));
-        for (final int fromId : List.copyOf(group.voters)) {
+    private boolean improveVoters(final PlannedGroup group, final boolean takesFromAll) {
+        group.plannedVoters.sort(Comparator.comparingDouble(id -> -voterShares.pressure(id, group.weight)));
+        for (final int fromId : List.copyOf(group.plannedVoters)) {
             final int neighbours = neighbours(group, fromId, fromId);
             final boolean mayGive = takesFromAll || voterShares.canSpare(fromId, group.weight);
             final IntPredicate isBetter = toId -> {
@@ -241,17 +220,17 @@ public final class BalancePlan {
     }
 
     /** Moves a voter to the best of the acceptable hosts. Returns false if there is none. */
-    private boolean moveVoter(final Placement group, final int fromId, final IntPredicate isAcceptable) {
+    private boolean moveVoter(final PlannedGroup group, final int fromId, final IntPredicate isAcceptable) {
         final Optional<Integer> best = Arrays.stream(staying)
                 .filter(id -> isAcceptable.test(id)
-                        && canTake(group, id)
+                        && group.canTake(id)
                         && room.lack(group.replicas, id).isEmpty())
                 .boxed()
                 .min(Comparator.<Integer>comparingInt(id -> neighbours(group, fromId, id))
                         .thenComparing(id -> !group.now.hasMember(id))
                         .thenComparingDouble(id -> voterShares.pressure(id, group.weight)));
         best.ifPresent(toId -> {
-            group.voters.set(group.voters.indexOf(fromId), toId);
+            group.plannedVoters.set(group.plannedVoters.indexOf(fromId), toId);
             voterShares.move(group.weight, fromId, toId);
             room.add(group.replicas, fromId, -1);
             room.add(group.replicas, toId, 1);
@@ -260,10 +239,10 @@ public final class BalancePlan {
     }
 
     /** Returns how many voters that stay, other than {@code exceptId}, are in the zone of a host or cut off from it, by weight. */
-    private int neighbours(final Placement group, final int exceptId, final int hostId) {
+    private int neighbours(final PlannedGroup group, final int exceptId, final int hostId) {
         final int zone = zones.get(hostId);
         int count = 0;
-        for (final int id : group.voters) {
+        for (final int id : group.plannedVoters) {
             if (id != exceptId && !leaving.contains(id)) {
                 count += (zone != 0 && zones.get(id) == zone ? ZONE_WEIGHT : 0) + (faults.isCut(id, hostId) ? 1 : 0);
             }
@@ -271,10 +250,10 @@ public final class BalancePlan {
         return count;
     }
 
-    private boolean improveLeader(final Placement group, final boolean takesFromAll) {
-        final int toId = idlest(group, group.voters);
-        final boolean isBetter = (takesFromAll || leaderShares.canSpare(group.leaderId, group.leadWeight))
-                && leaderShares.gains(group.leadWeight, group.leaderId, toId, tolerance)
+    private boolean improveLeader(final PlannedGroup group, final boolean takesFromAll) {
+        final int toId = idlest(group, group.plannedVoters);
+        final boolean isBetter = (takesFromAll || leaderShares.canSpare(group.plannedLeaderId, group.leadWeight))
+                && leaderShares.gains(group.leadWeight, group.plannedLeaderId, toId, tolerance)
                 && unfitness(group, toId) == 0;
         if (isBetter) {
             lead(group, toId);
@@ -282,7 +261,7 @@ public final class BalancePlan {
         return isBetter;
     }
 
-    private int idlest(final Placement group, final Collection<Integer> hostIds) {
+    private int idlest(final PlannedGroup group, final Collection<Integer> hostIds) {
         return Collections.min(
                 hostIds,
                 Comparator.<Integer>comparingInt(id -> unfitness(group, id))
@@ -290,118 +269,23 @@ public final class BalancePlan {
     }
 
     /** Returns 0 for a host that should lead a group, 1 for one that cannot serve it, and 2 for one that leaves. */
-    private int unfitness(final Placement group, final int hostId) {
-        if (leaving.contains(hostId) || (group.now.voters().contains(hostId) && mustGo(group, hostId))) {
+    private int unfitness(final PlannedGroup group, final int hostId) {
+        if (leaving.contains(hostId) || (group.now.voters().contains(hostId) && group.mustGo(hostId))) {
             return 2;
         }
         // A replica that is no voter yet catches up before its move ends.
-        final boolean isImpaired = group.now.voters().contains(hostId) && !works(group, hostId);
-        return isImpaired || full.contains(hostId) || group.voters.stream().anyMatch(id -> faults.isCut(id, hostId))
+        final boolean isImpaired = group.now.voters().contains(hostId) && !group.works(hostId);
+        return isImpaired
+                        || full.contains(hostId)
+                        || group.plannedVoters.stream().anyMatch(id -> faults.isCut(id, hostId))
                 ? 1
                 : 0;
     }
 
-    private void lead(final Placement group, final int toId) {
+    private void lead(final PlannedGroup group, final int toId) {
         if (!leaving.contains(toId)) {
-            leaderShares.move(group.leadWeight, group.leaderId, toId);
-            group.leaderId = toId;
-        }
-    }
-
-    private List<BalanceStep> stepsOf(final Placement group) {
-        final int groupId = group.now.groupId();
-        final List<BalanceStep> steps = new ArrayList<>();
-        final Set<Integer> voters = new TreeSet<>(group.now.voters());
-        final Iterator<Integer> targets = group.voters.stream()
-                .filter(id -> !voters.contains(id))
-                .toList()
-                .iterator();
-        int leaderId = group.now.hostId();
-        group.now.learners().stream()
-                .filter(id -> isSpareLearner(group, id))
-                .forEach(id -> steps.add(BalanceStep.replace(groupId, group.now.hostId(), voters, id, 0)));
-        // Voters that do not work go first, because the group needs the others. The leader goes last, because it then
-        // has a
-        // successor that stays.
-        final Comparator<Integer> order = Comparator.<Integer, Boolean>comparing(id -> works(group, id))
-                .thenComparing(id -> id == group.now.hostId());
-        for (final int fromId : voters.stream()
-                .filter(id -> !group.voters.contains(id))
-                .sorted(order)
-                .toList()) {
-            final int toId = targets.next();
-            final int oldId = leaderId;
-            final List<Integer> successors = group.voters.stream()
-                    .filter(id -> voters.contains(id) && !faults.isCut(id, oldId) && !faults.isCut(id, toId))
-                    .toList();
-            if ((fromId == oldId || faults.isCut(oldId, toId)) && !successors.isEmpty()) {
-                leaderId = successors.contains(group.leaderId) ? group.leaderId : idlest(group, successors);
-                steps.add(BalanceStep.lead(groupId, oldId, leaderId));
-            }
-            if (group.hasStopped(toId)) {
-                steps.add(BalanceStep.discard(group.now, toId, group.now.appliedIndex()));
-            }
-            if (!isOn(toId, group.replicas) || group.hasStopped(toId)) {
-                steps.add(new BalanceStep(toId, HostCall.joinIfRoom(group.now)));
-            }
-            steps.add(BalanceStep.replace(groupId, leaderId, voters, fromId, toId));
-            voters.remove(fromId);
-            voters.add(toId);
-        }
-        if (leaderId != group.leaderId && voters.contains(leaderId)) {
-            steps.add(BalanceStep.lead(groupId, leaderId, group.leaderId));
-        }
-        group.replicas.stream()
-                .filter(replica -> !Faults.hangs(replica) && !Leftovers.isOfOtherLog(replica, group.now))
-                .map(ReplicaReport::hostId)
-                .filter(id -> !group.now.hasMember(id) && !voters.contains(id))
-                .forEach(id -> steps.add(BalanceStep.discard(group.now, id, group.now.appliedIndex())));
-        return steps;
-    }
-
-    /** A stopped learner goes only if a move has left it or needs its place, or if it never had a state. An operator's learner may run again after a restart. */
-    private boolean isSpareLearner(final Placement group, final int hostId) {
-        final boolean isTarget = group.voters.contains(hostId);
-        return leaving.contains(hostId)
-                || (survey.hosts().containsKey(hostId) && !isOn(hostId, group.replicas) && !isTarget)
-                || (group.hasStopped(hostId)
-                        && (isTarget
-                                || faults.hasFailed(group.now.groupId(), hostId)
-                                || group.has(hostId, BalancePlan::hasNeverLoaded)));
-    }
-
-    /** A replica that could not start reports no commit index either. */
-    private static boolean hasNeverLoaded(final ReplicaReport replica) {
-        return replica.appliedIndex() == 0 && replica.commitIndex() > 0;
-    }
-
-    /** A group as its leader reports it, and its planned voters and leader. */
-    private static final class Placement {
-        private final List<ReplicaReport> replicas;
-        private final ReplicaReport now;
-        private final List<Integer> voters;
-        private final Weight weight;
-        /** A leader has no more bytes than a follower. */
-        private final Weight leadWeight;
-
-        private int leaderId;
-
-        Placement(final List<ReplicaReport> replicas, final Weight weight) {
-            this.weight = weight;
-            leadWeight = new Weight(0, weight.load());
-            this.replicas = replicas;
-            now = replicas.get(0);
-            voters = new ArrayList<>(now.voters());
-            leaderId = now.hostId();
-        }
-
-        boolean has(final int hostId, final Predicate<ReplicaReport> condition) {
-            return replicas.stream().anyMatch(replica -> replica.hostId() == hostId && condition.test(replica));
-        }
-
-        /** A replica that only starts has a problem too, but no impairment. */
-        boolean hasStopped(final int hostId) {
-            return has(hostId, replica -> !replica.problem().isEmpty() && replica.impairment() != null);
+            leaderShares.move(group.leadWeight, group.plannedLeaderId, toId);
+            group.plannedLeaderId = toId;
         }
     }
 }

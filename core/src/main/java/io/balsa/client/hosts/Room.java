@@ -20,8 +20,7 @@ final class Room {
             of(id).diskBytes = host.spareDiskBytes();
             of(id).heapBytes = host.spareHeapBytes();
         });
-        // A host has already counted the groups that are moving to it, but not the voters that it has lost and gets
-        // back.
+        // A host has counted the groups that move to it, but not the voters that it gets back after a loss.
         survey.groups().values().forEach(replicas -> replicas.stream()
                 .filter(replica ->
                         replica.appliedIndex() == 0 && replicas.get(0).voters().contains(replica.hostId()))

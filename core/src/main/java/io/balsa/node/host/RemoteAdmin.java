@@ -196,8 +196,7 @@ final class RemoteAdmin implements HostDesk {
 
     private ReplicaReport report(final HostedGroup group) {
         final PublishedStatus status = group.published;
-        // Read the index before the members. A newer index with older members could make an older release delete a new
-        // voter.
+        // Read the index before the members. With a newer index, an older release could delete a new voter.
         final long appliedIndex = status.get(Figure.APPLIED_INDEX);
         final Membership members = status.membership();
         final Replica replica = group.isRunning() ? group.replica() : null;
