@@ -4,8 +4,21 @@ import io.balsa.client.ReplicaReport;
 import java.util.Collection;
 import java.util.List;
 
-/** One call of a plan, and the host that gets it. */
-public record BalanceStep(int hostId, HostCall call) {
+/**
+ * One call of a plan, and the host that gets it.
+ *
+ * @param targetId the host that this step prepares for a voter or makes one, 0 for none; a failure counts against it
+ */
+public record BalanceStep(int hostId, HostCall call, int targetId) {
+    public BalanceStep(final int hostId, final HostCall call) {
+        this(hostId, call, call.operation() == HostCall.Operation.REPLACE ? call.toId() : 0);
+    }
+
+    /** Returns a step that prepares a host for a voter. */
+    static BalanceStep prepare(final int targetId, final HostCall call) {
+        return new BalanceStep(targetId, call, targetId);
+    }
+
     static BalanceStep lead(final int groupId, final int leaderId, final int toId) {
         return new BalanceStep(
                 leaderId, new HostCall(HostCall.Operation.LEAD, groupId, 1, leaderId, toId, 0, List.of()));
@@ -21,15 +34,6 @@ public record BalanceStep(int hostId, HostCall call) {
     static BalanceStep discard(final ReplicaReport first, final int hostId, final long index) {
         return new BalanceStep(
                 hostId, new HostCall(HostCall.Operation.DISCARD, first.groupId(), 1, 0, 0, index, first.voters()));
-    }
-
-    /** Returns the host that gets a replica or a voter by this step, 0 for none. */
-    public int targetId() {
-        return switch (call.operation()) {
-            case JOIN -> hostId;
-            case REPLACE -> call.toId();
-            default -> 0;
-        };
     }
 
     /** Returns whether the step moves a leader or a voter, instead of preparing that or cleaning up. */

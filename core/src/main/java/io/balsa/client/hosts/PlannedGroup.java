@@ -106,10 +106,11 @@ final class PlannedGroup {
                 steps.add(BalanceStep.lead(groupId, oldId, leaderId));
             }
             if (hasStopped(toId)) {
-                steps.add(BalanceStep.discard(now, toId, now.appliedIndex()));
+                steps.add(BalanceStep.prepare(
+                        toId, BalanceStep.discard(now, toId, now.appliedIndex()).call()));
             }
             if (!isOn(toId) || hasStopped(toId)) {
-                steps.add(new BalanceStep(toId, HostCall.joinIfRoom(now)));
+                steps.add(BalanceStep.prepare(toId, HostCall.joinIfRoom(now)));
             }
             steps.add(BalanceStep.replace(groupId, leaderId, voters, fromId, toId));
             voters.remove(fromId);

@@ -60,6 +60,20 @@ class RepairPlanTest {
                         "move the voter from host 3 to host 4");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true", "2, true", "3, true"})
+    void shouldAvoidATargetAfterEachStepThatItCanFail(final int number, final boolean isAvoided) {
+        learners = List.of(4);
+        impairments.put(4, new Impairment(Cause.FAILED, 0));
+        final List<BalanceStep> steps = plan(false, 3).steps().get(0);
+        final Targets targets = new Targets();
+
+        assertThat(targets.tryBegin(steps)).isTrue();
+        targets.onStep(steps.get(number), "no answer");
+
+        assertThat(targets.onSurvey(Set.of(0)).avoidedIds().contains(4)).isEqualTo(isAvoided);
+    }
+
     @Test
     void shouldRepairWhileAnotherVoterIsSilent() {
         voters = List.of(1, 2, 3, 4, 5);
