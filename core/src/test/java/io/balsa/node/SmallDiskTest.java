@@ -6,6 +6,7 @@ import io.balsa.disk.SimDisk;
 import io.balsa.testing.CapturedLog;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,18 +47,17 @@ class SmallDiskTest {
     }
 
     @Test
-    void shouldRepeatASnapshotOnlyOnceWhenItNeverFits() {
+    void shouldRepeatASnapshotEverMoreRarelyWhenItNeverFits() {
         try (LocalCluster cluster = newCluster(1, 1, 0);
                 NumberClient client = new NumberClient(cluster.clientAddresses(), STATE_BYTES)) {
             write(cluster, client, 10);
             leaveRoom(1, STATE_BYTES / 4);
 
             want(cluster, 1);
-            for (int cycle = 0; cycle < 5_000; cycle++) {
-                cluster.doWorkOf(1, 1_000_000);
-            }
 
-            assertThat(log.linesWith("take a snapshot")).hasSize(2);
+            // Each attempt is made twice. They begin at the seconds 0, 2, 4, 6, 9, 14, 20, 30 and 46.
+            assertThat(IntStream.of(1, 4, 20, 35).map(seconds -> failuresAfter(cluster, seconds)))
+                    .containsExactly(2, 6, 14, 18);
         }
     }
 
@@ -83,6 +83,13 @@ class SmallDiskTest {
             run(cluster, () -> cluster.machine(lateId).count() == 4_000);
             assertThat(log.linesWith("node " + lateId + " installed")).hasSize(1);
         }
+    }
+
+    private int failuresAfter(final LocalCluster cluster, final int seconds) {
+        for (int cycle = 0; cycle < 1_000 * seconds; cycle++) {
+            cluster.doWorkOf(1, 1_000_000);
+        }
+        return log.linesWith("take a snapshot").size();
     }
 
     private LocalCluster newCluster(final int size, final int retainedCount, final int tailEntries) {
