@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,9 +23,10 @@ class RequestPumpTest {
             .members(cluster.members())
             .pingInterval(Duration.ofMillis(1))
             .build();
-    private final RequestPump pump =
-            new RequestPump(config, false, SystemNanoClock.INSTANCE, SelectorProvider.provider());
-    private final BalsaClient client = new BalsaClient(config, pump, SystemNanoClock.INSTANCE);
+    private volatile long skippedNs;
+    private final NanoClock clock = () -> System.nanoTime() - skippedNs;
+    private final RequestPump pump = new RequestPump(config, false, clock, SelectorProvider.provider());
+    private final BalsaClient client = new BalsaClient(config, pump, clock);
 
     @AfterEach
     void close() {
@@ -41,7 +42,10 @@ class RequestPumpTest {
         final CompletableFuture<byte[]> large = client.commandAsync(FakeCluster.bytes("a"));
         runUntil(() -> cluster.applied.size() == 1);
 
+        final long startNs = System.nanoTime();
         pump.onCommandReply(1, ResponseStatus.OK, new UnsafeBuffer(new byte[0]), 0, Integer.MAX_VALUE);
+        // The JVM may have dumped its heap, which can take longer than a request's timeout.
+        skippedNs = System.nanoTime() - startNs;
         cluster.node(1).mute = false;
         final CompletableFuture<byte[]> small = client.commandAsync(FakeCluster.bytes("b"));
         runUntil(small::isDone);
