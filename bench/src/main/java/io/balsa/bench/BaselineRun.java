@@ -8,6 +8,7 @@ import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.compare.SideBySide;
+import io.balsa.compare.build.Edits;
 import io.balsa.compare.comparison.Baseline;
 import io.balsa.compare.comparison.Comparison;
 import io.balsa.compare.comparison.ComparisonDirectory;
@@ -167,8 +168,8 @@ final class BaselineRun {
         final int count = settings.integer(BenchSetting.BASELINE_FORKS);
         final ComparisonPlan plan = ComparisonPlans.of(settings);
         final Arm arm = suite.here("B");
-        final Comparison comparison =
-                new Comparison(directory, suite, startedAt, noise(suite.results(), suite.environment()), plan);
+        final Comparison comparison = new Comparison(
+                directory, suite, startedAt, noise(suite.results(), suite.environment()), plan, Edits.UNKNOWN);
         final double seconds = plan.secondsOf(count);
         System.out.print(PlanText.of(plan));
         System.out.printf("%d forks per benchmark, about %.0f s, results in %s%n", count, seconds, directory.path());

@@ -3,6 +3,7 @@ package io.balsa.compare;
 import io.balsa.compare.build.BenchmarkCode;
 import io.balsa.compare.build.Build;
 import io.balsa.compare.build.Commits;
+import io.balsa.compare.build.Edits;
 import io.balsa.compare.build.ProjectBuilder;
 import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.build.Workplace;
@@ -81,6 +82,7 @@ final class BuildComparison {
             if (options.lists) {
                 plans.forEach(plan -> System.out.println(plan.text()));
             } else {
+                ignoredSettings(runner, arm, plans).forEach(System.out::println);
                 SoloRun.print(runner, arm, plan(plans));
             }
         } catch (final IOException e) {
@@ -94,7 +96,7 @@ final class BuildComparison {
 
     Standing compare(final Build then, final Build now, final List<String> remarks)
             throws IOException, InterruptedException {
-        return with(then, now, remarks, !options.allowsIdentical, pair -> {
+        return with(then, now, remarks, pair -> {
             final SideBySide.Found found = measure(pair, "ab");
             if (options.explains) {
                 RegressionFlames.draw(
@@ -107,7 +109,7 @@ final class BuildComparison {
     /** Draws a differential flame graph of each benchmark, and prints the paths of the pages. */
     void flames(final Build then, final Build now, final List<String> remarks, final ProfileEvent event)
             throws IOException, InterruptedException {
-        final Path drawn = with(then, now, remarks, false, pair -> {
+        final Path drawn = with(then, now, remarks, pair -> {
             pair.remarks().forEach(System.out::println);
             final Path directory = StampedDirectory.create(
                             place.folder().resolve(FlameLinks.FOLDER), Instant.now(), "diff")
@@ -154,11 +156,12 @@ final class BuildComparison {
                 new Commits(root),
                 good,
                 bad,
-                (start, commit) -> with(builder.commit(start), builder.commit(commit), List.of(), false, step));
+                (start, commit) -> with(builder.commit(start), builder.commit(commit), List.of(), step));
     }
 
     /** Two builds that are ready to run, and the chosen benchmarks that both have. */
-    private record Pair(Suite suite, Arm armA, Arm armB, List<ForkPlan> benchmarks, List<String> remarks) {}
+    private record Pair(
+            Suite suite, Arm armA, Arm armB, List<ForkPlan> benchmarks, Edits edits, List<String> remarks) {}
 
     @FunctionalInterface
     private interface Work<T> {
@@ -168,6 +171,7 @@ final class BuildComparison {
     private SideBySide.Found measure(final Pair pair, final String words) throws IOException, InterruptedException {
         final SideBySide.Found found = new SideBySide(pair.suite(), plan(pair.benchmarks()), place.comparisons())
                 .resuming(options.resumes)
+                .knowing(pair.edits())
                 .compare(ComparisonRecord.Kind.BRANCHES, words, pair.armA(), pair.armB(), pair.remarks());
         // The history would blame a commit for the difference between two JVMs, or two versions of a benchmark.
         if (found.record().problems().isEmpty()
@@ -185,8 +189,7 @@ final class BuildComparison {
         return found;
     }
 
-    private <T> T with(
-            final Build then, final Build now, final List<String> known, final boolean mustDiffer, final Work<T> work)
+    private <T> T with(final Build then, final Build now, final List<String> known, final Work<T> work)
             throws IOException, InterruptedException {
         try (ScratchFolder scratch = ScratchFolder.create(place.folder())) {
             final Suite suite = new Suite(
@@ -208,15 +211,17 @@ final class BuildComparison {
             }
             BenchmarkCode.refuseNamesakes(armB, benchmarks);
             final List<BenchmarkModule> measured = modules(runner, armB, benchmarks);
-            if (oldJvm.equals(newJvm) && SameBytes.in(modules(runner, armA, benchmarks), measured)) {
-                remarks.add(SameBytes.remark(new Commits(root), old, armB));
-                if (mustDiffer) {
-                    SameBytes.refuseChanges(new Commits(root), old, armB, measured);
-                }
-            } else if (mustDiffer && oldJvm.equals(newJvm)) {
-                SameBytes.refuseOldLibrary(new Commits(root), old, armB, measured);
+            final Edits edits = new Commits(root).edits(old, armB, options.allowsIdentical);
+            if (oldJvm.equals(newJvm)) {
+                remarks.addAll(SameBytes.remarks(
+                        armA,
+                        modules(runner, armA, benchmarks),
+                        armB,
+                        measured,
+                        !edits.files().isEmpty()));
             }
-            return work.on(new Pair(suite, armA, armB, benchmarks, remarks));
+            remarks.addAll(ignoredSettings(runner, armB, benchmarks));
+            return work.on(new Pair(suite, armA, armB, benchmarks, edits, remarks));
         }
     }
 
@@ -227,6 +232,18 @@ final class BuildComparison {
             modules.add(runner.module(arm, plan));
         }
         return List.copyOf(modules);
+    }
+
+    /** Returns a remark that names the settings of the build that the benchmarks do not follow; none if there are none. */
+    private static List<String> ignoredSettings(final ForkRunner runner, final Arm arm, final List<ForkPlan> plans)
+            throws IOException, InterruptedException {
+        final Set<String> names = new LinkedHashSet<>();
+        for (final ForkPlan plan : plans) {
+            names.addAll(runner.module(arm, plan).ignored(plan));
+        }
+        return names.isEmpty()
+                ? List.of()
+                : List.of("these settings of the build are not followed: " + String.join(", ", names));
     }
 
     private List<String> wanted() {

@@ -2,6 +2,7 @@ package io.balsa.compare;
 
 import io.balsa.compare.build.BenchmarkCode;
 import io.balsa.compare.build.BuildDigest;
+import io.balsa.compare.build.Edits;
 import io.balsa.compare.comparison.Comparison;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonPlan;
@@ -32,6 +33,7 @@ public final class SideBySide {
     private final ComparisonPlan plan;
     private final Path comparisons;
     private boolean resumes;
+    private Edits edits = Edits.UNKNOWN;
 
     /**
      * Creates a comparison.
@@ -49,6 +51,12 @@ public final class SideBySide {
     /** Sets whether to continue the latest comparison of the same builds, instead of starting a new one. */
     public SideBySide resuming(final boolean wanted) {
         resumes = wanted;
+        return this;
+    }
+
+    /** Names the sources that differ between the builds. Without them, only the built classes and resources are examined. */
+    SideBySide knowing(final Edits sources) {
+        edits = sources;
         return this;
     }
 
@@ -112,7 +120,7 @@ public final class SideBySide {
         System.out.printf(Locale.ROOT, "%s; takes up to %.0f s; results in %s%n", what, seconds, directory.path());
         return new Begun(
                 directory,
-                new Comparison(directory, suite, Instant.now(), noise, plan),
+                new Comparison(directory, suite, Instant.now(), noise, plan, edits),
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds));
     }
 }

@@ -5,21 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.compare.build.BenchmarkCode;
-import io.balsa.compare.build.Recipe;
-import io.balsa.compare.comparison.ComparisonDirectory;
+import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.platform.SampleRepository;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Verdict;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,9 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 @Timeout(600)
 class ProjectLayoutsTest {
-    private static final String JMH = """
-    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>1.37</version></dependency>""";
-
     @TempDir
     private static Path plugins;
 
@@ -46,37 +37,18 @@ class ProjectLayoutsTest {
 
     private SampleRepository repository;
 
-    /** Creates a local repository that has this plugin, and links to the usual repository for all else. */
+    private SampleProject project;
+
     @BeforeAll
     static void installPlugin() throws IOException {
-        try (Stream<Path> groups = Files.list(Path.of(System.getProperty("localRepository")))) {
-            for (final Path group : groups.filter(one -> !one.endsWith("io")).toList()) {
-                Files.createSymbolicLink(plugins.resolve(group.getFileName()), group);
-            }
-        }
-        final Path home = Files.createDirectories(plugins.resolve("io/balsa/versus/test"));
-        Files.writeString(
-                home.resolve("versus-test.pom"),
-                "<project><modelVersion>4.0.0</modelVersion><groupId>io.balsa</groupId><artifactId>versus</artifactId><version>test</version></project>");
-        final Path classes = Path.of("target/classes");
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(home.resolve("versus-test.jar")));
-                Stream<Path> files = Files.walk(classes)) {
-            for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                jar.putNextEntry(new JarEntry(classes.relativize(file).toString()));
-                jar.write(
-                        file.endsWith("plugin.xml")
-                                ? Files.readString(file)
-                                        .replaceFirst("<version>[^<]*", "<version>test")
-                                        .getBytes(StandardCharsets.UTF_8)
-                                : Files.readAllBytes(file));
-            }
-        }
+        SampleProject.installPlugin(plugins);
     }
 
     @BeforeEach
     void prepare() throws Exception {
         repository = SampleRepository.in(folder);
-        write(".gitignore", "target\nbuild\n.gradle");
+        project = new SampleProject(folder, plugins);
+        project.write(".gitignore", "target\nbuild\n.gradle");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -122,17 +94,16 @@ class ProjectLayoutsTest {
     }
 
     @Test
-    void shouldRefuseWhenTheChangeIsInNeitherBuild() throws Exception {
+    void shouldNameAChangeThatNoBenchmarkRuns() throws Exception {
         maven();
         library("other", 1);
         benchmark("other/src/main", "Other", "");
         branch();
 
-        assertThatThrownBy(() -> compare("other"))
-                .hasMessageContainingAll("the same bytes", "lib/src/main/java/demo/Library.java");
-        benchmark("other/src/main", "Other", "int edited;");
-        assertThatThrownBy(() -> compare("other"))
-                .hasMessageContaining("changed=[lib/src/main/java/demo/Library.java]");
+        assertThat(compare("other").remarks())
+                .contains(
+                        SameBytes.UNAFFECTED,
+                        "not measured, because these edits changed no built file: lib/src/main/java/demo/Library.java");
         benchmark("lib/src/main", "Other", "");
         assertThatThrownBy(() -> compare(".")).hasMessageContaining("several modules have this benchmark");
     }
@@ -141,9 +112,9 @@ class ProjectLayoutsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldMeasureTheLibraryOfEachCommitWithGradle(final boolean hasBlock) throws Exception {
-        assumeTrue(new ProcessBuilder("sh", "-c", "command -v gradle").start().waitFor() == 0);
-        write("settings.gradle", "include 'lib'");
-        write("lib/build.gradle", """
+        assumeTrue(SampleProject.hasGradle());
+        project.write("settings.gradle", "include 'lib'");
+        project.write("lib/build.gradle", """
      apply plugin: 'java'
      repositories { mavenLocal() }
      sourceSets { jmh }
@@ -153,7 +124,8 @@ class ProjectLayoutsTest {
      }
      if (%s) {
          configurations { jmh }
-         tasks.register('jmh') { ext.benchmarkParameters = provider { [size: ['7']] }; ext.jvmArgs = ['-Xmx64m -Dblock=true'] }
+         tasks.register('jmh') { ext.benchmarkParameters = provider { [size: ['7']] }; ext.jvmArgs = ['-Xmx64m -Dblock=true']
+             ext.environment = [CODEC: 'a=b']; ext.benchmarkMode = ['thrpt', 'ss']; ext.operationsPerInvocation = 1; ext.fork = 2 }
          tasks.register('jmhCompileGeneratedClasses', JavaCompile) { classpath = sourceSets.jmh.runtimeClasspath; destinationDirectory = file('build/g') }
      }
      """.formatted(hasBlock));
@@ -161,10 +133,14 @@ class ProjectLayoutsTest {
                 "lib/src/jmh",
                 "Bench",
                 "@Param(\"1\") public int size; { if (Boolean.getBoolean(\"block\") != " + hasBlock
-                        + ") throw new Error(); }");
+                        + " || \"a=b\".equals(System.getenv(\"CODEC\")) != " + hasBlock + ") throw new Error(); }");
         branch();
 
-        assertDoubled(compare("."), hasBlock ? "Bench.work{size=7}" : "Bench.work{size=1}");
+        final ComparisonRecord found = compare(".");
+
+        assertDoubled(found, hasBlock ? "Bench.work{size=7}" : "Bench.work{size=1}");
+        assertThat(found.remarks().contains("these settings of the build are not followed: fork, benchmarkMode=ss"))
+                .isEqualTo(hasBlock);
     }
 
     private static void assertDoubled(final ComparisonRecord found, final String key) {
@@ -175,20 +151,13 @@ class ProjectLayoutsTest {
     }
 
     private ComparisonRecord compare(final String start, final String... options) throws Exception {
-        final Path root = folder.resolve(start);
-        final Recipe recipe = Files.exists(root.resolve("pom.xml"))
-                ? Recipe.ofMaven(List.of("mvn", "-Dmaven.repo.local=" + plugins), "test")
-                : null;
-        new CompareVerb(root, recipe)
-                .run(Stream.concat(
+        return project.compare(
+                start,
+                Stream.concat(
                                 Stream.of("--base=trunk --minutes=0.05 --margin=99 --warmup-iterations=0 --iterations=3"
                                         .split(" ")),
                                 Stream.of(options))
-                        .toArray(String[]::new));
-        try (Stream<Path> all = Files.list(root.resolve(".versus/comparisons"))) {
-            return ComparisonDirectory.open(all.max(Comparator.naturalOrder()).orElseThrow())
-                    .read();
-        }
+                        .toList());
     }
 
     /** Leaves a work tree whose library allocates twice as much as at the merge base. The trunk has moved on. */
@@ -204,39 +173,22 @@ class ProjectLayoutsTest {
     }
 
     private void maven() throws IOException {
-        pom(
-                ".",
-                "<packaging>pom</packaging><modules><module>other</module><module>lib</module><module>jmh</module></modules>");
-        pom("other", "<dependencies>" + JMH + "</dependencies>");
-        pom("lib", "<dependencies>" + JMH + "</dependencies>");
-        pom(
-                "jmh",
-                "<dependencies>" + JMH
-                        + "<dependency><groupId>demo</groupId><artifactId>demo-lib</artifactId><version>1</version></dependency></dependencies>");
-    }
-
-    private void pom(final String module, final String content) throws IOException {
-        write(module + "/pom.xml", """
-     <project><modelVersion>4.0.0</modelVersion><groupId>demo</groupId><artifactId>demo-%s</artifactId><version>1</version>%s
-     <build><plugins><plugin><artifactId>maven-compiler-plugin</artifactId><version>3.13.0</version>
-     <configuration><release>17</release><proc>full</proc></configuration></plugin></plugins></build></project>""".formatted(module, content));
+        project.modules("other", "lib", "jmh");
+        project.module("other", SampleProject.JMH);
+        project.module("lib", SampleProject.JMH);
+        project.module("jmh", SampleProject.JMH + SampleProject.needs("lib", 1));
     }
 
     private void library(final String module, final int kilobytes) throws IOException {
-        write(
+        project.write(
                 module + "/src/main/java/demo/Library.java",
                 "package demo; class Library { static byte[] work() { return new byte[" + kilobytes + "000]; } }");
     }
 
     private void benchmark(final String sources, final String name, final String members) throws IOException {
-        write(sources + "/java/demo/" + name + ".java", """
+        project.write(sources + "/java/demo/" + name + ".java", """
      package demo; import org.openjdk.jmh.annotations.*; import static org.openjdk.jmh.infra.Blackhole.*;
      @State(Scope.Thread) public class %s { %s @Benchmark public Object work() { consumeCPU(2_000_000); return Library.work(); } }
      """.formatted(name, members));
-    }
-
-    private void write(final String file, final String text) throws IOException {
-        Files.createDirectories(folder.resolve(file).getParent());
-        Files.writeString(folder.resolve(file), text);
     }
 }

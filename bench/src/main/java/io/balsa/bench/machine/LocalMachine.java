@@ -3,6 +3,7 @@ package io.balsa.bench.machine;
 import io.balsa.bench.probe.ProcessMeter;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.client.FreePorts;
+import io.balsa.compare.platform.ProcessPause;
 import io.balsa.compare.platform.ScratchFolder;
 import java.io.File;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package io.balsa.bench.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.bench.machine.ProcessPause;
 import io.balsa.bench.peers.system.JvmCommand;
 import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.bench.peers.trial.LoadFigures;
@@ -12,6 +11,7 @@ import io.balsa.bench.peers.trial.Trial;
 import io.balsa.bench.peers.trial.TrialPlan;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.turns.TurnEngine;
+import io.balsa.compare.platform.ProcessPause;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.result.Json;
 import java.io.IOException;

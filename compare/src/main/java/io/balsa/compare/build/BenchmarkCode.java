@@ -37,6 +37,11 @@ public final class BenchmarkCode {
 
     private BenchmarkCode() {}
 
+    /** Returns whether JMH has generated a class. */
+    static boolean isGenerated(final String file) {
+        return GENERATED.matcher(file).matches();
+    }
+
     /** Returns a remark that names the benchmarks whose class files differ between two arms; none if there are none. */
     public static List<String> edits(final Arm armA, final Arm armB, final List<ForkPlan> plans) throws IOException {
         if (armA.jar().equals(armB.jar())) {
@@ -99,14 +104,18 @@ public final class BenchmarkCode {
                         .filter(one -> one.values("name").equals(module.values("name")))
                         .findFirst()
                         .map(List::of)
-                        .orElse(old);
+                        .orElse(old.stream()
+                                .filter(one -> !one.has(BenchmarkModule.COMPILED))
+                                .toList());
                 final List<Path> classPath =
                         new ArrayList<>(List.of(Files.createTempFile(scratch, "benchmarks-", ".jar")));
                 extract(module, library, classPath.get(0), remarks);
                 library.forEach(one -> classPath.addAll(one.classPath()));
                 mixed.add(new BenchmarkModule(classPath, module.options()));
+                mixed.add(BenchmarkModule.library(classPath.get(0), BenchmarkModule.LENT, "true"));
             }
         }
+        old.stream().filter(one -> !one.hasBenchmarks()).forEach(mixed::add);
         return new BuildStore(scratch)
                 .keepModules(".mixed", mixed, armA.label(), armA.commit(), armA.dirty())
                 .arm(armA.name(), armA.jvmArguments())

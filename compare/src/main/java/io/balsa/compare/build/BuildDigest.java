@@ -26,7 +26,7 @@ public final class BuildDigest {
     static final Attributes.Name NAME = new Attributes.Name("Versus-Digest");
 
     /** Files in which build tools note the time or the commit, and JMH's lists, which only repeat the annotations. */
-    private static final Pattern STAMP = Pattern.compile(
+    static final Pattern STAMP = Pattern.compile(
             "META-INF/(MANIFEST\\.MF|maven/.*|BenchmarkList|CompilerHints|versus-modules)|(.*/)?(git|build-info)\\.properties");
 
     private BuildDigest() {}
@@ -55,8 +55,10 @@ public final class BuildDigest {
                 if (BuildStore.isRelease(element)) {
                     files.put(element.toString(), 0L);
                 }
-                // Only the first class of a name is loaded, but all resources may be read.
-                own.forEach((name, sum) -> files.putIfAbsent(name.endsWith(".class") ? name : name + sum, sum));
+                // Only the first class of a name is loaded. All resources may be read, and their order can select a
+                // service.
+                own.forEach((name, sum) ->
+                        files.merge(name, sum, (first, next) -> name.endsWith(".class") ? first : 31 * first + next));
             }
             digests.add(hash(module.options() + " " + files));
         }

@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,9 @@ public final class BuildStore {
         final List<String> entries = new ArrayList<>();
         final Map<Path, Path> places = new LinkedHashMap<>();
         final StringBuilder text = new StringBuilder();
-        for (final BenchmarkModule module : modules) {
+        final Path unpacked = copies.toAbsolutePath().normalize().resolve("unpacked");
+        final List<BenchmarkModule> whole = NestedJars.unpack(modules, unpacked);
+        for (final BenchmarkModule module : whole) {
             final List<Path> classPath = complete(module.classPath());
             for (final Path element : classPath) {
                 if (places.containsKey(element)) {
@@ -115,7 +118,8 @@ public final class BuildStore {
         attributes.put(COMMIT, commit);
         attributes.put(DIRTY, Boolean.toString(dirty));
         attributes.put(COPIES, copies.getFileName().toString());
-        attributes.put(BuildDigest.NAME, BuildDigest.of(modules));
+        attributes.put(BuildDigest.NAME, BuildDigest.of(whole));
+        FileTree.delete(unpacked);
         final Path unfinished = folder.resolve(copies.getFileName() + ".tmp");
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(unfinished), manifest)) {
             jar.putNextEntry(new JarEntry(BenchmarkModule.ENTRY));
@@ -149,21 +153,36 @@ public final class BuildStore {
     /** Returns a build and marks it as used; empty if a dependency has changed or is gone, such as a snapshot in Maven's repository. */
     Optional<Build> reuse(final String name) throws IOException {
         final Path jar = jarOf(name);
-        final Attributes attributes = Files.isRegularFile(jar) ? attributes(jar) : new Attributes();
-        if (!attributes.containsKey(ORIGINS)) {
+        final Map<Path, String> origins = origins(jar);
+        if (origins.isEmpty()) {
             return Optional.empty();
         }
-        final String[] origins = attributes.getValue(ORIGINS).split(" ", -1);
-        final String[] entries = attributes.getValue(Attributes.Name.CLASS_PATH).split(" ", -1);
-        for (int i = 0; i < origins.length; i++) {
-            final Path origin = Path.of(jar.toUri().resolve(origins[i]));
-            final Path kept = Path.of(jar.toUri().resolve(entries[i]));
+        for (final Map.Entry<Path, String> copy : origins.entrySet()) {
+            final Path kept = copy.getKey();
+            final Path origin = Path.of(copy.getValue());
             if (Files.notExists(kept) || (Files.isRegularFile(origin) && Files.mismatch(origin, kept) >= 0)) {
                 return Optional.empty();
             }
         }
         Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
         return find(name);
+    }
+
+    /** Returns for each copy in a kept build the path from which it was copied. */
+    static Map<Path, String> origins(final Path jar) throws IOException {
+        final Map<Path, String> origins = new LinkedHashMap<>();
+        final Attributes attributes = Files.isRegularFile(jar) ? attributes(jar) : new Attributes();
+        if (attributes.containsKey(ORIGINS)) {
+            final String[] from = attributes.getValue(ORIGINS).split(" ", -1);
+            final String[] to = attributes.getValue(Attributes.Name.CLASS_PATH).split(" ", -1);
+            final URI home = jar.toRealPath().toUri();
+            for (int i = 0; i < from.length; i++) {
+                origins.put(
+                        Path.of(home.resolve(to[i])),
+                        Path.of(home.resolve(from[i])).toString());
+            }
+        }
+        return origins;
     }
 
     /** Deletes the builds of commits, except this number of the most recently used ones. */

@@ -9,10 +9,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The files on a class path. */
@@ -23,9 +21,6 @@ final class ClassFiles implements AutoCloseable {
     /** The first element of the class path that contains each file. */
     final Map<String, Path> homes = new TreeMap<>();
 
-    /** The name and checksum of each file, including those that an earlier element hides. */
-    final Set<Map.Entry<String, Long>> versions = new HashSet<>();
-
     private final URLClassLoader loader;
 
     ClassFiles(final List<BenchmarkModule> modules) throws IOException {
@@ -35,10 +30,7 @@ final class ClassFiles implements AutoCloseable {
                 .distinct()
                 .toList())) {
             urls.add(element.toUri().toURL());
-            BuildDigest.checksums(element).forEach((name, sum) -> {
-                homes.putIfAbsent(name, element);
-                versions.add(Map.entry(name, sum));
-            });
+            BuildDigest.checksums(element).keySet().forEach(name -> homes.putIfAbsent(name, element));
         }
         loader = new URLClassLoader(urls.toArray(URL[]::new), null);
     }
@@ -52,13 +44,17 @@ final class ClassFiles implements AutoCloseable {
 
     /** Returns the texts of a class file. They include the names of its annotations, and of the classes that it uses. */
     List<String> texts(final String file) throws IOException {
+        return texts(read(file), file + ", in=" + homes.get(file));
+    }
+
+    static List<String> texts(final byte[] bytes, final String file) throws IOException {
         final List<String> texts = new ArrayList<>();
-        final DataInputStream in = new DataInputStream(new ByteArrayInputStream(read(file)));
+        final DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         int left = in.skipBytes(Long.BYTES) == 0 ? 0 : in.readUnsignedShort() - 1;
         while (left > 0) {
             final int tag = in.readUnsignedByte();
             if (tag >= CONSTANT_BYTES.length) {
-                throw new IOException("not a class: file=" + file + ", in=" + homes.get(file));
+                throw new IOException("not a class: file=" + file);
             }
             if (tag == 1) {
                 texts.add(in.readUTF());

@@ -32,6 +32,28 @@ public final class CommitTree implements AutoCloseable {
      */
     public static CommitTree checkOut(final Git git, final String commit, final Path path)
             throws IOException, InterruptedException {
+        return create(git, path, () -> copy(git, commit, path));
+    }
+
+    /** Copies the sources of a work tree with its uncommitted changes; see {@link SourceFiles}. Waits if another process uses the path. */
+    static CommitTree ofWorkTree(final Path top, final Path path) throws IOException, InterruptedException {
+        final Git git = new Git(top);
+        final String head = answer(git, "rev-parse", "--verify", "--quiet", "HEAD");
+        return create(git, path, () -> {
+            if (!head.isEmpty()) {
+                copy(git, head, path); // Many builds ask git for their version.
+            }
+            SourceFiles.copy(top, path);
+        });
+    }
+
+    @FunctionalInterface
+    private interface Filling {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private static CommitTree create(final Git git, final Path path, final Filling filling)
+            throws IOException, InterruptedException {
         final CommitTree tree =
                 new CommitTree(path, ProcessLock.take(path.resolveSibling(path.getFileName() + ".lock")));
         boolean done = false;
@@ -39,7 +61,7 @@ public final class CommitTree implements AutoCloseable {
             // Earlier versions used a linked work tree, which a killed process may have left registered.
             git.ask("worktree", "remove", "--force", "--force", path.toString());
             FileTree.delete(path);
-            copy(git, commit, path);
+            filling.run();
             done = true;
             return tree;
         } finally {

@@ -2,10 +2,12 @@ package io.balsa.compare.build;
 
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.platform.ForeignText;
 import io.balsa.compare.platform.Git;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -91,11 +93,37 @@ public final class Commits {
                                         + describe(common)));
     }
 
-    /** Returns the files that differ between the sources of two builds, including submodules; none if the sources are unknown. */
-    List<String> changes(final Arm then, final Arm now) {
-        if (then.dirty() || now.commit().equals(Environment.UNKNOWN)) {
-            return List.of();
+    /** Returns what differs between the sources of two builds, including submodules; nothing if the sources are unknown. */
+    public Edits edits(final Arm then, final Arm now, final boolean allowsStale) {
+        final boolean isKnown = !then.dirty() && !now.commit().equals(Environment.UNKNOWN);
+        return new Edits(
+                isKnown ? changes(then, now) : List.of(),
+                file -> text(then, file)
+                        .flatMap(old -> text(now, file).map(text -> Edits.hasSameCode(old, text)))
+                        .orElse(false),
+                allowsStale);
+    }
+
+    private Optional<String> text(final Arm arm, final String file) {
+        if (!arm.dirty()) {
+            return git.ask("show", arm.commit() + ":" + file);
         }
+        try {
+            return Optional.of(ForeignText.read(top().resolve(file)));
+        } catch (final IOException e) {
+            return Optional.empty(); // The file was deleted.
+        }
+    }
+
+    /** Returns the root of the work tree; without a repository, the selected directory. */
+    Path top() {
+        return git.ask("rev-parse", "--show-toplevel")
+                .map(String::strip)
+                .map(Path::of)
+                .orElse(home);
+    }
+
+    private List<String> changes(final Arm then, final Arm now) {
         final String range = then.commit() + (now.dirty() ? "" : ".." + now.commit());
         final Stream<String> edited = git.ask(
                         "-c",

@@ -1,9 +1,14 @@
 package io.balsa.compare.build;
 
+import io.balsa.compare.fork.BenchmarkModule;
+import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.Git;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -43,14 +48,24 @@ public final class ProjectBuilder {
         this.progress = progress;
     }
 
-    /** Builds the sources in this work tree. */
+    /**
+     * Builds the sources in this work tree. It builds a copy, because old output could keep a deleted class or resource alive. If the copy does not
+     * build, the project may need a file that git ignores, or one outside the repository. It is then built in its folder, and the label says so.
+     */
     public Build here(final String name) throws IOException, InterruptedException {
         progress.accept("building this work tree");
         final String commit = git.ask("rev-parse", "HEAD").map(String::strip).orElse("unknown");
         final boolean dirty = git.ask("status", "--porcelain")
                 .map(changes -> !changes.isBlank())
                 .orElse(true);
-        return store.keepModules(name, recipe.build(root), "this work tree", commit, dirty);
+        final Path top = new Commits(root).top();
+        try (CommitTree tree = CommitTree.ofWorkTree(
+                top, Files.createDirectories(trees).toAbsolutePath().resolve("here"))) {
+            return keep(name, tree.path(), project(tree), "this work tree", commit, dirty);
+        } catch (final IOException e) {
+            progress.accept("a clean copy of this work tree does not build; building in its own folder");
+            return keep(name, top, root, "this work tree with its old output", commit, dirty);
+        }
     }
 
     /**
@@ -72,8 +87,6 @@ public final class ProjectBuilder {
             return new Build(kept.get().jar(), label, commit, false);
         }
         progress.accept("building " + label);
-        final Path top =
-                Path.of(git.ask("rev-parse", "--show-toplevel").orElse("").strip());
         Files.createDirectories(trees);
         try (CommitTree tree =
                 CommitTree.checkOut(git, commit, trees.toAbsolutePath().resolve(commit))) {
@@ -81,11 +94,40 @@ public final class ProjectBuilder {
                 return commit(base); // Another process has built this commit in the meantime.
             }
             store.limitCommits(KEPT_COMMITS - 1);
-            final Path project = tree.path()
-                    .resolve(top.toRealPath().relativize(root.toRealPath()).toString());
             // A project of benchmarks may be newer than its library.
-            return store.keepModules(
-                    name, recipe.build(Files.exists(project) ? project : tree.path()), label, commit, false);
+            return keep(
+                    name, tree.path(), Files.exists(project(tree)) ? project(tree) : tree.path(), label, commit, false);
+        }
+    }
+
+    private Path project(final CommitTree tree) throws IOException {
+        return tree.path()
+                .resolve(new Commits(root)
+                        .top()
+                        .toRealPath()
+                        .relativize(root.toRealPath())
+                        .toString());
+    }
+
+    private Build keep(
+            final String name,
+            final Path tree,
+            final Path project,
+            final String label,
+            final String commit,
+            final boolean dirty)
+            throws IOException, InterruptedException {
+        final Path scratch = Files.createTempDirectory("versus-");
+        try {
+            final FileTime start = Files.getLastModifiedTime(scratch);
+            final List<BenchmarkModule> modules = new ArrayList<>();
+            // The tree is deleted after the build, so paths in settings must lead to the work tree.
+            recipe.build(project, scratch)
+                    .forEach(module -> modules.add(module.replacing(tree, new Commits(root).top())));
+            modules.addAll(BuildOutput.in(tree, start, scratch));
+            return store.keepModules(name, modules, label, commit, dirty);
+        } finally {
+            FileTree.delete(scratch);
         }
     }
 }

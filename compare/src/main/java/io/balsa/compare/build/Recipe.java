@@ -1,7 +1,6 @@
 package io.balsa.compare.build;
 
 import io.balsa.compare.fork.BenchmarkModule;
-import io.balsa.compare.platform.FileTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +21,7 @@ public final class Recipe {
     /** The property that names the file in which Maven or Gradle describes the modules. */
     public static final String CLASS_PATH_FILE = "versus.classpath";
 
+    private static final String JMH_RUNNER = "org/openjdk/jmh/runner/Runner";
     private static final int TOLD_LINES = 15;
 
     private final List<String> choices;
@@ -94,7 +94,7 @@ public final class Recipe {
         final PathMatcher pattern = Path.of("").getFileSystem().getPathMatcher("glob:" + jar.replaceFirst("^\\./", ""));
         return new Recipe(List.of(String.join(" ", command), jar), (project, scratch) -> {
             final long startMs = Files.getLastModifiedTime(scratch).toMillis();
-            run(project, command);
+            run(project, command, scratch);
             final Map<Path, Path> newest = new TreeMap<>();
             try (Stream<Path> files = new File(project.toFile(), jar).isFile()
                     ? Stream.of(project.resolve(jar))
@@ -126,39 +126,53 @@ public final class Recipe {
 
     /** Returns a suffix for the name of a build. Recipes and JDKs that can build different code have different suffixes. */
     String suffix() {
-        return "-" + Integer.toHexString(Objects.hash(choices, System.getProperty("java.vm.version")));
+        return "-"
+                + Integer.toHexString(
+                        Objects.hash(choices, BenchmarkModule.COMPILED, System.getProperty("java.vm.version")));
     }
 
-    /** Builds a project, and returns its modules. */
-    List<BenchmarkModule> build(final Path project) throws IOException, InterruptedException {
-        final Path scratch = Files.createTempDirectory("versus-");
-        try {
-            return steps.build(project, scratch);
-        } finally {
-            FileTree.delete(scratch);
-        }
+    /** Builds a project, and returns its modules. The scratch folder must be new. */
+    List<BenchmarkModule> build(final Path project, final Path scratch) throws IOException, InterruptedException {
+        return steps.build(project, scratch);
     }
 
     private static List<BenchmarkModule> modules(final Path project, final List<String> command, final Path scratch)
             throws IOException, InterruptedException {
         final Path file = Files.createFile(scratch.resolve("modules"));
         command.add("-D" + CLASS_PATH_FILE + "=" + file);
-        run(project, command);
+        run(project, command, scratch);
         return BenchmarkModule.parse(Files.readString(file), file);
     }
 
-    private static void run(final Path project, final List<String> command) throws IOException, InterruptedException {
-        final Process process = new ProcessBuilder(command)
-                .directory(project.toFile())
-                .redirectErrorStream(true)
-                .start();
+    /** Returns a JVM flag with which {@link IdleRunner} hides JMH's runner from every class loader that asks its parent first. */
+    private static String withoutJmh(final Path scratch) throws IOException {
+        final String own = IdleRunner.class.getName().replace('.', '/');
+        final Path file = scratch.resolve("idle").resolve(JMH_RUNNER + ".class");
+        Files.createDirectories(file.getParent());
+        try (InputStream bytes = Objects.requireNonNull(Recipe.class.getResourceAsStream("/" + own + ".class"))) {
+            // A class file has the length of a name before it.
+            final String renamed = new String(bytes.readAllBytes(), StandardCharsets.ISO_8859_1)
+                    .replace((char) own.length() + own, (char) JMH_RUNNER.length() + JMH_RUNNER);
+            Files.writeString(file, renamed, StandardCharsets.ISO_8859_1);
+        }
+        return "\"-Xbootclasspath/a:" + scratch.resolve("idle") + "\"";
+    }
+
+    private static void run(final Path project, final List<String> command, final Path scratch)
+            throws IOException, InterruptedException {
+        final ProcessBuilder builder =
+                new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true);
+        builder.environment().merge("JAVA_TOOL_OPTIONS", withoutJmh(scratch), (given, own) -> given + " " + own);
+        final Process process = builder.start();
         process.getOutputStream().close();
         try {
             final List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .takeWhile(line -> !line.contains("To see the full stack trace") && !line.equals("* Try:"))
                     .map(line -> line.replaceFirst("^\\[ERROR]", "").strip())
-                    .filter(line -> !line.isEmpty() && !line.equals("-> [Help 1]"))
+                    .filter(line -> !line.isEmpty()
+                            && !line.equals("-> [Help 1]")
+                            && !line.startsWith("Picked up JAVA_TOOL_OPTIONS"))
                     .toList();
             if (process.waitFor() != 0) {
                 throw new IOException("the build failed: project=" + project + ", output="

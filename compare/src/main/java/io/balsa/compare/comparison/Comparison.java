@@ -1,5 +1,8 @@
 package io.balsa.compare.comparison;
 
+import io.balsa.compare.build.ChangedCode;
+import io.balsa.compare.build.ClassReport;
+import io.balsa.compare.build.Edits;
 import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.environment.Environment;
@@ -32,6 +35,8 @@ public final class Comparison {
     private final NoiseHistory noise;
     private final ComparisonPlan plan;
     private final Instant startedAt;
+    private final ForkRunner runner;
+    private final Edits edits;
 
     /** Forks that ran earlier. They belong to a baseline, or to the comparison that is being resumed. */
     private final List<ForkRecord> earlier = new ArrayList<>();
@@ -43,18 +48,22 @@ public final class Comparison {
      * @param suite the program that runs the forks
      * @param noise recorded variation between runs of identical code on this machine
      * @param plan the benchmarks and how long they run
+     * @param edits the sources that differ between the builds
      */
     public Comparison(
             final ComparisonDirectory directory,
             final Suite suite,
             final Instant startedAt,
             final NoiseHistory noise,
-            final ComparisonPlan plan) {
+            final ComparisonPlan plan,
+            final Edits edits) {
         this.directory = directory;
         this.suite = suite;
         this.startedAt = startedAt;
         this.noise = noise;
         this.plan = plan;
+        this.edits = edits;
+        runner = new ForkRunner(suite.jar(), directory.path());
     }
 
     /**
@@ -84,9 +93,12 @@ public final class Comparison {
     private ComparisonRecord measure(final Continuation needs, final Arm armA, final Arm armB, final Progress progress)
             throws IOException, InterruptedException {
         final ForkSession session = session(progress);
+        final ClassReport classes = new ClassReport(ChangedCode.between(armA, armB, edits), directory.classesFile());
+        runner.watch(classes);
         session.run(schedule(armA, armB), needs, plan);
         progress.finish();
-        final ComparisonRecord whole = needs.completed(judge(needs.record(), session.forks()), session.forks());
+        final ComparisonRecord whole = needs.completed(judge(needs.record(), session.forks()), session.forks())
+                .remarking(ClassReport::isOwn, classes.remarks());
         directory.write(whole);
         return whole;
     }
@@ -153,7 +165,7 @@ public final class Comparison {
 
     private ForkSession session(final Progress progress) {
         return new ForkSession(
-                new ForkRunner(suite.jar(), directory.path()),
+                runner,
                 directory.forksFile(),
                 earlier.size(),
                 1 + earlier.stream().mapToInt(ForkRecord::block).max().orElse(-1),

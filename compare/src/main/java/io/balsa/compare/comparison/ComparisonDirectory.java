@@ -119,6 +119,11 @@ public final class ComparisonDirectory {
         return path.resolve(ForkFile.NAME);
     }
 
+    /** Returns the path of the file that lists the changed classes, and which benchmarks have loaded them. */
+    Path classesFile() {
+        return path.resolve("classes.tsv");
+    }
+
     /**
      * Reads the forks.
      *

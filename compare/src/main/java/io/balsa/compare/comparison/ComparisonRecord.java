@@ -6,6 +6,7 @@ import io.balsa.compare.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -56,9 +57,16 @@ public record ComparisonRecord(
 
     /** Returns a copy with more remarks. */
     public ComparisonRecord remarking(final List<String> more) {
+        return remarking(remark -> false, more);
+    }
+
+    /** Returns a copy in which new remarks replace some earlier ones. */
+    ComparisonRecord remarking(final Predicate<String> isOutdated, final List<String> more) {
         return with(
                 question,
-                Stream.concat(remarks.stream(), more.stream()).distinct().toList());
+                Stream.concat(remarks.stream().filter(isOutdated.negate()), more.stream())
+                        .distinct()
+                        .toList());
     }
 
     private ComparisonRecord with(final Question asked, final List<String> notes) {

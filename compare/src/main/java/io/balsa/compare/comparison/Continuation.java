@@ -5,6 +5,7 @@ import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.Gate;
 import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outcome;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -57,7 +59,7 @@ final class Continuation {
     List<ForkPlan> open(final List<ForkRecord> added) {
         final boolean isDecided = record.question().look() == 1
                 && plan.benchmarks().stream().allMatch(one -> missingPairs(one.key(), added) == 0)
-                && plan.benchmarks().stream().anyMatch(one -> isUnaffected() || isSlower(one.key(), added));
+                && plan.benchmarks().stream().anyMatch(one -> isSlower(one.key(), added));
         return plan.benchmarks().stream()
                 .filter(one -> !isDecided && !isKnown(one.key(), added))
                 .toList();
@@ -71,8 +73,27 @@ final class Continuation {
                         - pairs(key, added).map(pairs -> pairs.forks() / 2).orElse(0));
     }
 
-    private boolean isUnaffected() {
-        return record.remarks().contains(SameBytes.UNAFFECTED);
+    /** If both arms have the same bytes, an estimate within the margin is enough. The bytes never contradict a measurement. */
+    private boolean showsOnlyNoise(final Verdict verdict) {
+        final Estimate estimate = verdict.estimate();
+        return record.remarks().contains(SameBytes.UNAFFECTED)
+                && estimate != null
+                && Math.max(
+                                estimate.effect(),
+                                Objects.requireNonNullElse(verdict.twin(), estimate)
+                                        .low())
+                        <= verdict.band().change();
+    }
+
+    private boolean showsOnlyNoise(final ForkPairs pairs) {
+        return Gate.paired(
+                        Stream.concat(pairs.armA().stream(), pairs.armB().stream())
+                                .toList(),
+                        record.armA().name(),
+                        record.armB().name(),
+                        record.question())
+                .stream()
+                .allMatch(this::showsOnlyNoise);
     }
 
     /** Adds what the forks cannot show: that a benchmark had no time for an estimate, or that both arms ran the same bytes. */
@@ -97,15 +118,11 @@ final class Continuation {
                                 List.of("the time was over: missing pairs of forks=" + missing)));
             }
         }
-        if (isUnaffected()) {
-            all.replaceAll((key, verdict) -> verdict.overruled(Outcome.EQUIVALENT, SameBytes.UNAFFECTED));
-        }
+        all.replaceAll((key, verdict) -> verdict.outcome() == Outcome.INCONCLUSIVE && showsOnlyNoise(verdict)
+                ? verdict.overruled(Outcome.EQUIVALENT, SameBytes.UNAFFECTED)
+                : verdict);
         return found.judged(
-                found.elapsedSeconds(),
-                List.copyOf(all.values()),
-                isUnaffected() ? List.of() : found.allocations(),
-                found.problems(),
-                false);
+                found.elapsedSeconds(), List.copyOf(all.values()), found.allocations(), found.problems(), false);
     }
 
     /**
@@ -117,7 +134,9 @@ final class Continuation {
                 || pairs(key, added)
                         .filter(pairs ->
                                 missingPairs(key, added) == 0 && pairs.armA().size() >= advisedPairs(key))
-                        .filter(pairs -> pairs.armA().isEmpty() || Precision.suffices(pairs, record.question()))
+                        .filter(pairs -> pairs.armA().isEmpty()
+                                || Precision.suffices(pairs, record.question())
+                                || showsOnlyNoise(pairs))
                         .isPresent();
     }
 

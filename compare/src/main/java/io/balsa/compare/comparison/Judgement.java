@@ -5,6 +5,7 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Gate;
 import io.balsa.compare.verdict.NoiseHistory;
+import io.balsa.compare.verdict.Sleeps;
 import io.balsa.compare.verdict.Starts;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,9 @@ public final class Judgement {
         forks.forEach(fork -> fork.details().remarks().forEach(remark -> remarks.add(fork.key() + ": " + remark)));
         keys(forks)
                 .forEach(key -> addLoneMethods(key, measured(forks, key, armA), measured(forks, key, armB), remarks));
+        if (begun.kind() != Kind.BASELINE) {
+            remarks.addAll(Sleeps.remarks(ForkPairs.of(forks, armA, armB)));
+        }
         final List<AllocationChange> allocations = allocations(forks, armA, armB, begun, remarks);
         return begun.remarking(remarks)
                 .judged(

@@ -6,6 +6,7 @@ import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Verdict;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -15,7 +16,7 @@ import java.util.Optional;
  * slowdown.
  *
  * @param key name of the verdict that showed the slowdown
- * @param size {@code ln(new time / old time)}; 0 if the times are unchanged and the only regression is that threads now sleep
+ * @param size {@code ln(new time / old time)}
  */
 public record Slowdown(String key, double size) {
     /** Returns the regression with the highest ratio of slowdown to margin; empty if there is no regression. */
@@ -29,7 +30,7 @@ public record Slowdown(String key, double size) {
 
     private static double sizeOf(final Verdict verdict) {
         final Estimate estimate = verdict.estimate();
-        return estimate != null && estimate.effect() > verdict.band().change() ? estimate.effect() : 0;
+        return Objects.requireNonNull(estimate, "a regression has an estimate").effect();
     }
 
     /**
@@ -44,7 +45,7 @@ public record Slowdown(String key, double size) {
         }
         final Estimate estimate = same.get().estimate();
         final Outcome outcome = same.get().outcome();
-        return size == 0 || estimate == null || outcome == Outcome.UNSTABLE
+        return estimate == null || outcome == Outcome.UNSTABLE
                 ? outcome
                 : Question.DEFAULT.within(size / 2).answer(estimate);
     }

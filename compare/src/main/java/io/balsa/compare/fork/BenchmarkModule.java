@@ -2,9 +2,11 @@ package io.balsa.compare.fork;
 
 import java.io.IOException;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,12 +22,36 @@ import java.util.zip.ZipFile;
  * <p>Build tools and kept builds describe modules as text. An empty line ends a module. A line {@code -NAME VALUE} is an option, with a
  * URL-encoded value. Any other line is an element of the class path.
  *
- * @param options the lines for {@code name}, {@code jvmArgs}, {@code jvmArgsPrepend}, {@code jvmArgsAppend}, {@code threads}, {@code includes},
- *     {@code excludes} and {@code param.NAME}. The option {@code library} marks a module without benchmarks
+ * @param options the lines for {@code name}, {@code param.NAME}, and for JMH's settings under the names of Gradle's plugin.
+ *     {@code ignored} names a setting of the build that is not followed. {@code library} marks a module without benchmarks
  */
 public record BenchmarkModule(List<Path> classPath, List<String> options) {
     /** The entry that describes the modules in the jar of a kept build. */
     public static final String ENTRY = "META-INF/versus-modules";
+
+    /** Marks a library with the classes that the build has compiled, before they were packaged. */
+    public static final String COMPILED = "compiled";
+
+    /** Marks a library with the benchmarks that the other build has lent to this one. */
+    public static final String LENT = "lent";
+
+    /** Marks a library that is a Java agent. The value is the path to which the build wrote it. */
+    public static final String AGENT = "agent";
+
+    /** The settings that become options of JMH's command line. */
+    private static final Map<String, String> JMH_OPTIONS = new TreeMap<>(Map.of(
+            "threads", "-t",
+            "threadGroups", "-tg",
+            "batchSize", "-bs",
+            "warmupBatchSize", "-wbs",
+            "operationsPerInvocation", "-opi",
+            "forceGC", "-gc",
+            "synchronizeIterations", "-si",
+            "jmhTimeout", "-to"));
+
+    /** The settings that count only for single shots. In other modes, the comparison chooses them. */
+    private static final Map<String, String> SHOT_OPTIONS =
+            new TreeMap<>(Map.of("warmupIterations", "-wi", "iterations", "-i"));
 
     /** Returns the modules of an arm's jar. An ordinary jar is one module. */
     public static List<BenchmarkModule> of(final Path jar) throws IOException {
@@ -69,7 +95,57 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
 
     /** Returns whether the module has benchmarks of its own. */
     public boolean hasBenchmarks() {
-        return values("library").isEmpty();
+        return !has("library");
+    }
+
+    /** Returns whether the module has an option. */
+    public boolean has(final String option) {
+        return !values(option).isEmpty();
+    }
+
+    /** Returns a module without benchmarks, with one option. */
+    public static BenchmarkModule library(final Path jar, final String option, final String value) {
+        return new BenchmarkModule(List.of(jar), List.of("-library true", "-" + option + " " + encode(value)));
+    }
+
+    /** Returns a copy whose options name another folder. */
+    public BenchmarkModule replacing(final Path folder, final Path other) {
+        return new BenchmarkModule(
+                classPath,
+                options.stream()
+                        .map(line -> line.replace(encode(folder.normalize().toString()), encode(other.toString())))
+                        .toList());
+    }
+
+    private static String encode(final String value) {
+        return URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the names of the build's settings that a benchmark does not follow. */
+    public List<String> ignored(final ForkPlan plan) {
+        final Stream<String> counts =
+                SHOT_OPTIONS.keySet().stream().filter(name -> has(name) && plan.mode() != ForkPlan.Mode.SINGLE_SHOT);
+        final Stream<String> modes = values("benchmarkMode").stream()
+                .filter(mode -> ForkPlan.Mode.named(mode) != plan.mode() || mode.equalsIgnoreCase("all"))
+                .map(mode -> "benchmarkMode=" + mode);
+        return Stream.of(values("ignored").stream(), counts, modes)
+                .flatMap(names -> names)
+                .toList();
+    }
+
+    List<String> jmhOptions(final ForkPlan.Mode mode) {
+        return Stream.of(JMH_OPTIONS, mode == ForkPlan.Mode.SINGLE_SHOT ? SHOT_OPTIONS : Map.<String, String>of())
+                .flatMap(flags -> flags.entrySet().stream())
+                .filter(flag -> has(flag.getKey()))
+                .flatMap(flag -> Stream.of(flag.getValue(), String.join(",", values(flag.getKey()))))
+                .toList();
+    }
+
+    /** Returns the variables that the build adds to the environment of its forks. */
+    Map<String, String> environment() {
+        return values("environment").stream()
+                .map(variable -> variable.split("=", 2))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
     }
 
     /** Returns the benchmarks that the options select. As in JMH, an option replaces the annotation of the same name. */
@@ -89,7 +165,11 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
                 valuesOr("jvmArgsPrepend", one.prepended()),
                 values("jvmArgs").isEmpty() ? one.own() : values("jvmArgs"),
                 valuesOr("jvmArgsAppend", one.appended()),
-                one.suffix());
+                values("benchmarkMode").stream()
+                        .map(ForkPlan.Mode::named)
+                        .min(Comparator.naturalOrder())
+                        .map(ForkPlan.Mode::suffix)
+                        .orElse(one.suffix()));
     }
 
     private boolean matches(final String option, final JmhBenchmark benchmark) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
  * <p>Threading: one thread.
  */
 final class ForkCommand {
+    private static final Pattern AGENT = Pattern.compile("-javaagent:([^=]+)(.*)");
+
     private final Path ownJar;
     private final Path scratch;
     private final Map<List<Path>, Map<BenchmarkModule, ArmListing>> listed = new HashMap<>();
@@ -36,21 +39,25 @@ final class ForkCommand {
     }
 
     /**
-     * Returns the command line of a fork.
+     * Returns the command line and the environment of a fork.
      *
-     * @param seat JVM flag that connects the fork with {@link Turns}
+     * @param ownFlags JVM flags that connect the fork with its runner
      * @param json file for the results
      * @param profilers names of JMH profilers
      */
-    List<String> of(
-            final Arm arm, final ForkPlan plan, final String seat, final Path json, final List<String> profilers)
+    ProcessBuilder of(
+            final Arm arm,
+            final ForkPlan plan,
+            final List<String> ownFlags,
+            final Path json,
+            final List<String> profilers)
             throws IOException, InterruptedException {
         final List<String> command = new ArrayList<>(List.of(java(arm)));
         command.addAll(flags(arm, plan));
         final Map.Entry<BenchmarkModule, ArmListing> module = moduleOf(arm, plan);
         command.addAll(module.getValue().flags());
+        command.addAll(ownFlags);
         command.addAll(List.of(
-                seat,
                 // Some results are read from the output, so numbers must have an English format.
                 "-Duser.language=en",
                 "-Djmh.ignoreLock=true",
@@ -60,7 +67,7 @@ final class ForkCommand {
         plan.parameters().forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(ForkMain.OPTIONS, "(^|\\.)" + Pattern.quote(plan.benchmark()) + "$"));
         command.addAll(List.of("-f", "0", "-bm", plan.mode().jmhName(), "-tu", "ns", "-foe", "true"));
-        module.getKey().values("threads").forEach(threads -> command.addAll(List.of("-t", threads)));
+        command.addAll(module.getKey().jmhOptions(plan.mode()));
         if (plan.mode() != ForkPlan.Mode.SINGLE_SHOT) {
             command.addAll(List.of("-wi", "" + plan.warmupIterations(), "-w", plan.iterationMs() + "ms"));
             command.addAll(List.of("-i", "" + plan.iterations(), "-r", plan.iterationMs() + "ms"));
@@ -68,7 +75,9 @@ final class ForkCommand {
         command.addAll(List.of("-prof", TurnProfiler.class.getName() + ":" + plan.mostWarmups()));
         profilers.forEach(profiler -> command.addAll(List.of("-prof", profiler)));
         command.addAll(List.of("-rf", "json", "-rff", json.toString()));
-        return command;
+        final ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(module.getKey().environment());
+        return builder;
     }
 
     private List<String> flags(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
@@ -78,7 +87,26 @@ final class ForkCommand {
                 .map(benchmark -> benchmark.jvmArguments(arm.jvmArguments()))
                 .orElse(arm.jvmArguments()));
         flags.addAll(arm.addedArguments());
+        final List<BenchmarkModule> modules = BenchmarkModule.of(arm.jar());
+        flags.replaceAll(flag -> withOwnAgent(flag, modules));
         return flags;
+    }
+
+    /** If a flag names an agent that the build wrote, the arm uses its own copy. That path would give both arms the same file, or none. */
+    private static String withOwnAgent(final String flag, final List<BenchmarkModule> modules) {
+        final Matcher agent = AGENT.matcher(flag);
+        if (!agent.matches()) {
+            return flag;
+        }
+        final Path named = Path.of(agent.group(1)).normalize();
+        return modules.stream()
+                .filter(module -> module.values(BenchmarkModule.AGENT).stream()
+                        .map(Path::of)
+                        .anyMatch(written -> written.endsWith(named)
+                                || named.toAbsolutePath().normalize().endsWith(written)))
+                .findFirst()
+                .map(module -> "-javaagent:" + module.classPath().get(0) + agent.group(2))
+                .orElse(flag);
     }
 
     private static String java(final Arm arm) {

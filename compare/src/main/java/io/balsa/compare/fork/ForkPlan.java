@@ -3,6 +3,7 @@ package io.balsa.compare.fork;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -48,6 +49,19 @@ public record ForkPlan(
                     .filter(mode -> mode.suffix.equals(suffix))
                     .findFirst()
                     .orElseThrow();
+        }
+
+        /** Returns the mode that stands for one of JMH's, by its short or long name. A rate is measured as a mean time. */
+        static Mode named(final String name) {
+            return switch (name.toLowerCase(Locale.ROOT)) {
+                case "sample", "sampletime" -> SAMPLE;
+                case "ss", "singleshottime" -> SINGLE_SHOT;
+                default -> AVERAGE;
+            };
+        }
+
+        String suffix() {
+            return suffix;
         }
 
         String jmhName() {

@@ -59,6 +59,7 @@ public final class ForkRunner {
     /** The benchmarks whose forks cannot exist at the same time. */
     private final Map<ForkPlan, Apart> apart = new HashMap<>();
 
+    private ClassLog.@Nullable Listener listener;
     private boolean hung;
     private volatile boolean isTimeOver;
     private volatile List<Process> running = List.of();
@@ -102,6 +103,11 @@ public final class ForkRunner {
             throws IOException, InterruptedException {
         final List<ForkRecord> records = isTimeOver() ? List.of() : runTogetherOrApart(contest, block, order);
         return isTimeOver() ? List.of() : records;
+    }
+
+    /** Reports the classes of all later forks to a listener. */
+    public void watch(final ClassLog.Listener classes) {
+        listener = classes;
     }
 
     /** Kills the forks that still run after this time. */
@@ -255,6 +261,7 @@ public final class ForkRunner {
         final List<ForkRecord> records = new ArrayList<>();
         for (int number = 0; number < processes.size(); number++) {
             final String failure = failures.get(number);
+            reportClasses(contest, number, failure == null);
             final ForkResult result =
                     failure == null ? result(contest.plan(), number, remarks) : ForkResult.failed(failure);
             records.add(new ForkRecord(
@@ -278,6 +285,20 @@ public final class ForkRunner {
         return records;
     }
 
+    private void reportClasses(final Contest contest, final int number, final boolean hasSucceeded)
+            throws IOException, InterruptedException {
+        final List<ClassLog.Load> loads = ClassLog.read(classLog(number));
+        Files.deleteIfExists(classLog(number));
+        if (listener != null && hasSucceeded) {
+            final Arm arm = contest.arms().get(number);
+            listener.onFork(arm, contest.plan(), module(arm, contest.plan()), loads);
+        }
+    }
+
+    private Path classLog(final int number) {
+        return scratch.resolve("fork-" + number + ".classes");
+    }
+
     private ForkResult result(final ForkPlan plan, final int number, final List<String> known) throws IOException {
         final List<String> remarks = new ArrayList<>(known);
         if (plan.mostWarmups() > 0 && ForkResult.warmupOf(log(number)).size() >= plan.mostWarmups()) {
@@ -299,7 +320,8 @@ public final class ForkRunner {
     private Process start(final Contest contest, final int number, final String seat, final List<String> profilers)
             throws IOException, InterruptedException {
         Files.deleteIfExists(json(number));
-        return new ProcessBuilder(command.of(contest.arms().get(number), contest.plan(), seat, json(number), profilers))
+        final List<String> flags = listener == null ? List.of(seat) : List.of(seat, ClassLog.flag(classLog(number)));
+        return command.of(contest.arms().get(number), contest.plan(), flags, json(number), profilers)
                 .redirectErrorStream(true)
                 .redirectOutput(log(number).toFile())
                 .start();

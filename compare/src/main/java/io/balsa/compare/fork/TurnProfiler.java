@@ -95,12 +95,13 @@ public final class TurnProfiler implements InternalProfiler {
         compiledMs = compiler != null && compiler.isCompilationTimeMonitoringSupported()
                 ? compiler.getTotalCompilationTime()
                 : 0;
-        // The JVM counts a compilation only when it ends. Linux also shows a long one that is still running.
+        // Linux's figure is better. The JVM counts a compilation only when it ends, and includes the time in which the
+        // fork was stopped.
         final double runningNs =
                 result.getRawSecondaryResults().get(DetailProfiler.OWN + PressureProfiler.COMPILING).stream()
                         .mapToDouble(one -> one.getScore())
                         .sum();
-        final double compilingMs = Math.max((double) (compiledMs - beforeMs), runningNs / NS_PER_MS);
+        final double compilingMs = runningNs > 0 ? runningNs / NS_PER_MS : (double) (compiledMs - beforeMs);
         settling.add(result.getPrimaryResult().getScore(), (System.nanoTime() - startNs) / NS_PER_MS, compilingMs);
         return iterations == warmup.getCount() && !settling.isSettled();
     }

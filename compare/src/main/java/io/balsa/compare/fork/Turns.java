@@ -1,5 +1,6 @@
 package io.balsa.compare.fork;
 
+import io.balsa.compare.platform.ProcessPause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,10 +12,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the iterations of several forks take turns. All forks exist at the same time, but only one of them runs an iteration.
+ * Lets the iterations of several forks take turns. All forks exist at the same time, but only one of them runs.
+ *
+ * <p>The other forks are stopped, with all their threads and child processes. Otherwise a build could empty its queues or collect its garbage
+ * during the turn of its opponent, and that work would cost it nothing.
  *
  * <p>Most disturbances, such as a busy virtual machine on the same host, last for seconds. If forks ran one after the other, a disturbance could
  * affect one fork but not the next. If each turn lasts a tenth of a second, the disturbance affects all forks equally. In each round, every
@@ -27,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Turns implements AutoCloseable {
     private static final int LOOK_MS = 50;
+    private static final int NO_ROUND = 0;
 
     /** A fork sent nothing for too long. */
     static final class SilentForkException extends IOException {
@@ -45,7 +51,17 @@ final class Turns implements AutoCloseable {
         }
     }
 
-    private record Seat(int number, Socket socket) {}
+    private record Seat(int number, Socket socket, Process process, ProcessPause pause) {
+        void stop() throws IOException {
+            if (ProcessPause.IS_SUPPORTED) {
+                pause.set(true, Stream.concat(Stream.of(process.toHandle()), process.descendants()));
+            }
+        }
+
+        void resume() throws IOException {
+            pause.set(false, Stream.empty());
+        }
+    }
 
     private final ServerSocket server;
     private final FairOrder<Seat> order;
@@ -80,30 +96,49 @@ final class Turns implements AutoCloseable {
     void call(final List<Process> forks, final int patienceMs) throws IOException {
         final List<Seat> waiting = seated(forks, patienceMs);
         try {
+            for (final Seat fork : List.copyOf(waiting)) {
+                awaitAndStop(fork, waiting);
+            }
+            int previous = NO_ROUND;
             while (!waiting.isEmpty()) {
-                round(waiting);
+                previous = round(waiting, previous);
             }
         } finally {
             for (final Seat fork : waiting) {
+                fork.resume();
                 fork.socket().close();
             }
         }
     }
 
-    private void round(final List<Seat> waiting) throws IOException {
-        for (final Seat fork : List.copyOf(waiting)) {
-            next(fork, waiting);
-        }
+    /**
+     * Gives each fork one turn. A turn starts with the work between two iterations, and ends with an iteration or with the fork.
+     *
+     * @param previous the result of the previous round
+     * @return whether the warm-up goes on, as the message for the forks
+     */
+    private int round(final List<Seat> waiting, final int previous) throws IOException {
         boolean warmsOn = false;
         for (final Seat fork : order.next(waiting)) {
+            fork.resume();
+            if (previous != NO_ROUND) {
+                tell(previous, fork);
+                if (next(fork, waiting) < 0) {
+                    continue;
+                }
+            }
             tell(TurnProfiler.GO, fork);
-            warmsOn |= next(fork, waiting) == TurnProfiler.WARM_ON;
+            warmsOn |= awaitAndStop(fork, waiting) == TurnProfiler.WARM_ON;
         }
-        // Let the forks continue only after the whole round. Otherwise the work that one fork does between its
-        // iterations would disturb the iteration of another fork.
-        for (final Seat fork : waiting) {
-            tell(warmsOn ? TurnProfiler.WARM_ON : TurnProfiler.ROUND_OVER, fork);
+        return warmsOn ? TurnProfiler.WARM_ON : TurnProfiler.ROUND_OVER;
+    }
+
+    private static int awaitAndStop(final Seat fork, final List<Seat> waiting) throws IOException {
+        final int message = next(fork, waiting);
+        if (message >= 0 && waiting.size() > 1) {
+            fork.stop();
         }
+        return message;
     }
 
     private static void tell(final int what, final Seat fork) {
@@ -158,7 +193,7 @@ final class Turns implements AutoCloseable {
                     fork.close(); // The fork died immediately, or another program has connected.
                     continue;
                 }
-                seats[seat] = new Seat(seat, fork);
+                seats[seat] = new Seat(seat, fork, forks.get(seat), new ProcessPause());
             } catch (final SocketTimeoutException e) {
                 continue;
             }

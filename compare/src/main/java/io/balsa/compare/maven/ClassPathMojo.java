@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.model.PluginExecution;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -49,6 +51,9 @@ public final class ClassPathMojo extends AbstractMojo {
                 .allMatch(own -> own.resolve("META-INF/BenchmarkList").toFile().length() == 0)) {
             options.add("-library true");
         }
+        project.getBuildPlugins().stream()
+                .filter(ClassPathMojo::configuresForks)
+                .forEach(plugin -> options.add("-ignored " + plugin.getArtifactId()));
         try {
             final List<Path> elements = project.getTestClasspathElements().stream()
                     .map(Path::of)
@@ -66,5 +71,17 @@ public final class ClassPathMojo extends AbstractMojo {
         } catch (final DependencyResolutionRequiredException | IOException e) {
             throw new MojoExecutionException("the class path cannot be written: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns whether a plugin chooses a JDK, or has settings for a run of JMH. */
+    private static boolean configuresForks(final Plugin plugin) {
+        final String settings = plugin.getConfiguration()
+                + plugin.getExecutions().stream()
+                        .map(PluginExecution::getConfiguration)
+                        .toList()
+                        .toString();
+        return plugin.getArtifactId().matches(".*jmh.*|maven-toolchains-plugin")
+                || (plugin.getArtifactId().matches("exec-maven-plugin|maven-antrun-plugin")
+                        && settings.matches("(?is).*(jmh|benchmark).*"));
     }
 }

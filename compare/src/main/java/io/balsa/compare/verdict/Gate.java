@@ -35,7 +35,7 @@ public final class Gate {
             family.add(Judge.paired(pairs, question));
             family.addAll(TailVerdicts.paired(pairs, question));
         }
-        return Sleeps.overrule(judge(family, question), compared);
+        return judge(family, question);
     }
 
     /**

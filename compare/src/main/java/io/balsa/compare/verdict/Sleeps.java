@@ -1,7 +1,6 @@
 package io.balsa.compare.verdict;
 
 import io.balsa.compare.fork.ForkRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -13,9 +12,9 @@ import org.apache.commons.statistics.descriptive.Median;
 /**
  * Detects new code that sleeps where the old code did not. If only one operation in a thousand sleeps, the mean time hardly changes. High
  * percentiles do not show it either, because other processes cause longer delays than such a sleep. But a thread that only computes never
- * sleeps, so counting the sleeps reveals the change.
+ * sleeps, so counting the sleeps reveals the change. Sleeping can also be faster than polling, so this is a remark and changes no verdict.
  */
-final class Sleeps {
+public final class Sleeps {
     /** Minimum number of sleeps per second. A lower rate is ignored, because it may have a cause outside the benchmark. */
     private static final double LEAST_PER_SECOND = 2;
 
@@ -26,17 +25,12 @@ final class Sleeps {
 
     private Sleeps() {}
 
-    /** Returns a copy of the verdicts. A verdict becomes "regressed" if its benchmark sleeps in the new build but not in the old one. */
-    static List<Verdict> overrule(final List<Verdict> verdicts, final List<ForkPairs> compared) {
-        final List<Verdict> judged = new ArrayList<>(verdicts);
-        for (final ForkPairs pairs : compared) {
-            if (begin(pairs)) {
-                judged.replaceAll(verdict -> verdict.key().equals(pairs.key())
-                        ? verdict.overruled(Outcome.REGRESSED, reason(pairs))
-                        : verdict);
-            }
-        }
-        return List.copyOf(judged);
+    /** Returns a remark for each benchmark that sleeps in the new build but not in the old one. */
+    public static List<String> remarks(final List<ForkPairs> compared) {
+        return compared.stream()
+                .filter(Sleeps::begin)
+                .map(pairs -> pairs.key() + ": " + reason(pairs))
+                .toList();
     }
 
     private static boolean begin(final ForkPairs pairs) {
@@ -70,8 +64,7 @@ final class Sleeps {
     private static String reason(final ForkPairs pairs) {
         return String.format(
                 Locale.ROOT,
-                "the benchmark did not sleep before, but now sleeps %.3g times per 1,000 operations;"
-                        + " the operations that sleep take longer",
+                "the benchmark did not sleep before, but now sleeps %.3g times per 1,000 operations",
                 1_000 * perOperation(pairs.armB()));
     }
 

@@ -36,7 +36,7 @@
  * <p><b>The compared values.</b> A {@link io.balsa.compare.verdict.Quantity} is compared. This is processor time if both arms keep the
  * processor busy, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that time single operations, the
  * {@link io.balsa.compare.verdict.Percentile percentiles} are compared, too. All quantities use the same test; percentiles have wider
- * margins. The comparison also counts how often threads sleep, but does not measure how long they sleep
+ * margins. A remark names the benchmarks whose threads have begun to sleep
  * ({@link io.balsa.compare.verdict.Sleeps}).
  *
  * <p><b>The number of forks.</b> Some benchmarks vary much more than others. A benchmark stops when its result is precise or

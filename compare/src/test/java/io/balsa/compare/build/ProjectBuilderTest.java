@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.compare.fork.ForkHelpers;
+import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.SampleRepository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,9 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a commit is built, and when an earlier build is used. */
 class ProjectBuilderTest {
@@ -110,6 +114,59 @@ class ProjectBuilderTest {
         assertThatThrownBy(() -> place.builder(repository.path(), Recipe.ofJar(command, "c.jar"), told::add)
                         .commit("HEAD"))
                 .hasMessageContaining("missing=c.jar");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldBuildOnlyTheSourcesOfAWorkTree(final boolean hasRepository) throws Exception {
+        repository.commit("deleted");
+        repository.commit("edited");
+        Files.delete(repository.path().resolve("deleted"));
+        for (final String file : List.of("edited", "src/build/New.java", "target/old", "module/build/old")) {
+            Files.createDirectories(repository.path().resolve(file).getParent());
+            Files.writeString(repository.path().resolve(file), "new");
+        }
+        if (hasRepository) {
+            Files.writeString(repository.path().resolve(".gitignore"), "generated\n");
+            Files.writeString(repository.path().resolve("generated"), "old");
+        } else {
+            FileTree.delete(repository.path().resolve(".git"));
+        }
+
+        final Path kept = BuildStore.onlyJar(here(MAVEN));
+
+        assertThat(Stream.of("edited", "src/build/New.java").map(kept::resolve))
+                .allSatisfy(file -> assertThat(file).hasContent("new"));
+        assertThat(Stream.of("deleted", "target", "module/build", "generated", ".versus")
+                        .map(kept::resolve))
+                .noneMatch(Files::exists);
+        assertThat(repository.path().resolve("target/old")).exists();
+    }
+
+    @Test
+    void shouldSaySoWhenOnlyTheWorkTreeItselfBuilds() throws Exception {
+        Files.createDirectory(folder.resolve("outside"));
+
+        assertThat(here("cd ../outside || exit 1; " + MAVEN).label()).isEqualTo("this work tree with its old output");
+    }
+
+    @Test
+    void shouldNotLetABuildRunBenchmarks() throws Exception {
+        final Path notes = folder.resolve("notes.txt");
+
+        final Build build = here(
+                "'%s/bin/java' -cp '%s' -Djmh.ignoreLock=true -Dturns.notes='%s' org.openjdk.jmh.Main TurnsBenchmark.add -f 0 -wi 0 -i 1 || exit 1; %s"
+                        .formatted(
+                                System.getProperty("java.home"), System.getProperty("java.class.path"), notes, MAVEN));
+
+        assertThat(build.label()).isEqualTo("this work tree");
+        assertThat(notes).doesNotExist();
+    }
+
+    private Build here(final String script) throws IOException, InterruptedException {
+        return Workplace.at(repository.path().resolve(Workplace.NAME))
+                .builder(repository.path(), Recipe.ofMaven(List.of("sh", "-c", script), "1"), told::add)
+                .here("now");
     }
 
     @Test

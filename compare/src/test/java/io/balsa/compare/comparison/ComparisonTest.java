@@ -2,6 +2,7 @@ package io.balsa.compare.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.build.Edits;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.fork.Arm;
@@ -54,7 +55,12 @@ class ComparisonTest {
         final Instant startedAt = Instant.parse("2026-11-25T12:00:00Z");
         final ComparisonDirectory directory = ComparisonDirectory.create(results, startedAt, "baseline-master");
         final Comparison comparison = new Comparison(
-                directory, new Suite(results, results, here), startedAt, NoiseHistory.NONE, plan("Log.append", 60));
+                directory,
+                new Suite(results, results, here),
+                startedAt,
+                NoiseHistory.NONE,
+                plan("Log.append", 60),
+                Edits.UNKNOWN);
         final Arm arm = new Arm("B", "this work tree", here.commit(), results, List.of(), false);
 
         final ComparisonRecord begun = comparison.begin(new Baseline("master", here, kept), arm, 8);

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which forks run when a comparison is continued. */
 class ContinuationTest {
@@ -97,15 +99,23 @@ class ContinuationTest {
         assertThat(first.open(around(1.055, 0, 6))).hasSize(1);
     }
 
-    @Test
-    void shouldNotBlameAChangeThatLeavesTheBytesAlone() {
-        final List<ForkRecord> noise = around(1.055, 0, 6);
+    @ParameterizedTest
+    @CsvSource({
+        "1.03, 1.2, 6, EQUIVALENT, 0",
+        "1.2, 0.9, 6, INCONCLUSIVE, 1",
+        "9.5, 9.5, 6, REGRESSED, 0",
+        "1, 1, 3, INCONCLUSIVE, 1"
+    })
+    void shouldLetEqualBytesDecideOnlyWhatTheForksLeaveOpen(
+            final double slowdown, final double disturbed, final int pairs, final Outcome expected, final int open) {
+        final List<ForkRecord> forks = new ArrayList<>(around(slowdown, 3, pairs - 1));
+        forks.addAll(around(disturbed, 17, 1));
         final Continuation same = new Continuation(BEGUN.remarking(List.of(SameBytes.UNAFFECTED)), plan("Log.append"));
 
-        assertThat(same.open(noise)).isEmpty();
-        assertThat(same.completed(judged(noise), noise).verdicts())
+        assertThat(same.open(forks)).hasSize(open);
+        assertThat(same.completed(judged(forks), forks).verdicts())
                 .extracting(Verdict::outcome)
-                .containsExactly(Outcome.EQUIVALENT);
+                .containsExactly(expected);
     }
 
     private static ComparisonRecord judged(final List<ForkRecord> forks) {

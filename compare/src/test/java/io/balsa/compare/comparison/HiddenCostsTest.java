@@ -11,6 +11,7 @@ import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Precision;
 import io.balsa.compare.verdict.Question;
+import io.balsa.compare.verdict.Sleeps;
 import io.balsa.compare.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -84,12 +85,14 @@ class HiddenCostsTest {
         return judge(arm("A", before, NONE), arm("B", after, NONE)).get(0);
     }
 
-    /** Returns the outcomes for sleeps and for allocations. */
+    /** Returns whether the new arm sleeps more, and whether it allocates more. */
     private List<Outcome> counts(final Cost after) {
         final List<ForkRecord> armA = arm("A", NONE, NONE);
         final List<ForkRecord> armB = arm("B", NONE, after);
         return List.of(
-                judge(armA, armB).get(0).outcome(),
+                Sleeps.remarks(List.of(new ForkPairs("b", armA, armB, 0, 0))).isEmpty()
+                        ? Outcome.EQUIVALENT
+                        : Outcome.REGRESSED,
                 AllocationChange.of("b", armA, armB, 0.02, 0.95, remarks).outcome());
     }
 

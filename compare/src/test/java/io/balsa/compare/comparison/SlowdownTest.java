@@ -48,17 +48,6 @@ class SlowdownTest {
         assertThat(seen.in(List.of(verdict("One.a", Outcome.REGRESSED, small)))).isEqualTo(Outcome.UNSTABLE);
     }
 
-    /** The mean time does not show a thread that sleeps occasionally. */
-    @Test
-    void shouldUseTheVerdictWhenNoTimeShowsTheSlowdown() {
-        final Estimate none = new Estimate(0.001, -0.01, 0.012, 0.95, 0.5, 16);
-        final Slowdown seen = Slowdown.clearest(List.of(verdict("One.a", Outcome.REGRESSED, none)))
-                .orElseThrow();
-
-        assertThat(seen.in(List.of(verdict("One.a", Outcome.REGRESSED, none)))).isEqualTo(Outcome.REGRESSED);
-        assertThat(seen.in(List.of(verdict("One.a", Outcome.EQUIVALENT, none)))).isEqualTo(Outcome.EQUIVALENT);
-    }
-
     @Test
     void shouldFindNothingWhenNothingIsSlower() {
         assertThat(Slowdown.clearest(List.of())).isEmpty();

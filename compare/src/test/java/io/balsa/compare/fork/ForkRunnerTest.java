@@ -130,6 +130,30 @@ class ForkRunnerTest {
 
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
+    void shouldStopAllThreadsOfAForkThatWaits() throws Exception {
+        run(arm("A", "-Dturns.ticks=true"), arm("B"));
+
+        assertThat(Files.readString(directory.resolve("notes.txt")))
+                .contains("A tick", "B begin")
+                .doesNotContainPattern("B begin\n(A tick\n){2}");
+    }
+
+    @Test
+    void shouldReportWhereAForkHasFoundItsClasses() throws Exception {
+        final ForkRunner runner = new ForkRunner(CLASSES, Files.createDirectory(directory.resolve("a b,c:d")));
+        final List<ClassLog.Load> seen = new ArrayList<>();
+        runner.watch((arm, plan, module, loads) -> seen.addAll(loads));
+
+        runner.run(new Contest(ForkPlan.parse("TurnsBenchmark.add", 0, 1, 1), List.of(arm("A"))), 0, 0);
+
+        assertThat(seen)
+                .filteredOn(load -> load.file().equals("io/balsa/compare/fork/TurnsBenchmark.class"))
+                .extracting(load -> Path.of(load.source()))
+                .containsExactly(Path.of("target/test-classes").toRealPath());
+    }
+
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Test
     void shouldGiveTheCompilerTheHintsOfJmh() throws Exception {
         run(arm("A", "-XX:+PrintFlagsFinal"));
 

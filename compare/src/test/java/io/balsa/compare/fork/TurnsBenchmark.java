@@ -22,6 +22,7 @@ import org.openjdk.jmh.annotations.TearDown;
 /**
  * A benchmark that writes the start and the end of its iterations, and the end of its JVM, to the file of {@code -Dturns.notes}. It throws
  * with {@code -Dturns.fails=true}, and hangs with {@code -Dturns.hangs=true}. With {@code -Dturns.strays=true}, it leaves a thread running.
+ * With {@code -Dturns.ticks=true}, another thread writes lines all the time.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -39,6 +40,11 @@ public class TurnsBenchmark {
                 throw new UncheckedIOException(e);
             }
         }));
+        if (Boolean.getBoolean("turns.ticks")) {
+            final Thread ticker = new Thread(TurnsBenchmark::tick);
+            ticker.setDaemon(true);
+            ticker.start();
+        }
         if (Boolean.getBoolean("turns.strays")) {
             final Thread stray = new Thread(TurnsBenchmark::hang);
             stray.setDaemon(false);
@@ -88,6 +94,17 @@ public class TurnsBenchmark {
     @Benchmark
     public byte[] allocate() {
         return new byte[1024];
+    }
+
+    private static void tick() {
+        try {
+            while (true) {
+                note("tick");
+                LockSupport.parkNanos(1_000_000);
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void hang() {

@@ -15,13 +15,16 @@ class SleepsTest {
     /** Time per operation in ns. One sleep in ten thousand operations is then a hundred sleeps per second. */
     private static final double TIME = 1_000;
 
-    private static Outcome outcome(final @Nullable Double sleepsA, final @Nullable Double sleepsB) {
+    private static List<String> remarks(final @Nullable Double sleepsA, final @Nullable Double sleepsB) {
         final List<ForkRecord> forks = new ArrayList<>();
         for (int block = 0; block < 9; block++) {
             forks.add(fork(block, "A", sleepsA));
             forks.add(fork(block, "B", sleepsB));
         }
-        return Gate.paired(forks, "A", "B", Question.DEFAULT).get(0).outcome();
+        assertThat(Gate.paired(forks, "A", "B", Question.DEFAULT).get(0).outcome())
+                .as("only the times decide")
+                .isEqualTo(Outcome.EQUIVALENT);
+        return Sleeps.remarks(ForkPairs.of(forks, "A", "B"));
     }
 
     private static ForkRecord fork(final int block, final String arm, final @Nullable Double sleeps) {
@@ -44,22 +47,22 @@ class SleepsTest {
     }
 
     @Test
-    void shouldBeRegressedWhenOneOperationInTenThousandSleeps() {
-        assertThat(outcome(0.0, 1e-4)).isEqualTo(Outcome.REGRESSED);
+    void shouldRemarkWhenOneOperationInTenThousandSleeps() {
+        assertThat(remarks(0.0, 1e-4)).singleElement().asString().contains("now sleeps 0.100 times");
     }
 
     @Test
     void shouldIgnoreASingleSleep() {
-        assertThat(outcome(0.0, 1e-6)).isEqualTo(Outcome.EQUIVALENT);
+        assertThat(remarks(0.0, 1e-6)).isEmpty();
     }
 
     @Test
     void shouldUseOnlyTheTimesWhenTheOldCodeSleptToo() {
-        assertThat(outcome(1e-2, 2e-2)).isEqualTo(Outcome.EQUIVALENT);
+        assertThat(remarks(1e-2, 2e-2)).isEmpty();
     }
 
     @Test
     void shouldIgnoreSleepsWhenTheyWereNotCounted() {
-        assertThat(outcome(null, 1e-4)).isEqualTo(Outcome.EQUIVALENT);
+        assertThat(remarks(null, 1e-4)).isEmpty();
     }
 }

@@ -1,5 +1,6 @@
-package io.balsa.bench.machine;
+package io.balsa.compare.platform;
 
+import java.io.File;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -7,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Stops processes with SIGSTOP, and continues them. Threading: one thread at a time. */
 public final class ProcessPause {
+    /** Whether this system has the shell that sends the signals. */
+    public static final boolean IS_SUPPORTED = new File("/bin/sh").canExecute();
+
     private @Nullable Process pauser;
 
     /** Stops the given processes, or continues those that were stopped. */

@@ -1,0 +1,167 @@
+package io.balsa.compare.build;
+
+import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.BenchmarkModule;
+import io.balsa.compare.fork.ClassLog;
+import io.balsa.compare.fork.ForkHelpers;
+import io.balsa.compare.fork.ForkPlan;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports which changed classes the benchmarks have loaded, and from where. A stale copy ends the comparison; see {@link ChangedCode}.
+ *
+ * <p>The remarks are short. A file has all lines, with tabs between class, arm, benchmark and source. A continued comparison adds to it.
+ *
+ * <p>Threading: one thread.
+ */
+public final class ClassReport implements ClassLog.Listener {
+    /** The start of the remark that lists changed code which no benchmark has loaded. */
+    public static final String NOT_MEASURED = "not measured";
+
+    private static final String LOADED = "changed classes that the benchmarks loaded: ";
+    private static final String RESOURCES = "changed resources: ";
+    private static final String UNCHECKED = "this JVM does not log its classes, so their sources were not checked";
+    private static final Pattern TEST = Pattern.compile(".*(Tests?|IT|package-info)(\\$.*)?");
+    private static final int TOLD_NAMES = 8;
+    private static final int SOURCE_COLUMN = 3;
+
+    private final ChangedCode changes;
+    private final Path file;
+    private final Map<Path, String> origins = new HashMap<>();
+    private final Set<String> lines = new TreeSet<>();
+    private final Set<String> warnings = new TreeSet<>();
+
+    /** Creates a report, or continues the one in the file. */
+    public ClassReport(final ChangedCode changes, final Path file) throws IOException {
+        this.changes = changes;
+        this.file = file;
+        origins.putAll(BuildStore.origins(changes.armA.jar()));
+        origins.putAll(BuildStore.origins(changes.armB.jar()));
+        if (Files.exists(file)) {
+            Files.readAllLines(file).stream()
+                    .filter(line -> line.split("\t", -1).length > SOURCE_COLUMN)
+                    .forEach(lines::add);
+        }
+    }
+
+    /** Returns whether the {@link #remarks} of a continued comparison replace this one. */
+    public static boolean isOwn(final String remark) {
+        return Stream.of(NOT_MEASURED, LOADED).anyMatch(remark::startsWith);
+    }
+
+    @Override
+    public void onFork(
+            final Arm arm, final ForkPlan plan, final BenchmarkModule module, final List<ClassLog.Load> loads)
+            throws IOException {
+        if (loads.isEmpty()) {
+            warnings.add(UNCHECKED);
+        }
+        refuse(changes.missed(module), plan, "its class path has an unchanged copy");
+        final String helpers = ForkHelpers.jar().toRealPath().toString();
+        final int known = lines.size();
+        for (final ClassLog.Load load : loads) {
+            if (load.source().equals(helpers)) {
+                continue;
+            }
+            final Optional<String> missed = changes.missed(arm, module, load);
+            if (missed.isPresent()) {
+                refuse(missed, plan, "it loaded " + name(load.file()) + " from " + origin(load));
+            } else if (changes.classes.contains(load.file())) {
+                lines.add(String.join("\t", name(load.file()), arm.name(), plan.benchmark(), origin(load)));
+            }
+        }
+        if (lines.size() > known || Files.notExists(file)) {
+            Files.write(
+                    file,
+                    Stream.concat(lines.stream(), unloaded().stream().map(name -> name + "\t" + NOT_MEASURED))
+                            .toList());
+        }
+    }
+
+    private String origin(final ClassLog.Load load) {
+        return origins.getOrDefault(new File(load.source()).toPath(), load.source());
+    }
+
+    private void refuse(final Optional<String> missed, final ForkPlan plan, final String how) throws IOException {
+        if (missed.isEmpty()) {
+            return;
+        }
+        if (!changes.edits.allowsStale()) {
+            throw new IOException(
+                    "a benchmark does not run the changed code of its build, because " + how + ": benchmark="
+                            + plan.benchmark() + ", changed=" + missed.get()
+                            + "; make the benchmarks depend on the version that these sources build, not on a released or installed one."
+                            + " To compare them as they are, use --allow-identical");
+        }
+        warnings.add(NOT_MEASURED + ", because a benchmark ran another copy: " + name(missed.get()));
+    }
+
+    /** Returns what the reader of the verdicts must know. */
+    public List<String> remarks() {
+        // The class is told with the source of the last arm that has loaded it.
+        final Map<String, String> sources = new TreeMap<>();
+        lines.stream()
+                .map(line -> line.split("\t", SOURCE_COLUMN + 1))
+                .forEach(line -> sources.put(line[0], line[SOURCE_COLUMN]));
+        final Map<String, List<String>> bySource = new TreeMap<>();
+        sources.forEach(
+                (name, source) -> bySource.computeIfAbsent(new File(source).getName(), unused -> new ArrayList<>())
+                        .add(name));
+        final List<String> remarks = new ArrayList<>();
+        add(
+                remarks,
+                LOADED,
+                bySource.entrySet().stream()
+                        .map(one -> few(one.getValue(), ", ") + " from " + one.getKey())
+                        .toList(),
+                "; ");
+        if (!warnings.contains(UNCHECKED)) {
+            add(remarks, NOT_MEASURED + ", because no benchmark loaded these changed classes: ", unloaded(), ", ");
+        }
+        add(remarks, NOT_MEASURED + ", because these edits changed no built file: ", changes.unbuilt, ", ");
+        add(remarks, RESOURCES, changes.resources, ", ");
+        warnings.stream().limit(TOLD_NAMES).forEach(remarks::add);
+        return remarks;
+    }
+
+    private List<String> unloaded() {
+        final Set<String> loaded =
+                lines.stream().map(line -> line.split("\t", 2)[0]).collect(Collectors.toSet());
+        return changes.classes.stream()
+                .filter(changes::isInNewBuild)
+                .map(ClassReport::name)
+                .filter(name -> !loaded.contains(name) && !TEST.matcher(name).matches())
+                .toList();
+    }
+
+    private static void add(
+            final List<String> remarks, final String start, final Collection<String> names, final String separator) {
+        if (!names.isEmpty()) {
+            remarks.add(start + few(names, separator));
+        }
+    }
+
+    private static String few(final Collection<String> names, final String separator) {
+        return names.stream().limit(TOLD_NAMES).collect(Collectors.joining(separator))
+                + (names.size() > TOLD_NAMES ? " and " + (names.size() - TOLD_NAMES) + " more" : "");
+    }
+
+    private static String name(final String file) {
+        return BuildContent.isClass(file) ? file.replaceFirst("\\.class$", "").replace('/', '.') : file;
+    }
+}

@@ -1,0 +1,28 @@
+package io.balsa.compare.build;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The sources that differ between two builds.
+ *
+ * @param files their paths within the repository
+ * @param isCosmetic whether a file differs only in comments and white space
+ * @param allowsStale whether the user accepts that a benchmark runs a copy of changed code that lacks the change
+ */
+public record Edits(List<String> files, Predicate<String> isCosmetic, boolean allowsStale) {
+    /** The edits of builds whose sources are unknown. */
+    public static final Edits UNKNOWN = new Edits(List.of(), file -> false, false);
+
+    /** Matches a literal as the first group, or else a run of comments and white space. */
+    private static final Pattern TOKEN = Pattern.compile(
+            "(?s)(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)')|(?:\\s++|//[^\\n]*+|/\\*.*?\\*/)++");
+
+    static boolean hasSameCode(final String one, final String other) {
+        return TOKEN.matcher(one)
+                .replaceAll("$1 ")
+                .strip()
+                .equals(TOKEN.matcher(other).replaceAll("$1 ").strip());
+    }
+}

@@ -1,0 +1,304 @@
+package io.balsa.compare;
+
+import static io.balsa.compare.SampleProject.JMH;
+import static io.balsa.compare.SampleProject.needs;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+
+/**
+ * A way to arrange a JMH project. Its library has three classes, each with a benchmark. A change makes {@code Slower} slower, makes
+ * {@code Faster} faster, and mends a comment in {@code Same}.
+ *
+ * @param start the folder in which Versus runs
+ * @param options more options of Versus
+ * @param plain the shell command with which the project runs JMH; see {@link PlainJmhTest} for its functions
+ * @param refusal what Versus must say if it refuses; empty if it must measure
+ */
+record Layout(String name, String start, List<String> options, String plain, String refusal, Sources sources) {
+    private static final List<String> SCRIPT = List.of("--build=sh build.sh", "--jar=build/app.jar");
+    private static final List<String> NONE = List.of();
+    private static final String MAIN = "src/main/java";
+    private static final String SHADE = """
+        <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version><executions><execution><goals><goal>shade</goal></goals>
+        <configuration><createDependencyReducedPom>false</createDependencyReducedPom>%s</configuration></execution></executions></plugin>""";
+    private static final String BOOT = """
+        <plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId><version>3.5.16</version>
+        <executions><execution><goals><goal>repackage</goal></goals><configuration><mainClass>org.openjdk.jmh.Main</mainClass></configuration>
+        </execution></executions></plugin>""";
+    private static final String PROFILE = """
+        <profiles><profile><id>benchmark</id><dependencies>%s</dependencies><build><plugins><plugin><groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId><version>3.6.4</version><executions><execution><phase>test</phase><goals><goal>exec</goal></goals>
+        <configuration><executable>java</executable><commandlineArgs>-Djmh.ignoreLock=true -cp %%classpath org.openjdk.jmh.Main -f 1 -wi 0 -i 3 \
+        -r 50ms -bm avgt -rf csv -rff ${settings.localRepository}/scores.csv</commandlineArgs></configuration></execution></executions></plugin>
+        </plugins></build></profile></profiles>""".formatted(JMH);
+
+    /** Writes the project before or after the change. */
+    @FunctionalInterface
+    interface Sources {
+        void write(Version version) throws IOException;
+    }
+
+    /** The files of a project, before or after the change. */
+    record Version(SampleProject project, boolean isNew) {
+        /** Returns the milliseconds that each class needs. */
+        Map<String, Integer> times() {
+            return Map.of("Slower", isNew ? 60 : 10, "Faster", isNew ? 10 : 60, "Same", 10);
+        }
+
+        void library(final String sources) throws IOException {
+            library(sources, "", ms -> "Thread.sleep(" + ms + ");");
+        }
+
+        void library(final String sources, final String members, final IntFunction<String> work) throws IOException {
+            for (final Map.Entry<String, Integer> time : times().entrySet()) {
+                project.write(
+                        sources + "/demo/" + time.getKey() + ".java",
+                        "package demo; /** Waits %s. */ public class %s { %s public static void work() throws Exception { %s } }"
+                                .formatted(
+                                        isNew ? "briefly" : "breifly",
+                                        time.getKey(),
+                                        members,
+                                        work.apply(time.getValue()))
+                                .replace("NAME", time.getKey()));
+            }
+        }
+
+        /** Writes a library that is slow if its resource is missing, or not the first of that name with a content. */
+        void libraryWithResources(final String sources) throws IOException {
+            library(
+                    sources,
+                    "static final java.io.InputStream FILE = NAME.class.getResourceAsStream(\"/NAME.txt\"); static int ms;",
+                    ms -> "if (ms == 0) ms = FILE != null && FILE.read() > 0 ? 10 : 60; Thread.sleep(ms);");
+        }
+
+        void resources(final String folder) throws IOException {
+            for (final Map.Entry<String, Integer> time : times().entrySet()) {
+                final String file = folder + "/" + time.getKey() + ".txt";
+                project.write(file, "fast");
+                if (time.getValue() > 10) {
+                    Files.delete(project.folder().resolve(file));
+                }
+            }
+        }
+
+        void benchmarks(final String sources, final String annotation) throws IOException {
+            project.write(sources + "/bench/Bench.java", """
+                package bench; import org.openjdk.jmh.annotations.*; %s public class Bench {
+                @Benchmark public void slower() throws Exception { demo.Slower.work(); }
+                @Benchmark public void faster() throws Exception { demo.Faster.work(); }
+                @Benchmark public void same() throws Exception { demo.Same.work(); } }""".formatted(annotation));
+        }
+
+        /** Writes a library, and a module of benchmarks that depends on a version of it. Version 0 is an installed release. */
+        void twoModules(final int version, final String plugins) throws IOException {
+            project.modules("lib", "jmh");
+            project.module("lib", "");
+            library("lib/" + MAIN);
+            project.pom("jmh", "<dependencies>" + JMH + needs("lib", version) + "</dependencies>", plugins);
+            benchmarks("jmh/" + MAIN, "");
+        }
+
+        void oneModule(final String benchmarks, final String content, final String plugins) throws IOException {
+            project.pom(".", content, plugins);
+            library(MAIN);
+            benchmarks(benchmarks, "");
+        }
+
+        /** Writes a script that compiles {@code src} to the folder {@code $C}, and packs that into {@code build/app.jar}. */
+        void script(final String classes, final String between) throws IOException {
+            project.write("build.sh", """
+                set -e; R=%s; C=%s; mkdir -p build $C
+                J="$R/org/openjdk/jmh/jmh-core/1.37/jmh-core-1.37.jar $R/net/sf/jopt-simple/jopt-simple/5.0.4/jopt-simple-5.0.4.jar"
+                J="$J $R/org/apache/commons/commons-math3/3.6.1/commons-math3-3.6.1.jar"
+                P=$(echo $J | tr ' ' :):$R/org/openjdk/jmh/jmh-generator-annprocess/1.37/jmh-generator-annprocess-1.37.jar
+                javac -d $C -cp $P:$R/demo/demo-lib/0/demo-lib-0.jar -processor org.openjdk.jmh.generators.BenchmarkProcessor $(find src -name '*.java')
+                %s
+                { echo 'Class-Path: '; printf '  %%s\\n' $J; } >build/manifest
+                jar cfm build/app.jar build/manifest -C $C .""".formatted(project.plugins(), classes, between));
+        }
+    }
+
+    /** Returns the layouts that are known. */
+    static List<Layout> all() {
+        return List.of(maven(), scripts(), others()).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Layout> maven() {
+        final String own = "<dependencies>" + JMH + "</dependencies>";
+        final String twoJars = "build package && jmh jmh/target/demo-jmh-1.jar:lib/target/demo-lib-1.jar";
+        final String shaded = "build package && jmh jmh/target/demo-jmh-1.jar";
+        final String withRelease = "build package && jmh jmh/target/demo-jmh-1.jar:$R/demo/demo-lib/0/demo-lib-0.jar";
+        final String relocated =
+                "<relocations><relocation><pattern>demo</pattern><shadedPattern>hidden</shadedPattern></relocation></relocations>";
+        return List.of(
+                new Layout(
+                        "among the tests",
+                        ".",
+                        NONE,
+                        "build package && jmh target/test-classes:target/classes",
+                        "",
+                        one -> one.oneModule("src/test/java", own, "")),
+                new Layout("a module", ".", NONE, twoJars, "", one -> one.twoModules(1, "")),
+                new Layout(
+                        "a shaded project",
+                        "jmh",
+                        NONE,
+                        "build install -f lib && build package -f jmh && jmh jmh/target/demo-jmh-1.jar",
+                        "",
+                        one -> one.twoModules(1, SHADE.formatted(""))),
+                new Layout(
+                        "a relocated library",
+                        ".",
+                        NONE,
+                        shaded,
+                        "",
+                        one -> one.twoModules(1, SHADE.formatted(relocated))),
+                new Layout("a release", "jmh", NONE, withRelease, "demo-lib-0.jar", one -> one.twoModules(0, "")),
+                new Layout(
+                        "a shaded release",
+                        ".",
+                        NONE,
+                        shaded,
+                        "demo-jmh-1.jar",
+                        one -> one.twoModules(0, SHADE.formatted(""))),
+                new Layout("a release with old resources", ".", NONE, withRelease, ".txt", one -> {
+                    one.twoModules(0, "");
+                    one.libraryWithResources("lib/" + MAIN);
+                    one.resources("lib/src/main/resources");
+                }),
+                new Layout(
+                        "Spring Boot with tests",
+                        ".",
+                        NONE,
+                        "build package && jmh target/test-classes:target/classes",
+                        "",
+                        one -> one.oneModule("src/test/java", own, BOOT)),
+                new Layout(
+                        "Spring Boot",
+                        ".",
+                        NONE,
+                        "build package && jmh jmh/target/classes:lib/target/demo-lib-1.jar",
+                        "",
+                        one -> one.twoModules(1, BOOT)),
+                new Layout(
+                        "a profile that runs JMH",
+                        ".",
+                        List.of("-Pbenchmark"),
+                        "build test -Pbenchmark",
+                        "",
+                        one -> one.oneModule(MAIN, PROFILE, "")),
+                new Layout("a deleted resource", ".", NONE, "build package && jmh target/classes", "", one -> {
+                    one.oneModule(MAIN, own, "");
+                    one.libraryWithResources(MAIN);
+                    one.resources("src/main/resources");
+                }),
+                new Layout(
+                        "the order of dependencies",
+                        ".",
+                        NONE,
+                        "build package && jmh jmh/target/classes$(grep -oE 'demo-(one|two)' jmh/pom.xml | sed 's#demo-\\(.*\\)#:\\1/target/classes#' | tr -d '\\n')",
+                        "",
+                        Layout::swapped));
+    }
+
+    private static void swapped(final Version version) throws IOException {
+        final SampleProject project = version.project();
+        project.modules("one", "two", "jmh");
+        for (final String module : List.of("one", "two")) {
+            project.module(module, "");
+            for (final Map.Entry<String, Integer> time :
+                    new Version(project, module.equals("two")).times().entrySet()) {
+                project.write(
+                        module + "/src/main/resources/" + time.getKey() + ".txt", time.getValue() > 10 ? "" : "fast");
+            }
+        }
+        project.module(
+                "jmh", JMH + (version.isNew() ? needs("two", 1) + needs("one", 1) : needs("one", 1) + needs("two", 1)));
+        version.libraryWithResources("jmh/" + MAIN);
+        version.benchmarks("jmh/" + MAIN, "");
+    }
+
+    private static List<Layout> scripts() {
+        final String plain = "sh build.sh && jmh build/app.jar";
+        final String agent = """
+            echo 'Premain-Class: demo.Agent' >build/agent; jar cfm build/agent.jar build/agent -C $C demo; rm -r $C/demo""";
+        return List.of(
+                new Layout("a script without kept classes", ".", SCRIPT, plain, "", one -> {
+                    one.script("$(mktemp -d)", "trap 'rm -r $C' EXIT");
+                    one.library("src");
+                    one.benchmarks("src", "");
+                }),
+                new Layout("a script that unpacks a release", ".", SCRIPT, plain, "app.jar", one -> {
+                    one.script("build/classes", "(cd $C; jar xf $R/demo/demo-lib/0/demo-lib-0.jar demo)");
+                    one.library("library");
+                    one.benchmarks("src", "");
+                }),
+                new Layout("an agent", ".", SCRIPT, plain, "", one -> {
+                    one.script("build/classes", agent);
+                    one.library("src");
+                    one.project()
+                            .write(
+                                    "src/demo/Agent.java",
+                                    "package demo; public class Agent { public static void premain(String text) {} }");
+                    one.benchmarks("src", "@Fork(jvmArgsAppend = \"-javaagent:build/agent.jar\")");
+                }),
+                new Layout("polling and blocking", ".", SCRIPT, plain, "", one -> {
+                    one.script("build/classes", "");
+                    one.library(
+                            "src",
+                            "",
+                            ms -> ms > 10
+                                    ? "for (long end = System.nanoTime() + 60_000_000; System.nanoTime() < end;) Thread.onSpinWait();"
+                                    : "Thread.sleep(10);");
+                    one.benchmarks("src", "");
+                }));
+    }
+
+    private static List<Layout> others() {
+        return List.of(
+                new Layout(
+                        "work in the background",
+                        ".",
+                        List.of(SCRIPT.get(0), SCRIPT.get(1), "--iterations=12"),
+                        "sh build.sh && ITERATIONS=12 jmh build/app.jar",
+                        "",
+                        one -> {
+                            one.script("build/classes", "");
+                            one.library("src", """
+                        static final java.util.concurrent.BlockingQueue<Integer> QUEUE = new java.util.concurrent.ArrayBlockingQueue<>(3);
+                        static { Thread writer = new Thread(() -> { try { while (true) for (int i = QUEUE.take(); i > 0; i -= 4) Thread.sleep(2); }
+                        catch (InterruptedException e) { return; } }); writer.setDaemon(true); writer.start(); }""", ms -> "Thread.sleep(17); QUEUE.put(" + ms + ");");
+                            one.benchmarks("src", "");
+                        }),
+                new Layout(
+                        "Gradle",
+                        ".",
+                        NONE,
+                        "gradle -q --no-daemon jmhClasses && jmh build/classes/java/jmh:build/classes/java/main",
+                        "",
+                        one -> {
+                            one.project().write("settings.gradle", "rootProject.name = 'demo'");
+                            one.project().write("build.gradle", """
+                        apply plugin: 'java'
+                        repositories { mavenLocal() }
+                        sourceSets { jmh }
+                        dependencies {
+                            jmhImplementation sourceSets.main.output, 'org.openjdk.jmh:jmh-core:1.37'
+                            jmhAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:1.37'
+                        }""");
+                            one.library(MAIN);
+                            one.benchmarks("src/jmh/java", "");
+                        }));
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,193 @@
+package io.balsa.compare.build;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.BenchmarkModule;
+import io.balsa.compare.fork.ClassLog.Load;
+import io.balsa.compare.fork.ForkPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which copy of a changed class a fork has loaded. A file is written as {@code name=version}. */
+class ClassReportTest {
+    private static final String NO_CONSTANTS = "\0".repeat(10);
+    private static final ForkPlan PLAN = ForkPlan.parse("Bench.work", 1, 1, 1);
+
+    @TempDir
+    private Path folder;
+
+    private Edits edits = Edits.UNKNOWN;
+
+    @Test
+    void shouldTellLoadedFromUnmeasuredClasses() throws IOException {
+        final Arm then = arm(
+                "A", "a/Used.class=1 a/Other.class=1 a/Same.class=1 a/Gone.class=1 a/OtherTest.class=1 a.txt=1", "");
+        final Arm now =
+                arm("B", "a/Used.class=2 a/Other.class=2 a/Same.class=1 a/New.class=1 a/OtherTest.class=2 a.txt=2", "");
+        final ClassReport report = report(then, now);
+
+        load(report, now, "a/Used.class", "a/Same.class");
+
+        assertThat(report.remarks())
+                .containsExactly(
+                        "changed classes that the benchmarks loaded: a.Used from B.classes",
+                        "not measured, because no benchmark loaded these changed classes: a.New, a.Other",
+                        "changed resources: a.txt");
+        final ClassReport continued = report(then, now);
+        load(continued, now, "a/New.class");
+        assertThat(continued.remarks()).anyMatch(one -> one.endsWith(": a.New, a.Used from B.classes"));
+        assertThat(folder.resolve("classes.tsv"))
+                .content()
+                .contains("a.Used\tB\tBench.work\t", "a.Other\tnot measured");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "its own, 1, 2, false",
+        "rewritten by the packaging, 1r, 2r, false",
+        "a release that equals the base, 1, 1, true",
+        "an older release, 0, 0, true"
+    })
+    void shouldRefuseAPackagedCopyThatLacksTheChange(
+            final String copy, final String old, final String young, final boolean isStale) throws IOException {
+        final Arm now = arm("B", "L.class=" + young, "L.class=2");
+        final ClassReport report = report(arm("A", "L.class=" + old, "L.class=1"), now);
+
+        if (isStale) {
+            assertThatThrownBy(() -> load(report, now, "L.class"))
+                    .hasMessageContainingAll("loaded L from", "B.classes", "Bench.work");
+        } else {
+            load(report, now, "L.class");
+            assertThat(report.remarks()).singleElement().asString().contains("loaded: L from");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void shouldRefuseACopyFromOutsideTheBuild(final boolean hasCompiled) throws IOException {
+        final Arm then = arm("A", "L.class=1", hasCompiled ? "L.class=1" : "");
+        final ClassReport report = report(then, arm("B", "L.class=2", hasCompiled ? "L.class=2" : ""));
+
+        for (final String source : List.of(files("agent", "L.class=2").toString(), "__JVM_DefineClass__")) {
+            assertThatThrownBy(() -> report.onFork(then, PLAN, module(then), List.of(new Load("L.class", source))))
+                    .hasMessageContaining("from " + source);
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "compiled to the same bytes, src/a/L.java, a/L.class=1, false, false",
+        "only a comment, src/a/L.java, '', true, false",
+        "never compiled, src/a/L.java, '', false, true",
+        "a resource that was never copied, src/main/resources/a.txt, '', false, true",
+        "a class of the same name, src/b/L.java, '', false, false"
+    })
+    void shouldRefuseAnEditThatTheBuildHasNotSeen(
+            final String kind,
+            final String source,
+            final String compiled,
+            final boolean isCosmetic,
+            final boolean isStale)
+            throws IOException {
+        edits = new Edits(List.of(source), file -> isCosmetic, false);
+        final Arm then = arm("A", "a/L.class=1 a.txt=1", compiled);
+        final Arm now = arm("B", "a/L.class=1 a.txt=1", compiled);
+        if (isStale) {
+            assertThatThrownBy(() -> load(report(then, now), now, "a/L.class"))
+                    .hasMessageContaining("changed=" + source);
+            edits = new Edits(edits.files(), edits.isCosmetic(), true);
+        }
+        final ClassReport report = report(then, now);
+
+        load(report, now, "a/L.class");
+
+        assertThat(report.remarks())
+                .hasSize(isCosmetic ? 0 : isStale ? 2 : 1)
+                .allMatch(one -> one.startsWith("not measured"));
+    }
+
+    @Test
+    void shouldClaimNothingWhenTheJvmHasNoLog() throws IOException {
+        final Arm now = arm("B", "L.class=2", "");
+        final ClassReport report = report(arm("A", "L.class=1", ""), now);
+
+        load(report, now);
+
+        assertThat(report.remarks()).singleElement().asString().contains("not checked");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "int a; /* one */ int b; // x | int a;  int b; | true",
+                "s = \"// one\"; | s = \"// two\"; | false",
+                "s = \"a b\"; | s = \"a  b\"; | false",
+                "c = '\"'; a(); // \" | c = '\"'; b(); // \" | false",
+                "/* a */ f(1); /* b */ | /* a */ f(2); /* b */ | false"
+            })
+    void shouldTellCommentsFromCode(final String one, final String other, final boolean isSame) {
+        assertThat(Edits.hasSameCode(one, other)).isEqualTo(isSame);
+    }
+
+    @Test
+    void shouldNameChangedClassesThatAreLentWithTheBenchmarks() throws IOException {
+        final List<String> remarks = new ArrayList<>();
+        final Arm then = new Arm("A", "old", "old", files("old", "Library.class=1"), List.of(), false);
+        final Arm now =
+                new Arm("B", "new", "new", files("new", "Library.class=2 Bench_jmhTest.class=2"), List.of(), false);
+
+        BenchmarkCode.onOldLibrary(then, now, folder, remarks);
+
+        assertThat(remarks).anyMatch(one -> one.endsWith("not measured: Library.class"));
+    }
+
+    private ClassReport report(final Arm then, final Arm now) throws IOException {
+        return new ClassReport(ChangedCode.between(then, now, edits), folder.resolve("classes.tsv"));
+    }
+
+    private static void load(final ClassReport report, final Arm arm, final String... files) throws IOException {
+        final String source = module(arm).classPath().get(0).toRealPath().toString();
+        report.onFork(
+                arm,
+                PLAN,
+                module(arm),
+                Stream.of(files).map(file -> new Load(file, source)).toList());
+    }
+
+    private static BenchmarkModule module(final Arm arm) throws IOException {
+        return BenchmarkModule.of(arm.jar()).get(0);
+    }
+
+    private Arm arm(final String name, final String packaged, final String compiled) throws IOException {
+        final List<BenchmarkModule> modules = List.of(
+                new BenchmarkModule(List.of(files(name + ".classes", packaged)), List.of()),
+                BenchmarkModule.library(files(name + ".compiled", compiled), BenchmarkModule.COMPILED, "true"));
+        return new BuildStore(folder)
+                .keepModules(name, modules, name, name, false)
+                .arm(name, List.of());
+    }
+
+    private Path files(final String name, final String content) throws IOException {
+        final Path root = Files.createDirectory(folder.resolve(name));
+        for (final String file : content.split(" ", -1)) {
+            if (!file.isEmpty()) {
+                final Path path = root.resolve(file.split("=", 2)[0]);
+                Files.createDirectories(path.getParent());
+                Files.writeString(path, NO_CONSTANTS + file);
+            }
+        }
+        return root;
+    }
+}
