@@ -166,7 +166,10 @@ build() {
       is_stale "$@" || exit 0
     fi
     local jar=$1 last
-    for last; do :; done
+    for last in "${@:2}"; do
+      # Maven keeps its copy of a deleted resource. Deleting a file changes its folder.
+      [ -z "$(find "$BALSA_HOME/$last/src/main/resources" -type d -newer "$BALSA_HOME/$jar" 2>/dev/null)" ] || rm -rf "$BALSA_HOME/$last/target/classes"
+    done
     printf 'building %s (about 10 s, longer the first time: Maven downloads what it needs) ...\n' "$jar" >&2
     run_maven -pl "$last" -am package -Dmaven.test.skip=true \
       || die "the build of $jar failed, see above; for the full output: cd '$BALSA_HOME' && mvn package"

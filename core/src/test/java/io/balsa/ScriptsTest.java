@@ -179,6 +179,19 @@ class ScriptsTest {
         assertThat(output.contains("\nbuilds")).as(output).isEqualTo(builds);
     }
 
+    @Test
+    void shouldNotBuildOnTheCopyOfADeletedResource() throws IOException, InterruptedException {
+        final Path home = checkout("home");
+        final Path copy = Files.createDirectories(home.resolve("core/target/classes/deleted"));
+        final Path other = Files.createDirectories(home.resolve("consensus/target/classes"));
+        final Path resources = Files.createDirectories(home.resolve("core/src/main/resources"));
+        Files.setLastModifiedTime(resources, FileTime.fromMillis(System.currentTimeMillis() + 60_000));
+
+        assertThat(run(home, "bench").output()).contains("\nbuilds");
+        assertThat(copy).doesNotExist();
+        assertThat(other).exists();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"cluster", "simulate"})
     void shouldNotReportAFailedBuildWhenItIsInterrupted(final String script) throws IOException, InterruptedException {

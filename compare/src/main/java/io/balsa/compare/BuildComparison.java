@@ -254,6 +254,7 @@ final class BuildComparison {
         if (all.isEmpty()) {
             throw new IOException("no JMH benchmarks were built: project=" + root.toAbsolutePath()
                     + "; check that jmh-generator-annprocess is an annotation processor, and whether the benchmarks need a profile."
+                    + " jmh-maven-plugin adds that processor only to its own run."
                     + " If they are a project of their own, run this command in its folder");
         }
         final BenchmarkChoice choice = new BenchmarkChoice(all);

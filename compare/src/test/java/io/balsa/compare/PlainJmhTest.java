@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.balsa.compare.build.ClassReport;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.platform.Git;
 import io.balsa.compare.platform.SampleRepository;
@@ -95,6 +96,9 @@ class PlainJmhTest {
             assertThat(found.verdicts().stream().collect(Collectors.toMap(Verdict::key, Verdict::outcome)))
                     .isEqualTo(referee)
                     .isEqualTo(PLANTED);
+            assertThat(found.remarks()).noneMatch(remark -> remark.startsWith(ClassReport.NOT_MEASURED));
+            assertThat(found.remarks().toString().contains("not followed: exec-maven-plugin (-Djmh.ignoreLock -f -wi"))
+                    .isEqualTo(layout.options().contains("-Pbenchmark"));
             assertThat(found.armB().label()).isEqualTo("this work tree");
         } else {
             assertThat(referee.values()).as("the project cannot see its change").containsOnly(Outcome.EQUIVALENT);

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 final class BuildContent {
     private static final Pattern FOR_A_JDK = Pattern.compile("^META-INF/versions/\\d+/");
 
+    /** No class loader reads these files. {@link NestedJars} has put the content of its folders on the class path. */
+    private static final Pattern UNUSED = Pattern.compile("(BOOT|WEB)-INF/.*|(.*/)?module-info\\.class");
+
     /** What the build has compiled; empty if that is unknown. */
     final Versions compiled = new Versions();
 
@@ -43,7 +46,8 @@ final class BuildContent {
         static Versions in(final Path element) throws IOException {
             final Versions all = new Versions();
             BuildDigest.checksums(element).forEach((name, sum) -> {
-                if (!BuildDigest.STAMP.matcher(name).matches() && !name.endsWith("module-info.class")) {
+                if (!BuildDigest.STAMP.matcher(name).matches()
+                        && !UNUSED.matcher(name).matches()) {
                     all.add(FOR_A_JDK.matcher(name).replaceFirst(""), Set.of(sum));
                 }
             });

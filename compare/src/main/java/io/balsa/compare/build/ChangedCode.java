@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -123,9 +124,20 @@ public final class ChangedCode {
                 .mapToObj(path::substring);
     }
 
-    /** Returns whether the new build has a class. */
-    boolean isInNewBuild(final String file) {
-        return now.packaged.has(file) || now.compiled.has(file);
+    /** Returns the changed classes of the new build that are not among the loaded ones, nor were relocated to one of them. */
+    List<String> unloaded(final Set<String> loaded) {
+        final Set<String> relocated = loaded.stream()
+                .filter(file -> !now.compiled.has(file))
+                .map(ChangedCode::simpleName)
+                .collect(Collectors.toSet());
+        return classes.stream()
+                .filter(file -> !loaded.contains(file))
+                .filter(file -> now.compiled.has(file) ? !relocated.contains(simpleName(file)) : now.packaged.has(file))
+                .toList();
+    }
+
+    private static String simpleName(final String file) {
+        return file.substring(file.lastIndexOf('/') + 1);
     }
 
     /** Returns the changed file that a fork has missed by loading this copy of a class; empty if the copy is right. */

@@ -33,7 +33,7 @@ public final class ClassReport implements ClassLog.Listener {
     /** The start of the remark that lists changed code which no benchmark has loaded. */
     public static final String NOT_MEASURED = "not measured";
 
-    private static final String LOADED = "changed classes that the benchmarks loaded: ";
+    private static final String LOADED = "changed classes that each side loaded from its own build: ";
     private static final String RESOURCES = "changed resources: ";
     private static final String UNCHECKED = "this JVM does not log its classes, so their sources were not checked";
     private static final Pattern TEST = Pattern.compile(".*(Tests?|IT|package-info)(\\$.*)?");
@@ -127,7 +127,7 @@ public final class ClassReport implements ClassLog.Listener {
                 remarks,
                 LOADED,
                 bySource.entrySet().stream()
-                        .map(one -> few(one.getValue(), ", ") + " from " + one.getKey())
+                        .map(one -> few(one.getValue(), ", ") + " in " + one.getKey())
                         .toList(),
                 "; ");
         if (!warnings.contains(UNCHECKED)) {
@@ -140,12 +140,12 @@ public final class ClassReport implements ClassLog.Listener {
     }
 
     private List<String> unloaded() {
-        final Set<String> loaded =
-                lines.stream().map(line -> line.split("\t", 2)[0]).collect(Collectors.toSet());
-        return changes.classes.stream()
-                .filter(changes::isInNewBuild)
+        final Set<String> loaded = lines.stream()
+                .map(line -> line.split("\t", 2)[0].replace('.', '/') + ".class")
+                .collect(Collectors.toSet());
+        return changes.unloaded(loaded).stream()
                 .map(ClassReport::name)
-                .filter(name -> !loaded.contains(name) && !TEST.matcher(name).matches())
+                .filter(TEST.asMatchPredicate().negate())
                 .toList();
     }
 

@@ -45,7 +45,6 @@ final class NestedJars {
             return elements;
         }
         final Path classes = Files.createDirectories(folder.resolve("classes"));
-        elements.add(classes);
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (final ZipEntry entry : Collections.list(zip.entries())) {
                 final Matcher part = PART.matcher(entry.getName());
@@ -66,6 +65,8 @@ final class NestedJars {
                 }
             }
         }
+        // Reports name the source of a class.
+        elements.add(0, Files.move(classes, folder.resolve(jar.getFileName() + "-classes")));
         return elements;
     }
 }

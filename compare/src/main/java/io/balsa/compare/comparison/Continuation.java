@@ -17,10 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides which further forks must run in a new or a continued comparison. */
 final class Continuation {
+    private static final Set<Outcome> OPEN = Set.of(Outcome.INCONCLUSIVE, Outcome.UNSTABLE);
+
     private final ComparisonRecord record;
     private final List<ForkRecord> earlier;
     private final ComparisonPlan plan;
@@ -118,7 +121,7 @@ final class Continuation {
                                 List.of("the time was over: missing pairs of forks=" + missing)));
             }
         }
-        all.replaceAll((key, verdict) -> verdict.outcome() == Outcome.INCONCLUSIVE && showsOnlyNoise(verdict)
+        all.replaceAll((key, verdict) -> OPEN.contains(verdict.outcome()) && showsOnlyNoise(verdict)
                 ? verdict.overruled(Outcome.EQUIVALENT, SameBytes.UNAFFECTED)
                 : verdict);
         return found.judged(

@@ -105,7 +105,12 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
 
     /** Returns a module without benchmarks, with one option. */
     public static BenchmarkModule library(final Path jar, final String option, final String value) {
-        return new BenchmarkModule(List.of(jar), List.of("-library true", "-" + option + " " + encode(value)));
+        return new BenchmarkModule(List.of(jar), List.of("-library true", option(option, value)));
+    }
+
+    /** Returns the line for an option. */
+    public static String option(final String name, final String value) {
+        return "-" + name + " " + encode(value);
     }
 
     /** Returns a copy whose options name another folder. */

@@ -10,6 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.model.Plugin;
@@ -27,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClassPathMojo extends AbstractMojo {
     /** Name of the property that holds the path of the output file. */
     static final String FILE = Recipe.CLASS_PATH_FILE;
+
+    /** Matches a flag, apart from those for the class path. The value of a property is left out, because it may be a secret. */
+    private static final Pattern FLAG = Pattern.compile("(?<=[\\s>])-(?!cp\\b|classpath|jar\\b)[A-Za-z][^\\s<=]*");
 
     private static final Object ONE_WRITER = new Object();
 
@@ -52,8 +58,8 @@ public final class ClassPathMojo extends AbstractMojo {
             options.add("-library true");
         }
         project.getBuildPlugins().stream()
-                .filter(ClassPathMojo::configuresForks)
-                .forEach(plugin -> options.add("-ignored " + plugin.getArtifactId()));
+                .flatMap(plugin -> forkSettings(plugin).stream())
+                .forEach(settings -> options.add(BenchmarkModule.option("ignored", settings)));
         try {
             final List<Path> elements = project.getTestClasspathElements().stream()
                     .map(Path::of)
@@ -73,15 +79,24 @@ public final class ClassPathMojo extends AbstractMojo {
         }
     }
 
-    /** Returns whether a plugin chooses a JDK, or has settings for a run of JMH. */
-    private static boolean configuresForks(final Plugin plugin) {
+    /** Names a plugin and its flags, if it chooses a JDK or runs JMH. */
+    private static Optional<String> forkSettings(final Plugin plugin) {
+        final String name = plugin.getArtifactId();
         final String settings = plugin.getConfiguration()
                 + plugin.getExecutions().stream()
                         .map(PluginExecution::getConfiguration)
                         .toList()
                         .toString();
-        return plugin.getArtifactId().matches(".*jmh.*|maven-toolchains-plugin")
-                || (plugin.getArtifactId().matches("exec-maven-plugin|maven-antrun-plugin")
+        final boolean configuresForks = name.matches(".*jmh.*|maven-toolchains-plugin")
+                || (name.matches("exec-maven-plugin|maven-antrun-plugin")
                         && settings.matches("(?is).*(jmh|benchmark).*"));
+        final List<String> flags = FLAG.matcher(settings)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        return configuresForks
+                ? Optional.of(flags.isEmpty() ? name : name + " (" + String.join(" ", flags) + ")")
+                : Optional.empty();
     }
 }

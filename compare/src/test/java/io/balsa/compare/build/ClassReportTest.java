@@ -40,12 +40,12 @@ class ClassReportTest {
 
         assertThat(report.remarks())
                 .containsExactly(
-                        "changed classes that the benchmarks loaded: a.Used from B.classes",
+                        "changed classes that each side loaded from its own build: a.Used in B.classes",
                         "not measured, because no benchmark loaded these changed classes: a.New, a.Other",
                         "changed resources: a.txt");
         final ClassReport continued = report(then, now);
         load(continued, now, "a/New.class");
-        assertThat(continued.remarks()).anyMatch(one -> one.endsWith(": a.New, a.Used from B.classes"));
+        assertThat(continued.remarks()).anyMatch(one -> one.endsWith(": a.New, a.Used in B.classes"));
         assertThat(folder.resolve("classes.tsv"))
                 .content()
                 .contains("a.Used\tB\tBench.work\t", "a.Other\tnot measured");
@@ -68,7 +68,7 @@ class ClassReportTest {
                     .hasMessageContainingAll("loaded L from", "B.classes", "Bench.work");
         } else {
             load(report, now, "L.class");
-            assertThat(report.remarks()).singleElement().asString().contains("loaded: L from");
+            assertThat(report.remarks()).singleElement().asString().contains("build: L in");
         }
     }
 
@@ -114,6 +114,17 @@ class ClassReportTest {
         assertThat(report.remarks())
                 .hasSize(isCosmetic ? 0 : isStale ? 2 : 1)
                 .allMatch(one -> one.startsWith("not measured"));
+    }
+
+    @Test
+    void shouldCountARelocatedClassAsLoaded() throws IOException {
+        final Arm now = arm("B", "shaded/L.class=2r BOOT-INF/classes/a/L.class=2", "a/L.class=2");
+        final ClassReport report =
+                report(arm("A", "shaded/L.class=1r BOOT-INF/classes/a/L.class=1", "a/L.class=1"), now);
+
+        load(report, now, "shaded/L.class");
+
+        assertThat(report.remarks()).singleElement().asString().contains("build: shaded.L in");
     }
 
     @Test
