@@ -7,6 +7,7 @@ import io.balsa.compare.comparison.Slowdown;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.Outcome;
+import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Verdict;
 import java.io.IOException;
 import java.util.List;
@@ -80,9 +81,7 @@ public final class SlowdownSearch {
                     Locale.ROOT,
                     "    %s: %s%n",
                     verdict.key(),
-                    estimate == null
-                            ? verdict.outcome()
-                            : String.format(Locale.ROOT, "%+.1f%%", Estimate.percent(estimate.effect())));
+                    estimate == null ? verdict.outcome() : Percent.signed(estimate.effect()));
         }
         record.verdicts().stream()
                 .filter(verdict -> verdict.outcome() == Outcome.UNSTABLE)

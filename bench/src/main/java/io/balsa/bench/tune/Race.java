@@ -122,7 +122,7 @@ final class Race {
                 final double[] behind = behind(name, leader);
                 final Estimate estimate = SignedRank.of(behind, CONFIDENCE);
                 if (estimate.low() > 0) {
-                    runner(name).dropped = "worse than " + leader + " by " + Percent.signed(estimate.effect())
+                    runner(name).dropped = "worse than " + leader + " by " + Percent.unsigned(estimate.effect())
                             + " after " + rounds + " rounds";
                 }
             }

@@ -60,7 +60,7 @@ final class JmhCsv {
             throw new IllegalArgumentException("the comma of the score may separate thousands or decimals");
         }
         final Score.Run run =
-                new Score.Run(name[0], parameters, mode, (int) Numbers.parse(required(row, "threads")), 0, "");
+                new Score.Run(name[0], parameters, mode, (int) Numbers.parse(required(row, "threads")), 0, 0, "");
         scores.add(Score.of(
                 run,
                 name.length > 1 ? name[1] : "",

@@ -43,6 +43,7 @@ final class JmhJson {
                 result.path("mode").asText(),
                 result.path("threads").asInt(),
                 Math.max(1, result.path("forks").asInt()),
+                result.path("measurementBatchSize").asInt(),
                 result.path("jdkVersion").asText());
         final Map<String, Score> byMetric = new LinkedHashMap<>();
         byMetric.put("", score(run, "", primary));

@@ -11,13 +11,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads JMH's text tables, alone or within the log of a build. A log also names the threads, the forks and the JDK. */
+/** Reads JMH's text tables, alone or within the log of a build. A log also names the threads, the forks, the batch size and the JDK. */
 final class JmhText {
     private static final Pattern HEAD =
             Pattern.compile("Benchmark\\s+((?:\\(\\S+\\)\\s+)*)(Mode)\\s+(?:Cnt|Samples)\\s");
     private static final Pattern PARAMETER = Pattern.compile("\\((\\S+)\\)");
     private static final Pattern FACT =
             Pattern.compile("# (Threads:|Benchmark:|Fork: \\d+ of|VM version: JDK) ([^\\s,]+)");
+    private static final Pattern BATCH = Pattern.compile("# Measurement: .*?(?:(\\d{1,9}) calls per op|$)");
     private static final Pattern MODE = Pattern.compile("\\s(thrpt|avgt|sample|ss)\\s+(?=[^a-z\\s])");
     private static final String NUMBER = "-?\\d+(?:[.,]\\d+)?|NaN";
 
@@ -28,7 +29,9 @@ final class JmhText {
     private final List<Score> scores;
     private final Map<String, Integer> threads = new HashMap<>();
     private final Map<String, Integer> forks = new HashMap<>();
+    private final Map<String, Integer> batchSizes = new HashMap<>();
     private int currentThreads;
+    private int currentBatchSize;
     private String currentBenchmark = "";
     private String jdk = "";
     private List<MatchResult> columns = List.of();
@@ -47,7 +50,10 @@ final class JmhText {
         final Matcher fact = FACT.matcher(line);
         final Matcher start = HEAD.matcher(line);
         final Matcher result = RESULT.matcher(line);
-        if (fact.find()) {
+        final Matcher batch = BATCH.matcher(line);
+        if (batch.find()) {
+            currentBatchSize = Integer.parseInt(Objects.toString(batch.group(1), "1"));
+        } else if (fact.find()) {
             head = null;
             note(fact.group(1), fact.group(2));
         } else if (start.find()) {
@@ -71,6 +77,7 @@ final class JmhText {
             case "Benchmark:" -> {
                 currentBenchmark = Score.shortName(value);
                 threads.put(currentBenchmark, currentThreads);
+                batchSizes.put(currentBenchmark, currentBatchSize);
             }
             default -> forks.put(currentBenchmark, Integer.parseInt(value));
         }
@@ -103,7 +110,13 @@ final class JmhText {
         final String[] name = label.split(":", 2);
         final String key = Score.shortName(name[0]);
         final Score.Run run = new Score.Run(
-                name[0], parameters, result.group(1), threads.getOrDefault(key, 0), forks.getOrDefault(key, 0), jdk);
+                name[0],
+                parameters,
+                result.group(1),
+                threads.getOrDefault(key, 0),
+                forks.getOrDefault(key, 0),
+                batchSizes.getOrDefault(key, 0),
+                jdk);
         final double value = result.group(2) == null ? magnitude(result.group(3)) : Numbers.parse(result.group(2));
         scores.add(Score.of(
                 run,

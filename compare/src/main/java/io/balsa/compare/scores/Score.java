@@ -18,8 +18,16 @@ record Score(Run run, String metric, double value, double error, String unit, do
      * How a benchmark was run. Numbers that the file does not contain are 0, and such texts are empty.
      *
      * @param forks number of JVMs in which it was measured
+     * @param batchSize number of calls that count as one operation
      */
-    record Run(String benchmark, Map<String, String> parameters, String mode, int threads, int forks, String jdk) {}
+    record Run(
+            String benchmark,
+            Map<String, String> parameters,
+            String mode,
+            int threads,
+            int forks,
+            int batchSize,
+            String jdk) {}
 
     /** Creates a score. Versions of JMH spell a metric in several ways: {@code get·p0.99} and {@code p0.99} both become {@code p99}. */
     static Score of(

@@ -3,6 +3,7 @@ package io.balsa.compare.scores;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
+import io.balsa.compare.verdict.Percent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,7 +153,8 @@ public final class ScoreComparison {
                         labels.get(file),
                         file == 0
                                 ? ""
-                                : change(1, Math.exp((first.isTime() ? 1 : -1) * (logs[file] - logs[0])), isRough),
+                                : change(
+                                        1, Math.exp((first.isTime() ? 1 : -1) * (logs[file] - logs[0])), isRough, true),
                         first.run().mode(),
                         Format.count(group.size()),
                         Numbers.text(Math.exp(logs[file])) + " " + first.unit());
@@ -190,7 +192,8 @@ public final class ScoreComparison {
                                             .mapToObj(at -> change(
                                                     then.msAt().applyAsDouble(at),
                                                     now.msAt().applyAsDouble(at),
-                                                    false)))
+                                                    false,
+                                                    true)))
                             .toArray(String[]::new));
                 }
             }
@@ -205,7 +208,14 @@ public final class ScoreComparison {
                 notes,
                 "Not compared (missing in one file, or measured in different units): ",
                 row -> row.scores().size() < scored());
-        name(notes, "The numbers of threads differ: ", row -> row.threads().size() > 1);
+        name(
+                notes,
+                "The numbers of threads differ: ",
+                row -> row.values(Score.Run::threads).size() > 1);
+        name(
+                notes,
+                "The batch sizes differ, and a score counts a whole batch as one operation: ",
+                row -> row.values(Score.Run::batchSize).size() > 1);
         final List<Score.Run> runs = files.stream()
                 .flatMap(file -> file.scores.stream())
                 .map(Score::run)
@@ -264,11 +274,16 @@ public final class ScoreComparison {
         }
         final boolean isRough = then.isRoundedBy(ROUGH) || now.isRoundedBy(ROUGH);
         return now.isTime()
-                ? change(then.value(), now.value(), isRough)
-                : change(now.value(), then.value(), isRough).replace("from", "to");
+                ? change(then.value(), now.value(), isRough, now.unit().matches("[num]?s/op"))
+                : change(now.value(), then.value(), isRough, true).replace("from", "to");
     }
 
-    private static String change(final double then, final double now, final boolean isRough) {
+    private static String change(final double then, final double now, final boolean isRough, final boolean isTime) {
+        final double logRatio = Math.log(now / then);
+        if (then > 0 && now > 0 && Percent.isLarge(logRatio)) {
+            return (isRough ? "about " : "")
+                    + (isTime ? Percent.signed(logRatio) : Percent.signed(logRatio, "more", "less"));
+        }
         final double share = then == now ? 0 : (now - then) / Math.abs(then);
         return Double.isFinite(share)
                 ? String.format(Locale.ROOT, isRough ? "about %+.0f%%" : "%+.1f%%", 100 * share)

@@ -88,10 +88,11 @@ record ScoreRow(Key key, NavigableMap<Integer, Score> scores) {
         return key.metric().isEmpty();
     }
 
-    /** Returns the different numbers of threads, as far as the files name them. */
-    List<String> threads() {
+    /** Returns the different values of a setting, as far as the files name it. */
+    List<String> values(final Function<Score.Run, Integer> setting) {
         return scores.values().stream()
-                .map(score -> score.run().threads())
+                .map(Score::run)
+                .map(setting)
                 .filter(count -> count > 0)
                 .distinct()
                 .map(String::valueOf)
@@ -99,9 +100,11 @@ record ScoreRow(Key key, NavigableMap<Integer, Score> scores) {
     }
 
     String name() {
-        final String threads = String.join(" against ", threads());
+        final String threads = String.join(" against ", values(Score.Run::threads));
+        final List<String> batches = values(Score.Run::batchSize);
         return key.name()
                 + (threads.matches("1?") || key.parameters().containsKey(THREADS) ? "" : ", " + threads + " threads")
+                + (batches.size() > 1 ? ", batches of " + String.join(" against ", batches) : "")
                 + (isPrimary() ? "" : ": " + key.metric());
     }
 }

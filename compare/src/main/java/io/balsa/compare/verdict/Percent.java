@@ -2,13 +2,32 @@ package io.balsa.compare.verdict;
 
 import java.util.Locale;
 
-/** Formats logarithms of ratios as percentages. */
+/** Formats logarithms of ratios: small changes as percentages, and changes by a factor of 2 or more as factors. */
 public final class Percent {
     private Percent() {}
 
-    /** Returns a change with its sign: {@code +4.7%}. */
+    /** Returns the change of a time: {@code +4.7%}, {@code 28× slower}. */
     public static String signed(final double logRatio) {
-        return String.format(Locale.ROOT, "%+.1f%%", Estimate.percent(logRatio));
+        return signed(logRatio, "slower", "faster");
+    }
+
+    /** Returns the change of any value. A factor is followed by the word for its direction. */
+    public static String signed(final double logRatio, final String up, final String down) {
+        return isLarge(logRatio)
+                ? factor(logRatio) + " " + (logRatio > 0 ? up : down)
+                : String.format(Locale.ROOT, "%+.1f%%", Estimate.percent(logRatio));
+    }
+
+    /** Returns whether a change is shown as a factor. The limit is just below 2, because logarithms are rounded. */
+    public static boolean isLarge(final double logRatio) {
+        return Math.abs(logRatio) > Math.log(1.9995);
+    }
+
+    private static String factor(final double logRatio) {
+        final double factor = Math.exp(Math.abs(logRatio));
+        return Double.isInfinite(factor)
+                ? "∞×"
+                : String.format(Locale.ROOT, factor < 9.95 ? "%.1f×" : "%,.0f×", factor);
     }
 
     /** Returns a range around a value: {@code ±2.0%}. */
@@ -16,9 +35,12 @@ public final class Percent {
         return String.format(Locale.ROOT, "±%.1f%%", Estimate.percent(logRatio));
     }
 
-    /** Returns a change without its sign: {@code 5%}, {@code 2.5%}. */
+    /** Returns a change without its sign: {@code 5%}, {@code 2.5%}, {@code 28×}. */
     public static String unsigned(final double logRatio) {
-        return String.format(Locale.ROOT, "%.1f%%", Estimate.percent(logRatio)).replace(".0%", "%");
+        return isLarge(logRatio)
+                ? factor(logRatio)
+                : String.format(Locale.ROOT, "%.1f%%", Estimate.percent(logRatio))
+                        .replace(".0%", "%");
     }
 
     /** Returns a share: {@code 12%}. */

@@ -107,11 +107,11 @@ class ResultFileTest {
 
         assertThat(report(then, then.replace("10", "80").replace("16", "32")))
                 .contains(
-                        "{@threads=1} avgt +700.0% 10 ns/op 80 ns/op",
+                        "{@threads=1} avgt 8.0× slower 10 ns/op 80 ns/op",
                         "{@threads=8} avgt +0.0% 50",
                         "avgt #2 +0.0% 60",
-                        "#2: gc +100.0% 16 B/op 32 B/op",
-                        "+100.0% avgt 3 62.14 ns/op");
+                        "#2: gc 2.0× more 16 B/op 32 B/op",
+                        "2.0× slower avgt 3 62.14 ns/op");
     }
 
     @Test
@@ -120,8 +120,9 @@ class ResultFileTest {
                         HEAD + "M.a,avgt,1,5,1,,us/op\nM.b,thrpt,1,5,2,,ops/ms",
                         HEAD + "M.a,avgt,8,5,2000,,ns/op\nM.b,thrpt,1,5,1000,,ops/s"))
                 .contains(
-                        "+100.0% 1 us/op 2 us/op",
-                        "+100.0% 2 ops/ms 1 ops/ms", "threads differ: M.a avgt, 1 against 8 threads");
+                        "2.0× slower 1 us/op 2 us/op",
+                        "2.0× slower 2 ops/ms 1 ops/ms",
+                        "threads differ: M.a avgt, 1 against 8 threads");
     }
 
     @Test

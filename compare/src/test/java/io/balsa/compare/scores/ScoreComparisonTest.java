@@ -42,6 +42,22 @@ class ScoreComparisonTest {
     }
 
     @Test
+    void shouldSayThatTheBatchSizesDiffer() throws IOException {
+        final Path json = scores("then.json", 20, 1);
+        Files.writeString(json, Files.readString(json).replace("\"forks\"", "\"measurementBatchSize\": 1, \"forks\""));
+        final Path log = Files.writeString(folder.resolve("now.log"), """
+            # Measurement: 5 iterations, 1 s each, 10 calls per op
+            # Benchmark: org.a.Parser.parse
+            Benchmark     (size)  Mode  Cnt    Score   Error  Units
+            Parser.parse       8  avgt    5  200.000 ± 1.000  ns/op
+            """);
+
+        assertThat(ScoreComparison.read(json, log).render())
+                .contains("batches of 1 against 10", "The batch sizes differ");
+        assertThat(ScoreComparison.read(log, log).render()).doesNotContain("batch");
+    }
+
+    @Test
     void shouldNameTheBenchmarksThatOnlyOneFileHas() throws IOException {
         final Path then = scores("then.json", 100, 5);
         final String other = Files.readString(then).replace("parse", "print");
@@ -103,7 +119,9 @@ class ScoreComparisonTest {
         "≈ 10⁻⁴, ≈ 10⁻³, ms/op, rounded",
         "0.001, 0.002, ms/op, rounded",
         "0.050, 0.060, ms/op, about +20%",
-        "8.000, 4.000, ops/s, +100.0%"
+        "8.000, 4.000, ops/s, 2.0× slower",
+        "8.000, 224.000, ms/op, 28× slower",
+        "8.000, 224.000, B/op, 28× more"
     })
     void shouldCompareFoldersOfGzipFilesAsExactlyAsTheyArePrinted(
             final String then, final String now, final String unit, final String change) throws IOException {

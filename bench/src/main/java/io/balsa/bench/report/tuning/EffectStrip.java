@@ -1,9 +1,8 @@
 package io.balsa.bench.report.tuning;
 
-import io.balsa.compare.report.comparison.Scale;
+import io.balsa.compare.report.comparison.EffectAxis;
 import io.balsa.compare.report.comparison.Svg;
 import io.balsa.compare.report.comparison.Words;
-import io.balsa.compare.verdict.Estimate;
 
 /**
  * Draws the effects of settings on a common axis. An effect is a change of the cost, which is the value that the search minimises. So a
@@ -12,24 +11,23 @@ import io.balsa.compare.verdict.Estimate;
 final class EffectStrip {
     private static final int ROW = 22;
     private static final int AXIS = 18;
-    private static final int TICKS = 6;
-    private static final double LEAST_REACH = 5;
+    private static final double LEAST_REACH = 0.05;
 
-    private final Scale scale;
+    private final EffectAxis scale;
 
     /** @param costs values that the axis must include, as logarithms of ratios */
     EffectStrip(final double... costs) {
         double reach = LEAST_REACH;
         for (final double cost : costs) {
-            reach = Math.max(reach, Math.abs(Estimate.percent(cost)));
+            reach = Math.max(reach, Math.abs(cost));
         }
-        scale = Scale.around(1.08 * reach);
+        scale = new EffectAxis(1.08 * reach);
     }
 
     /** Draws the axis. */
     Svg axis() {
-        final Svg svg = new Svg(AXIS, "change of the cost in percent");
-        for (final double tick : scale.ticks(TICKS)) {
+        final Svg svg = new Svg(AXIS, "change of the cost");
+        for (final double tick : scale.ticks()) {
             svg.words("tick", "middle", scale.at(tick), AXIS - 5, Words.tick(tick));
         }
         return svg;
@@ -51,15 +49,11 @@ final class EffectStrip {
             final String words) {
         final double middle = ROW / 2.0;
         final Svg svg = new Svg(ROW, words);
-        svg.area("band", at(-band), at(band), 0, ROW);
-        for (final double tick : scale.ticks(TICKS)) {
+        svg.area("band", scale.at(-band), scale.at(band), 0, ROW);
+        for (final double tick : scale.ticks()) {
             svg.line(tick == 0 ? "zero" : "grid", scale.at(tick), 0, scale.at(tick), ROW);
         }
-        svg.line("interval " + look, at(low), middle, at(high), middle);
-        return svg.mark("s-pair", look, at(effect), middle, words);
-    }
-
-    private double at(final double cost) {
-        return scale.at(Estimate.percent(cost));
+        svg.line("interval " + look, scale.at(low), middle, scale.at(high), middle);
+        return svg.mark("s-pair", look, scale.at(effect), middle, words);
     }
 }

@@ -158,7 +158,7 @@ record Benchmark(
                             name,
                             Double.isNaN(a) ? Words.NONE : Format.digits(a),
                             Double.isNaN(b) ? Words.NONE : Format.digits(b),
-                            b / a >= 0 ? Words.signed(Math.log(b / a)) : Words.NONE);
+                            b / a >= 0 ? Words.amount(Math.log(b / a)) : Words.NONE);
                 })
                 .toList();
     }

@@ -10,8 +10,12 @@ import io.balsa.compare.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Writes a comparison as Markdown, for a comment on a pull request. */
 public final class ComparisonMarkdown {
@@ -43,10 +47,10 @@ public final class ComparisonMarkdown {
         if (!summary.worst().isEmpty()) {
             text.append(' ').append(sentence(plain(summary.worst())));
         }
-        text.append("\n\n")
-                .append(arm("B", record.armB()))
+        text.append("\n\nCompared ")
+                .append(arm(record.armB()))
                 .append(" against ")
-                .append(arm("A", record.armA()))
+                .append(arm(record.armA()))
                 .append(String.format(
                         Locale.ROOT, "; %s, %s s.\n\n", comparison.trials(), Format.count(record.elapsedSeconds())));
         record.problems()
@@ -55,8 +59,20 @@ public final class ComparisonMarkdown {
         record.remarks()
                 .forEach(remark ->
                         text.append("> **Remark:** ").append(plain(remark)).append("\n\n"));
-        appendVerdicts(text, comparison);
+        text.append(table(comparison, Outcome::isChange));
         appendAllocations(text, record);
+        appendFolded(
+                text,
+                comparison,
+                "undecided",
+                summary.standing() == Standing.CANNOT_TELL,
+                outcome -> !outcome.isChange() && outcome != Outcome.EQUIVALENT);
+        appendFolded(
+                text,
+                comparison,
+                "not slower by more than the margin",
+                false,
+                outcome -> outcome == Outcome.EQUIVALENT);
         for (final Benchmark benchmark : comparison.benchmarks()) {
             benchmark
                     .counters()
@@ -69,30 +85,55 @@ public final class ComparisonMarkdown {
         return text.toString();
     }
 
-    private static String arm(final String letter, final ComparisonRecord.ArmRecord arm) {
-        return letter + ": " + plain(arm.label()) + " ("
-                + code(arm.environment().commit7()) + (arm.environment().dirty() ? " with local changes)" : ")");
+    private static String arm(final ComparisonRecord.ArmRecord arm) {
+        return plain(arm.label()) + " (" + code(arm.environment().commit7())
+                + (arm.environment().dirty() ? " with local changes)" : ")");
     }
 
-    private static void appendVerdicts(final StringBuilder text, final SavedComparison comparison) {
-        if (comparison.record().verdicts().isEmpty()) {
-            return;
+    /** Appends the number of verdicts with these outcomes, as a line that opens their table. */
+    private static void appendFolded(
+            final StringBuilder text,
+            final SavedComparison comparison,
+            final String words,
+            final boolean isOpen,
+            final Predicate<Outcome> isShown) {
+        final long count = comparison.record().verdicts().stream()
+                .map(Verdict::outcome)
+                .filter(isShown)
+                .count();
+        if (count > 0) {
+            text.append((isOpen ? "<details open>" : "<details>") + "<summary>" + count + " " + words
+                            + "</summary>\n\n")
+                    .append(table(comparison, isShown))
+                    .append("</details>\n\n");
         }
-        text.append("| benchmark | A | B | effect | interval | margin | verdict |\n|:--|--:|--:|--:|:--|--:|:--|\n");
-        for (final Benchmark benchmark : comparison.benchmarks()) {
-            for (final Verdict verdict : benchmark.verdicts()) {
-                row(
-                        text,
-                        code(verdict.key()),
-                        ComparisonTables.level(benchmark, verdict, benchmark.armA()),
-                        ComparisonTables.level(benchmark, verdict, benchmark.armB()),
-                        Words.effect(verdict.estimate()),
-                        Words.interval(verdict.estimate()),
-                        Percent.unsigned(verdict.band().change()),
-                        Words.sign(verdict.outcome()) + " " + verdict.outcome());
-            }
-        }
-        text.append('\n');
+    }
+
+    /** Returns a table of the verdicts with these outcomes, the largest slowdown first; empty if there are none. */
+    private static String table(final SavedComparison comparison, final Predicate<Outcome> isShown) {
+        final String rows = comparison.benchmarks().stream()
+                .flatMap(benchmark -> benchmark.verdicts().stream().map(verdict -> Map.entry(verdict, benchmark)))
+                .filter(one -> isShown.test(one.getKey().outcome()))
+                .sorted(Comparator.comparingDouble(one -> -Summary.effect(one.getKey())))
+                .map(one -> row(one.getKey(), one.getValue()))
+                .collect(Collectors.joining());
+        final String before = "old: " + plain(comparison.record().armA().label());
+        final String after = "new: " + plain(comparison.record().armB().label());
+        return rows.isEmpty()
+                ? ""
+                : row("benchmark", before, after, "effect", "interval", "margin", "verdict")
+                        + "|:--|--:|--:|--:|:--|--:|:--|\n" + rows + "\n";
+    }
+
+    private static String row(final Verdict verdict, final Benchmark benchmark) {
+        return row(
+                code(verdict.key()),
+                ComparisonTables.level(benchmark, verdict, benchmark.armA()),
+                ComparisonTables.level(benchmark, verdict, benchmark.armB()),
+                Words.effect(verdict.estimate()),
+                Words.interval(verdict.estimate()),
+                Percent.unsigned(verdict.band().change()),
+                Words.sign(verdict.outcome()) + " " + verdict.outcome());
     }
 
     private static void appendAllocations(final StringBuilder text, final ComparisonRecord record) {
@@ -126,8 +167,8 @@ public final class ComparisonMarkdown {
         }
     }
 
-    private static void row(final StringBuilder text, final String... cells) {
-        text.append("| ").append(String.join(" | ", cells)).append(" |\n");
+    private static String row(final String... cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
     }
 
     private static String sentence(final String text) {

@@ -53,7 +53,9 @@ final class ComparisonTables {
             table.remarkRow(
                     verdict.reasons().stream().findFirst().orElse(""),
                     comparison.brief(verdict.key()),
-                    verdict.outcome().toString());
+                    verdict.outcome().toString(),
+                    level(benchmark, verdict, benchmark.armA()),
+                    level(benchmark, verdict, benchmark.armB()));
             return;
         }
         table.row(
@@ -110,7 +112,7 @@ final class ComparisonTables {
                     change.key(),
                     change.bytesA() < 1
                             ? String.format(Locale.ROOT, "%+.1f B", change.bytesB() - change.bytesA())
-                            : Words.signed(Math.log(change.bytesB() / change.bytesA())),
+                            : Words.amount(Math.log(change.bytesB() / change.bytesA())),
                     change.outcome().toString(),
                     Format.digits(change.bytesA()),
                     Format.digits(change.bytesB()),

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class ForestPlot {
     private static final int ROW = 26;
     private static final int AXIS = 32;
-    private static final double LEAST_REACH = 5;
+    private static final double LEAST_REACH = 0.05;
 
     /**
      * Limits how far the axis is extended to show long intervals, as a multiple of the largest effect. An interval that goes beyond the
@@ -45,10 +45,7 @@ final class ForestPlot {
     }
 
     private static double largest(final Stream<Double> logRatios) {
-        return logRatios
-                .mapToDouble(ratio -> Math.abs(Estimate.percent(ratio)))
-                .max()
-                .orElse(0);
+        return logRatios.mapToDouble(Math::abs).max().orElse(0);
     }
 
     /** Returns the table; empty if there is no verdict. */
@@ -90,7 +87,7 @@ final class ForestPlot {
     }
 
     private Svg axis() {
-        final Svg svg = new Svg(AXIS, "scale of the effects in percent")
+        final Svg svg = new Svg(AXIS, "scale of the effects")
                 .words("note", "start", 0, 11, "◂ faster")
                 .words("note", "end", 1, 11, "slower ▸");
         for (final double tick : scale.ticks()) {
@@ -103,7 +100,7 @@ final class ForestPlot {
         final Estimate estimate = verdict.estimate();
         final Svg svg = new Svg(ROW, verdict.key() + ": " + Words.effect(estimate) + ", " + Words.interval(estimate));
         final double band = verdict.band().change();
-        svg.area("band", at(-band), at(band), 0, ROW);
+        svg.area("band", scale.at(-band), scale.at(band), 0, ROW);
         for (final double tick : scale.ticks()) {
             svg.line(tick == 0 ? "zero" : "grid", scale.at(tick), 0, scale.at(tick), ROW);
         }
@@ -112,22 +109,22 @@ final class ForestPlot {
         }
         final double middle = ROW / 2.0;
         final String look = verdict.outcome().toString();
-        svg.line("interval " + look, at(estimate.low()), middle, at(estimate.high()), middle);
+        svg.line("interval " + look, scale.at(estimate.low()), middle, scale.at(estimate.high()), middle);
         end(svg, look, estimate.low(), middle, "left");
         end(svg, look, estimate.high(), middle, "right");
         return svg.mark(
-                "s-" + look, look, at(estimate.effect()), middle, verdict.outcome() + ": " + Words.full(estimate));
+                "s-" + look,
+                look,
+                scale.at(estimate.effect()),
+                middle,
+                verdict.outcome() + ": " + Words.full(estimate));
     }
 
     private void end(final Svg svg, final String look, final double logRatio, final double middle, final String side) {
-        if (scale.holds(Estimate.percent(logRatio))) {
-            svg.line("interval " + look, at(logRatio), middle - 4, at(logRatio), middle + 4);
+        if (scale.holds(logRatio)) {
+            svg.line("interval " + look, scale.at(logRatio), middle - 4, scale.at(logRatio), middle + 4);
         } else {
-            svg.mark("s-" + side, look, at(logRatio), middle, "continues to " + Words.signed(logRatio));
+            svg.mark("s-" + side, look, scale.at(logRatio), middle, "continues to " + Percent.signed(logRatio));
         }
-    }
-
-    private double at(final double logRatio) {
-        return scale.at(Estimate.percent(logRatio));
     }
 }

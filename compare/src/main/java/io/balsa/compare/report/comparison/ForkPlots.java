@@ -2,14 +2,15 @@ package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.report.Format;
-import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outliers;
+import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Quantile;
 
@@ -27,7 +28,7 @@ final class ForkPlots {
     /** A difference that is this many interquartile ranges beyond the quartiles does not stretch the axis. It is drawn at the edge. */
     private static final double FAR = 3;
 
-    private static final double LEAST_PERCENT = 3;
+    private static final double LEAST_REACH = 0.03;
 
     private final Benchmark benchmark;
     private final TimeUnit unit;
@@ -86,49 +87,48 @@ final class ForkPlots {
         }
         final Verdict verdict = benchmark.verdict();
         final double[] ratios = pairs.logRatios(benchmark.metric());
-        final double[] percents = Arrays.stream(ratios).map(Estimate::percent).toArray();
-        final double band =
-                verdict == null ? 0 : Estimate.percent(verdict.band().change());
+        final double band = verdict == null ? 0 : verdict.band().change();
         final Scale x =
                 Scale.of(pairs.armA().stream().mapToDouble(ForkRecord::block).toArray());
-        final Scale y = Scale.around(reach(percents, band));
+        final EffectAxis axis = new EffectAxis(reach(ratios, band));
+        final DoubleUnaryOperator y = effect -> HEIGHT * (1 - axis.at(effect));
         final String title = "Pairs: " + armB + " against " + armA + " in each block";
         final Svg svg = new Svg(HEIGHT + AXIS, title)
-                .area("band", 0, 1, y.down(band, HEIGHT), y.down(-band, HEIGHT) - y.down(band, HEIGHT))
+                .area("band", 0, 1, y.applyAsDouble(band), y.applyAsDouble(-band) - y.applyAsDouble(band))
                 .columns(
                         x, x.ticks(TICKS).stream().filter(tick -> tick % 1 == 0).toList(), HEIGHT)
-                .rows(y, y.ticks(TICKS), HEIGHT, Words::tick);
+                .rows(y, axis.ticks(), Words::tick);
         if (verdict != null && verdict.estimate() != null && verdict.key().equals(pairs.key())) {
-            final double high = y.down(Estimate.percent(verdict.estimate().high()), HEIGHT);
-            final double low = y.down(Estimate.percent(verdict.estimate().low()), HEIGHT);
-            final double effect = y.down(Estimate.percent(verdict.estimate().effect()), HEIGHT);
+            final double high = y.applyAsDouble(verdict.estimate().high());
+            final double low = y.applyAsDouble(verdict.estimate().low());
+            final double effect = y.applyAsDouble(verdict.estimate().effect());
             svg.area("known " + verdict.outcome(), 0, 1, high, Math.max(1, low - high));
             svg.line("estimate " + verdict.outcome(), 0, effect, 1, effect);
         }
         final List<Double> labelled = new ArrayList<>();
-        for (int i = 0; i < percents.length; i++) {
+        for (int i = 0; i < ratios.length; i++) {
             final int block = pairs.armA().get(i).block();
-            final String words = "block " + block + ": " + Words.signed(ratios[i]);
-            final boolean isUp = percents[i] > 0;
-            if (y.holds(percents[i])) {
-                svg.line("stem", x.at(block), y.down(0, HEIGHT), x.at(block), y.down(percents[i], HEIGHT));
-                svg.mark("s-pair", "pair", x.at(block), y.down(percents[i], HEIGHT), words);
+            final String words = "block " + block + ": " + Percent.signed(ratios[i]);
+            final boolean isUp = ratios[i] > 0;
+            if (axis.holds(ratios[i])) {
+                svg.line("stem", x.at(block), HEIGHT / 2.0, x.at(block), y.applyAsDouble(ratios[i]));
+                svg.mark("s-pair", "pair", x.at(block), y.applyAsDouble(ratios[i]), words);
             } else {
                 svg.mark(isUp ? "s-up" : "s-down", "pair", x.at(block), isUp ? 6 : HEIGHT - 6, words);
-                label(svg, labelled, x.at(block), isUp ? 24 : HEIGHT - 15, Words.tick(Math.rint(percents[i])));
+                label(svg, labelled, x.at(block), isUp ? 24 : HEIGHT - 15, Words.tick(ratios[i]));
             }
         }
         return svg.figure(title + ". Higher means slower. The line is the estimate, and the grey area is the margin.");
     }
 
     /** Returns the end of the axis for differences, with room for the marks at its edges. */
-    private static double reach(final double[] percents, final double band) {
-        final double[] quartiles = Quantile.withDefaults().evaluate(percents.clone(), new double[] {0.25, 0.75});
+    private static double reach(final double[] ratios, final double band) {
+        final double[] quartiles = Quantile.withDefaults().evaluate(ratios.clone(), new double[] {0.25, 0.75});
         final double fence = FAR * (quartiles[1] - quartiles[0]);
-        final double near = Arrays.stream(percents)
+        final double near = Arrays.stream(ratios)
                 .filter(value -> value <= quartiles[1] + fence && value >= quartiles[0] - fence)
                 .map(Math::abs)
-                .reduce(LEAST_PERCENT, Math::max);
+                .reduce(LEAST_REACH, Math::max);
         return 1.3 * Math.max(near, Math.min(band, 2 * near));
     }
 
@@ -146,7 +146,7 @@ final class ForkPlots {
         final Scale y = Scale.of(processor);
         final String title = "Processor time against wall time, " + unit.name();
         final Svg svg = new Svg(TALL + AXIS, title)
-                .rows(y, y.ticks(TICKS), TALL, Words::tickTime)
+                .rows(time -> y.down(time, TALL), y.ticks(TICKS), Words::tickTime)
                 .columns(x, x.ticks(TICKS - 1), TALL);
         // The diagonal is drawn in pieces, because it is a curve if only one axis is logarithmic.
         final int pieces = 16;

@@ -30,11 +30,6 @@ public record Scale(double low, double high, boolean logarithmic) {
         return new Scale(low - margin, high + margin, false);
     }
 
-    /** Returns an axis from {@code -reach} to {@code reach}. */
-    public static Scale around(final double reach) {
-        return new Scale(-reach, reach, false);
-    }
-
     /** Returns the position of a value, from 0 to 1. A value outside the axis is placed at the nearer end. */
     public double at(final double value) {
         final double share = logarithmic

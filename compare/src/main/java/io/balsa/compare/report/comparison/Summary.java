@@ -191,7 +191,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
                 .max(Comparator.comparingDouble(change -> change.bytesB() - change.bytesA()));
     }
 
-    private static double effect(final Verdict verdict) {
+    static double effect(final Verdict verdict) {
         return verdict.estimate() == null ? 0 : verdict.estimate().effect();
     }
 

@@ -3,6 +3,7 @@ package io.balsa.compare.report.comparison;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleFunction;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * A drawing as inline SVG.
@@ -103,11 +104,11 @@ public final class Svg {
         return line("frame", 0, height, 1, height);
     }
 
-    /** Adds the labels and grid lines of the vertical axis. */
-    Svg rows(final Scale y, final List<Double> ticks, final int height, final DoubleFunction<String> label) {
+    /** Adds the labels and grid lines of the vertical axis. The function {@code y} converts a value to pixels from the top. */
+    Svg rows(final DoubleUnaryOperator y, final List<Double> ticks, final DoubleFunction<String> label) {
         for (final double tick : ticks) {
-            line(tick == 0 ? "zero" : "grid", 0, y.down(tick, height), 1, y.down(tick, height));
-            words("tick", "end", 0, -6, y.down(tick, height) + 4, label.apply(tick));
+            line(tick == 0 ? "zero" : "grid", 0, y.applyAsDouble(tick), 1, y.applyAsDouble(tick));
+            words("tick", "end", 0, -6, y.applyAsDouble(tick) + 4, label.apply(tick));
         }
         return this;
     }

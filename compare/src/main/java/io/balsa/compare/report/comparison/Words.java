@@ -16,22 +16,19 @@ public final class Words {
 
     private Words() {}
 
-    /** Returns a change in percent, with its sign. An unbounded change is shown as +∞ or -100%. */
-    static String signed(final double logRatio) {
-        if (Double.isInfinite(logRatio)) {
-            return logRatio > 0 ? "+∞" : "-100%";
-        }
-        return Percent.signed(logRatio);
+    /** Returns the change of an amount that is no time: {@code +4.7%}, {@code 28× more}. */
+    static String amount(final double logRatio) {
+        return Percent.signed(logRatio, "more", "less");
     }
 
     /** Returns the effect: {@code +4.7%}. */
     static String effect(final @Nullable Estimate estimate) {
-        return estimate == null ? NONE : signed(estimate.effect());
+        return estimate == null ? NONE : Percent.signed(estimate.effect());
     }
 
     /** Returns the interval: {@code +4.1% to +5.2%}. */
     static String interval(final @Nullable Estimate estimate) {
-        return estimate == null ? NONE : signed(estimate.low()) + " to " + signed(estimate.high());
+        return estimate == null ? NONE : Percent.signed(estimate.low()) + " to " + Percent.signed(estimate.high());
     }
 
     /** Returns the confidence of an interval: {@code 95% interval}. */
@@ -44,12 +41,12 @@ public final class Words {
         return effect(estimate) + ", interval " + interval(estimate);
     }
 
-    /** Formats a percentage for an axis label. */
-    public static String tick(final double percent) {
-        if (percent == 0) {
-            return "0";
+    /** Formats a change for an axis label: {@code +5%}, {@code ×10}, {@code ÷10}. */
+    public static String tick(final double logRatio) {
+        if (Percent.isLarge(logRatio)) {
+            return (logRatio > 0 ? "×" : "÷") + Percent.unsigned(logRatio).replaceFirst("(\\.0)?×", "");
         }
-        return String.format(Locale.ROOT, percent == Math.rint(percent) ? "%+.0f%%" : "%+.1f%%", percent);
+        return logRatio == 0 ? "0" : String.format(Locale.ROOT, "%+.0f%%", Estimate.percent(logRatio));
     }
 
     /** Returns a time for an axis label, without trailing zeros. */

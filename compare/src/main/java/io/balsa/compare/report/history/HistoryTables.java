@@ -124,23 +124,25 @@ public final class HistoryTables {
                 + (change.isOfCommit() ? "" : ", caused by the code or the machine; compare the commits to see which");
     }
 
-    /** Returns the size of a change in percent. If one value is 0 or far smaller than the other, returns their difference instead. */
+    /** Returns the size of a change. If one value is 0 or far smaller than the other, returns their difference instead. */
     static String effect(final MetricHistory history, final Change change) {
         final double ratio = change.logRatio();
         return Math.abs(ratio) < MOST
-                ? Percent.signed(cost(history.key().better(), ratio))
+                ? cost(history.key().better(), ratio)
                 : (change.isWorse(history.key().better()) ? "+" : "-")
                         + Format.digits(Math.abs(change.after() - change.before()));
     }
 
     private static String change(final Point before, final Point point) {
         final double ratio = Math.log(point.figure().value() / before.figure().value());
-        return Double.isFinite(ratio) ? Percent.signed(cost(point.figure().better(), ratio)) : NONE;
+        return Double.isFinite(ratio) ? cost(point.figure().better(), ratio) : NONE;
     }
 
-    /** Converts the change of a rate to that of its time per operation, so that plus always means worse. */
-    private static double cost(final Better better, final double logRatio) {
-        return better == Better.LESS ? logRatio : -logRatio;
+    /** Formats a change. The percentage of a rate is that of its time per operation, so that plus always means worse. */
+    private static String cost(final Better better, final double logRatio) {
+        return better == Better.LESS
+                ? Percent.signed(logRatio, "more", "less")
+                : Percent.signed(-logRatio, "less", "more");
     }
 
     private static String day(final String time) {

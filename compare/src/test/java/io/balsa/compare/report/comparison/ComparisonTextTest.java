@@ -2,10 +2,18 @@ package io.balsa.compare.report.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.comparison.SampleForks;
+import io.balsa.compare.fork.ForkFile;
+import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.result.Json;
+import io.balsa.compare.verdict.Gate;
+import io.balsa.compare.verdict.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -39,10 +47,69 @@ class ComparisonTextTest {
         assertThat(markdown.lines().findFirst()).contains("### Benchmarks: REGRESSED");
         assertThat(markdown)
                 .contains("**Slower**: 1 regressed, 1 improved, ")
-                .contains("A: main (`119d588`)", "B: shorter &lt;path> (`0b51e55`)")
+                .contains("shorter &lt;path> (`0b51e55`) against main (`119d588`)")
                 .contains("- Allocation REGRESSED: `" + SampleComparison.ALLOCATES + "`, 0.000 B/op to 24.00 B/op")
                 .contains("> **Remark:** the &lt;benchmark> differs too\n")
                 .contains("**Next**");
+    }
+
+    @Test
+    void shouldShowChangesAndNotesAndCountTheOthersInMarkdown() {
+        final String visible = markdown.replaceAll("(?s)</summary>.*?</details>", "");
+
+        assertThat(visible)
+                .containsSubsequence(
+                        "**Problem:**",
+                        "**Remark:**",
+                        "| old: main | new: shorter &lt;path> |",
+                        SampleComparison.REGRESSED,
+                        SampleComparison.IMPROVED,
+                        "Allocation REGRESSED")
+                .containsPattern("<details><summary>\\d undecided\\s+<details><summary>\\d not slower")
+                .doesNotContain("EQUIVALENT", "INCONCLUSIVE");
+    }
+
+    @Test
+    void shouldShowBothTimesAndFactorsInEveryForm(@TempDir final Path few, @TempDir final Path enough)
+            throws IOException {
+        assertThat(ComparisonConsole.render(slower(few, 2))).containsPattern("100.0 ns/op +2,800 ns/op +too few pairs");
+
+        final SavedComparison comparison = slower(enough, 8);
+        final String page = Files.readString(ComparisonPage.write(comparison));
+        assertThat(List.of(
+                        ComparisonConsole.render(comparison),
+                        Files.readString(ComparisonMarkdown.write(comparison)),
+                        page))
+                .allSatisfy(
+                        text -> assertThat(text).contains("28× slower").doesNotContainPattern("[ >][+-][\\d,.]{4,}0%"));
+        assertThat(page).contains(">×10<", ">÷10<").doesNotContainPattern(">-\\d{3,}%<");
+    }
+
+    private static SavedComparison slower(final Path folder, final int pairs) throws IOException {
+        final List<ForkRecord> forks = SampleForks.pairs(pairs, 28);
+        for (final ForkRecord fork : forks) {
+            ForkFile.append(folder.resolve(ForkFile.NAME), fork);
+        }
+        final ComparisonRecord begun = SampleForks.begun(ComparisonRecord.Kind.BRANCHES, pairs);
+        Json.write(
+                folder.resolve("comparison.json"),
+                new ComparisonRecord(
+                        ComparisonRecord.SCHEMA_VERSION,
+                        "id",
+                        begun.kind(),
+                        begun.startedAt(),
+                        Question.DEFAULT,
+                        1,
+                        pairs,
+                        Map.of(),
+                        begun.armA(),
+                        begun.armB(),
+                        Gate.paired(forks, "A", "B", Question.DEFAULT),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        false));
+        return SavedComparison.read(folder);
     }
 
     @Test

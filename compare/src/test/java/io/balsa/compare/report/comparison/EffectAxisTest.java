@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 class EffectAxisTest {
     @Test
     void shouldShowASmallEffectWhenAnotherIsHuge() {
-        final EffectAxis axis = new EffectAxis(100);
+        final EffectAxis axis = new EffectAxis(1);
 
         assertThat(axis.at(0)).isEqualTo(0.5);
-        assertThat(axis.at(3) - axis.at(0)).isGreaterThan(0.07);
-        assertThat(axis.at(100)).isOne();
-        assertThat(axis.at(-50)).isCloseTo(1 - axis.at(50), within(1e-12));
+        assertThat(axis.at(0.03) - axis.at(0)).isGreaterThan(0.07);
+        assertThat(axis.at(1)).isOne();
+        assertThat(axis.at(-0.5)).isCloseTo(1 - axis.at(0.5), within(1e-12));
     }
 
     @Test
@@ -28,7 +28,9 @@ class EffectAxisTest {
 
     @Test
     void shouldLabelRoundEffectsThatDoNotOverlap() {
-        assertThat(new EffectAxis(5.4).ticks()).containsExactly(-5.0, -2.0, 0.0, 2.0, 5.0);
-        assertThat(new EffectAxis(107).ticks()).containsExactly(-50.0, -20.0, -5.0, 0.0, 5.0, 20.0, 50.0);
+        assertThat(new EffectAxis(0.054).ticks().stream().map(Words::tick))
+                .containsExactly("-5%", "-2%", "0", "+2%", "+5%");
+        assertThat(new EffectAxis(Math.log(40)).ticks().stream().map(Words::tick))
+                .containsExactly("÷10", "÷2", "-20%", "0", "+20%", "×2", "×10");
     }
 }

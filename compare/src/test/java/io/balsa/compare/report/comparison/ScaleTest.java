@@ -20,7 +20,7 @@ class ScaleTest {
 
     @Test
     void shouldPlaceValuesOutsideTheAxisAtItsEnd() {
-        final Scale scale = Scale.around(10);
+        final Scale scale = new Scale(-10, 10, false);
 
         assertThat(scale.at(-12)).isZero();
         assertThat(scale.at(Double.POSITIVE_INFINITY)).isOne();
@@ -37,7 +37,7 @@ class ScaleTest {
 
     @Test
     void shouldLabelRoundValues() {
-        assertThat(Scale.around(12).ticks(6)).containsExactly(-10.0, -5.0, 0.0, 5.0, 10.0);
+        assertThat(new Scale(-12, 12, false).ticks(6)).containsExactly(-10.0, -5.0, 0.0, 5.0, 10.0);
         assertThat(Scale.of(10, 1_000).ticks(8)).containsExactly(10.0, 20.0, 50.0, 100.0, 200.0, 500.0, 1_000.0);
     }
 
