@@ -51,7 +51,7 @@ final class Stability {
     private static List<String> defects(final Estimate trend, final double margin) {
         return trend.certain() <= margin
                 ? List.of()
-                : List.of("the difference between B and A changed by " + Percent.signed(trend.effect())
+                : List.of("the difference between B and A changed by " + Percent.signed(trend.effect(), "up", "down")
                         + " during the measurement; warm up longer");
     }
 
@@ -76,7 +76,7 @@ final class Stability {
             if (found.gap() > margin) {
                 groups.add("the forks of arm " + arm.get(0).arm() + " form two groups: "
                         + Percent.share(found.slower()) + " of the forks are slower than the others by "
-                        + Percent.signed(found.gap())
+                        + Percent.unsigned(found.gap())
                         + "; the compiler may have chosen between two versions of the code");
             }
         }

@@ -87,7 +87,7 @@ class JudgeTest {
         assertThat(verdict.outcome()).isEqualTo(UNSTABLE);
         assertThat(verdict.reasons().get(0))
                 .matches(
-                        "the difference between B and A changed by -\\d+\\.\\d% during the measurement; warm up longer");
+                        "the difference between B and A changed by [\\d.]+× down during the measurement; warm up longer");
     }
 
     @Test
