@@ -111,17 +111,8 @@ public final class HtmlReport {
 
     private static String banner(final Validity validity) {
         final String look = validity.isGood() ? "valid" : validity.isComplete() ? "busy" : "invalid";
-        final StringBuilder html = new StringBuilder("<section class=\"banner ")
-                .append(look)
-                .append("\">\n<p class=\"standing\">")
-                .append(validity.isGood() ? "✓ " : "▲ ")
-                .append(validity.standing())
-                .append("</p>\n<div><p><b>")
-                .append(validity.sentence())
-                .append("</b></p>\n<ul>");
-        validity.reasons()
-                .forEach(reason ->
-                        html.append("<li>").append(HtmlTables.escape(reason)).append("</li>"));
-        return html.append("</ul></div>\n</section>\n").toString();
+        final List<String> lines = new ArrayList<>(List.of(validity.sentence()));
+        lines.addAll(validity.reasons());
+        return Page.notice(look, validity.standing(), lines);
     }
 }

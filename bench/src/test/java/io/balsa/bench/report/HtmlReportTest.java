@@ -333,7 +333,8 @@ class HtmlReportTest {
         final String markdown = MarkdownReport.render(run.readRun(), run.readEnvironment());
         final String reason = "load open-50000: rate missed: intended=50,000/s, achieved=41,200/s";
 
-        assertThat(page).contains("class=\"banner invalid\"", "NOT VALID", "<li>" + reason + "</li>");
+        assertThat(page)
+                .contains("<details class=\"notice invalid\"><summary>NOT VALID</summary>", "<li>" + reason + "</li>");
         assertThat(text).contains("NOT VALID: There are 2 problems", "    " + reason + "\n");
         assertThat(markdown).contains("### Balsa bench: NOT VALID", "- " + reason + "\n");
     }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Creates HTML pages that contain their styles, scripts and data. Their content security policy forbids network access. */
 public final class Page {
@@ -32,6 +33,21 @@ public final class Page {
         all.put("library.js", resource(Page.class, CHART_LIBRARY + "uPlot.iife.min.js"));
         all.put("charts.js", resource(Page.class, "charts.js"));
         return fill(template, all);
+    }
+
+    /**
+     * Returns one line about the quality of a run, which opens to show its reasons. The figures then stay on the first screen.
+     *
+     * @param look {@code valid}, {@code busy} or {@code invalid}
+     */
+    public static String notice(final String look, final String line, final List<String> reasons) {
+        return reasons.stream()
+                .map(reason -> "<li>" + HtmlTables.escape(reason) + "</li>")
+                .collect(Collectors.joining(
+                        "",
+                        "<details class=\"notice " + look + "\"><summary>" + HtmlTables.escape(line)
+                                + "</summary>\n<ul>",
+                        "</ul></details>\n"));
     }
 
     /**
