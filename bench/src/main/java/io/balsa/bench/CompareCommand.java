@@ -13,10 +13,8 @@ import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.flames.RegressionFlames;
 import io.balsa.compare.fork.Arm;
-import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.platform.ScratchFolder;
-import io.balsa.compare.verdict.ForkPairs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,11 +137,13 @@ final class CompareCommand implements Callable<Integer> {
         try (ScratchFolder scratch = ScratchFolder.create(Suite.arms(home))) {
             if (base == null && baseline == null) {
                 final Suite suite = comparisons.suite();
-                final List<ForkRecord> forks =
-                        SoloRun.print(new ForkRunner(suite.jar(), scratch.path()), suite.here("B"), comparisons.plan());
+                final SoloRun run = SoloRun.measure(
+                        new ForkRunner(suite.jar(), scratch.path()),
+                        suite.here("B"),
+                        comparisons.plan(),
+                        comparisons.folder());
                 return ComparisonOutcome.worse(
-                        baselines.save(comparisons, forks),
-                        forks.stream().allMatch(ForkPairs::measured) ? 0 : Main.EXIT_INVALID);
+                        baselines.save(comparisons, run.forks()), run.standing().exitCode());
             }
             final List<String> remarks = new ArrayList<>();
             final Arm old = older(comparisons, revisionB, remarks);

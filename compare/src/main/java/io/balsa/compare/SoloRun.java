@@ -2,58 +2,74 @@ package io.balsa.compare;
 
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
-import io.balsa.compare.report.Format;
-import io.balsa.compare.report.Table;
-import io.balsa.compare.report.TextTables;
+import io.balsa.compare.report.comparison.SoloReport;
+import io.balsa.compare.report.comparison.Standing;
+import io.balsa.compare.result.StampedDirectory;
+import io.balsa.compare.verdict.ForkPairs;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
-import org.apache.commons.statistics.descriptive.Median;
 
-/** Runs the benchmarks of one build, and prints their times. One fork each is enough, because no verdict relies on these times. */
-public final class SoloRun {
-    private SoloRun() {}
+/**
+ * A run of the benchmarks of one build. In each round, every benchmark runs one fork, so a disturbance hits few forks of each.
+ *
+ * @param forks the forks that ended within the time limit
+ * @param standing {@code PASS}, or {@code INVALID} if a benchmark failed or had no time
+ */
+public record SoloRun(List<ForkRecord> forks, Standing standing) {
+    private static final int FEWEST_ROUNDS = 3;
+    private static final int MOST_ROUNDS = 6;
 
-    /** Prints the times, and returns the forks that ended within the time limit. */
-    public static List<ForkRecord> print(final ForkRunner runner, final Arm arm, final ComparisonPlan plan)
+    /** Rounds beyond the fewest run only as far as they fit into this time. */
+    private static final double BRIEF_SECONDS = 60;
+
+    /**
+     * Runs the benchmarks, prints their times, and writes the page.
+     *
+     * @param parent the directory of this run is created here
+     */
+    public static SoloRun measure(final ForkRunner runner, final Arm arm, final ComparisonPlan plan, final Path parent)
             throws IOException, InterruptedException {
-        final Table table =
-                new Table("Median per operation, in one fork of " + arm.label(), "<benchmark", "ns", "bytes");
+        final int rounds = (int) Math.max(FEWEST_ROUNDS, Math.min(MOST_ROUNDS, BRIEF_SECONDS / plan.secondsOf(1)));
         final Progress progress = new Progress(
-                System.out, Terminal.isStandardOutput(), System::nanoTime, Math.min(plan.seconds(), plan.secondsOf(1)));
-        final List<ForkRecord> all = new ArrayList<>();
+                System.out,
+                Terminal.isStandardOutput(),
+                System::nanoTime,
+                Math.min(plan.seconds(), plan.secondsOf(rounds)));
+        final Path directory = StampedDirectory.create(parent, Instant.now(), "alone");
+        final List<ForkPlan> open = new ArrayList<>(plan.benchmarks());
+        final List<ForkRecord> forks = new ArrayList<>();
         runner.limit(plan.secondsAtMost());
-        for (final ForkPlan benchmark : plan.benchmarks()) {
-            progress.phase(benchmark.key(), benchmark.seconds());
-            final List<ForkRecord> forks = runner.run(new ForkSchedule.Contest(benchmark, List.of(arm)), 0, 0);
-            all.addAll(forks);
-            if (forks.isEmpty() || forks.get(0).failure() != null) {
-                table.remarkRow(
-                        forks.isEmpty()
-                                ? "the time was over"
-                                : "FAILED: " + forks.get(0).failure(),
-                        benchmark.key());
-            } else {
-                table.row(
-                        benchmark.key(),
-                        median(forks.get(0), ForkRecord.Iteration::time),
-                        median(forks.get(0), ForkRecord.Iteration::allocatedBytes));
+        for (int round = 0; round < rounds && !open.isEmpty() && !runner.isTimeOver(); round++) {
+            progress.phase("fork " + (round + 1) + " of " + rounds + ", benchmarks: " + open.size(), plan.secondsOf(1));
+            for (final ForkPlan benchmark : List.copyOf(open)) {
+                for (final ForkRecord fork :
+                        runner.run(new ForkSchedule.Contest(benchmark, List.of(arm)), round, forks.size())) {
+                    ForkFile.append(directory.resolve(ForkFile.NAME), fork);
+                    forks.add(fork);
+                    if (!ForkPairs.measured(fork)) {
+                        open.remove(benchmark);
+                    }
+                }
+                progress.tick();
             }
         }
         progress.finish();
-        System.out.println(TextTables.render(table));
-        return all;
+        final List<String> keys = plan.benchmarks().stream().map(ForkPlan::key).toList();
+        return new SoloRun(forks, new SoloReport(arm.label(), keys, forks).tell(directory, System.out));
     }
 
-    private static String median(final ForkRecord fork, final ToDoubleFunction<ForkRecord.Iteration> figure) {
-        return Format.digits(Median.withDefaults()
-                .evaluate(fork.iterations().stream().mapToDouble(figure).toArray()));
+    static void print(final ForkRunner runner, final Arm arm, final ComparisonPlan plan)
+            throws IOException, InterruptedException {
+        measure(runner, arm, plan, Path.of(".versus", "runs"));
     }
 }

@@ -63,6 +63,13 @@ final class ForkCharts {
         return charts;
     }
 
+    /** Returns the charts of a run in which only arm A took part. */
+    List<Chart> alone(final String label) {
+        return Benchmark.hasLatencies(measured)
+                ? List.of(warmUp(), latency(curve(label, measured, COLOR_A)))
+                : List.of(warmUp());
+    }
+
     private Chart order() {
         final TimeUnit unit = benchmark.unit();
         final Metric metric = benchmark.metric();
@@ -159,15 +166,21 @@ final class ForkCharts {
     }
 
     Chart latency() {
+        return latency(curve(armA, benchmark.armA(), COLOR_A), curve(armB, benchmark.armB(), COLOR_B));
+    }
+
+    private Chart latency(final Chart.Series... curves) {
         return new Chart(
                 group + "-latency",
                 PercentileCurve.KIND,
                 "Latency by percentile, all measured operations",
                 PercentileCurve.x(),
-                List.of(
-                        new Chart.Series(armA, PercentileCurve.y(Benchmark.latencies(benchmark.armA())), COLOR_A),
-                        new Chart.Series(armB, PercentileCurve.y(Benchmark.latencies(benchmark.armB())), COLOR_B)),
+                List.of(curves),
                 null,
                 List.of());
+    }
+
+    private static Chart.Series curve(final String name, final List<ForkRecord> forks, final String color) {
+        return new Chart.Series(name, PercentileCurve.y(Benchmark.latencies(forks)), color);
     }
 }

@@ -14,6 +14,8 @@
  * <p>All forms use the texts of {@link io.balsa.compare.report.comparison.Summary}, so they agree. This package judges nothing; it shows
  * the saved verdicts.
  *
+ * <p>{@link io.balsa.compare.report.comparison.SoloReport} shows a run of one build, with the same drawings and no verdict.
+ *
  * <p>Point charts are generated as SVG, so they can be printed and need no script. Charts with many lines use the JavaScript library uPlot.
  * Each outcome has a colour, a shape and a word, so it is also clear on paper and to colour-blind readers.
  */
