@@ -74,23 +74,25 @@ final class BuildComparison {
     }
 
     /** Lists or runs the benchmarks of one build. */
-    void alone(final Build build) throws IOException, InterruptedException {
+    Standing alone(final Build build) throws IOException, InterruptedException {
         try (ScratchFolder scratch = ScratchFolder.create(place.folder())) {
             final ForkRunner runner = new ForkRunner(ForkHelpers.jar(), scratch.path());
             final Arm arm = newJvm.applyTo(build.arm("B", jvmArguments));
             final List<ForkPlan> plans = choose(runner.benchmarks(arm));
             if (options.lists) {
                 plans.forEach(plan -> System.out.println(plan.text()));
-            } else {
-                ignoredSettings(runner, arm, plans).forEach(System.out::println);
-                SoloRun.print(runner, arm, plan(plans));
+                return Standing.PASS;
             }
+            ignoredSettings(runner, arm, plans).forEach(System.out::println);
+            return SoloRun.measure(runner, arm, plan(plans), place.folder().resolve("runs"))
+                    .standing();
         } catch (final IOException e) {
-            if (options.lists) {
+            if (options.save == null) {
                 throw e;
             }
             // A library without benchmarks is still a baseline for later ones.
             System.out.println("not measured: " + e.getMessage());
+            return Standing.PASS;
         }
     }
 
