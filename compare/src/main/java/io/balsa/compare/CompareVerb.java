@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code compare}, {@code flame} and {@code bisect}. They find the builds that the user names. An object runs once. */
+/** The commands {@code compare}, {@code run}, {@code flame} and {@code bisect}. They find the builds that the user names. An object runs once. */
 @Command(
         name = "versus",
         customSynopsis = {
@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "       versus compare --base BRANCH [REGEX...]",
             "       versus compare --save NAME [NEW] [REGEX...]",
             "       versus compare --baseline NAME [NEW] [REGEX...]",
+            "       versus run [NEW] [REGEX...]                 measure one build",
             "       versus flame OLD NEW [REGEX...]             draw differential flame graphs",
             "       versus bisect GOOD BAD BENCHMARK            find the commit that made it slower",
             "       versus history [--help]                     show the results of each commit",
@@ -108,8 +109,7 @@ public final class CompareVerb implements Callable<Integer> {
     private Standing execute() throws IOException, InterruptedException {
         options.check();
         final ProfileEvent event = ProfileEvent.parse(options.event);
-        final String verb =
-                !words.isEmpty() && words.get(0).matches("compare|flame|bisect") ? words.remove(0) : "compare";
+        final String verb = takeVerb();
         if (verb.equals("compare")
                 && options.build == null
                 && words.size() >= 2
@@ -129,7 +129,7 @@ public final class CompareVerb implements Callable<Integer> {
         CompareOptions.require(
                 recipe != null || !verb.equals("bisect"),
                 "bisect needs --build and --jar, or a Maven or Gradle project");
-        final List<String> builds = takeBuilds();
+        final List<String> builds = takeBuilds(verb.equals("run"));
         final Workplace place = Workplace.at(root.resolve(options.output));
         final BuildComparison comparison = new BuildComparison(root, place, options);
         if (verb.equals("bisect")) {
@@ -149,7 +149,9 @@ public final class CompareVerb implements Callable<Integer> {
             final Build then = older == null ? null : older.build();
             Standing standing = Standing.PASS;
             if (then == null) {
-                comparison.alone(now);
+                final Standing measured = comparison.alone(now);
+                // A build is a baseline even if one of its benchmarks fails.
+                standing = options.save == null ? measured : Standing.PASS;
             } else if (verb.equals("flame")) {
                 comparison.flames(then, now, remarks, event);
             } else {
@@ -165,6 +167,21 @@ public final class CompareVerb implements Callable<Integer> {
             store.remove(here);
             store.remove(there);
         }
+    }
+
+    /** Returns the verb. A comparison that names benchmarks but no build is a run of this work tree, as in Maven. */
+    private String takeVerb() {
+        final String verb =
+                !words.isEmpty() && words.get(0).matches("compare|run|flame|bisect") ? words.remove(0) : "compare";
+        final boolean hasOlder = options.base != null || options.baseline != null;
+        if (verb.equals("run")
+                || (verb.equals("compare") && !hasOlder && words.isEmpty() && !options.wanted.isEmpty())) {
+            CompareOptions.require(
+                    !hasOlder && !options.resumes && !options.explains,
+                    "a run of one build takes no --base, --baseline, --resume or --flames; to compare two builds, use compare with --base or --baseline");
+            return "run";
+        }
+        return verb;
     }
 
     private static boolean isResult(final String word) throws IOException {
@@ -190,14 +207,14 @@ public final class CompareVerb implements Callable<Integer> {
     }
 
     /** Returns the words that name builds, the new build last. The other words name benchmarks. */
-    private List<String> takeBuilds() {
+    private List<String> takeBuilds(final boolean isAlone) {
         final List<String> builds =
                 new ArrayList<>(Stream.ofNullable(options.base).toList());
         final int given = builds.size();
         final boolean needsTwo =
-                options.base == null && options.baseline == null && options.save == null && !options.lists;
+                !isAlone && options.base == null && options.baseline == null && options.save == null && !options.lists;
         for (final String word : words) {
-            if (builds.size() == (options.baseline == null ? 2 : 1)
+            if (builds.size() == (options.baseline == null && !isAlone ? 2 : 1)
                     || !(needsTwo || isJar(word) || isRevision(word) || (recipe == null && builds.isEmpty()))) {
                 break;
             }
@@ -207,7 +224,9 @@ public final class CompareVerb implements Callable<Integer> {
         }
         CompareOptions.require(
                 !needsTwo || builds.size() == 2,
-                "name two jars with benchmarks, the old one first, or use --base, --baseline or --save");
+                options.isMaven
+                        ? "nothing to do: compare with --base=main or --baseline=NAME, keep this build with --save=NAME, or measure it with --benchmarks=REGEX"
+                        : "name two jars with benchmarks, the old one first, or use --base, --baseline or --save; versus run measures one build");
         options.wanted.addAll(words.subList(builds.size() - given, words.size()));
         if (builds.size() == given) {
             CompareOptions.require(recipe != null, NO_PROJECT);

@@ -67,9 +67,4 @@ public record SoloRun(List<ForkRecord> forks, Standing standing) {
         final List<String> keys = plan.benchmarks().stream().map(ForkPlan::key).toList();
         return new SoloRun(forks, new SoloReport(arm.label(), keys, forks).tell(directory, System.out));
     }
-
-    static void print(final ForkRunner runner, final Arm arm, final ComparisonPlan plan)
-            throws IOException, InterruptedException {
-        measure(runner, arm, plan, Path.of(".versus", "runs"));
-    }
 }

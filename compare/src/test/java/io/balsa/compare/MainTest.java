@@ -31,6 +31,9 @@ class MainTest {
         "'', name two jars with benchmarks",
         "a.jar b.jar, no such file: a.jar",
         "--save main, name a jar",
+        "run, name a jar",
+        "run --base main, a run of one build takes no --base",
+        "--benchmarks Sum --resume, a run of one build takes no",
         "compare --base a --baseline b, use one of them",
         "--allocation warn a b, found=warn",
         "--allocation-margin -1 a b, out of range",
@@ -80,6 +83,9 @@ class MainTest {
         final String output = folder.resolve("out").toString();
 
         assertThat(run("--output", output, "--save", "main", jar.toString())).isZero();
+        assertThat(run("run", "--output", output, jar.toString()))
+                .as("a run without benchmarks")
+                .isEqualTo(3);
         assertThat(run("--output", output, "--baseline", "mein", jar.toString()))
                 .isEqualTo(64);
 

@@ -8,7 +8,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** Compares this work tree with another commit or a kept build. Fails the build if this work tree is slower. */
+/** Compares this work tree with another commit or a kept build. Fails the build if this work tree is slower. With only {@code benchmarks}, measures this work tree. */
 @Mojo(name = "compare", aggregator = true)
 public final class CompareMojo extends ProjectMojo {
     /** Branch, tag or commit to compare with. A branch stands for its merge base. */
@@ -65,11 +65,6 @@ public final class CompareMojo extends ProjectMojo {
 
     @Override
     void run() throws IOException, InterruptedException, MojoFailureException {
-        if (base == null && baseline == null && save == null && !list) {
-            throw new MojoFailureException(
-                    "nothing to compare with: name a branch with -Dbase=main or a kept build with -Dbaseline=NAME, or"
-                            + " keep this build with -Dsave=NAME");
-        }
         option("base", base);
         option("baseline", baseline);
         option("save", save);
