@@ -30,13 +30,8 @@
   </scm>
 
   <modules>
-    <!-- Maven builds two modules at a time, see .mvn/maven.config. Those that take longest are first. -->
-    <module>consensus</module>
-    <module>core</module>
-    <module>compare</module>
-    <module>bench</module>
-    <!-- The other modules, which `mvn -Pbench verify` leaves out. -->
-    <module>.mvn/others</module>
+    <!-- The list is a POM of its own, so that `mvn -Pbench verify` can leave all modules out. -->
+    <module>.mvn/modules</module>
   </modules>
 
   <properties>
@@ -374,6 +369,11 @@
           </executions>
         </plugin>
         <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.8.0</version>
+        </plugin>
+        <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
@@ -658,7 +658,6 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.8.0</version>
             <configuration>
               <lineEndings>UNIX</lineEndings>
               <java>
@@ -704,38 +703,29 @@
         <test.jvm.flags>-XX:+UseSerialGC -XX:InlineSmallCode=1000 -XX:FreqInlineSize=80</test.jvm.flags>
       </properties>
     </profile>
-    <!-- Measures at once: `mvn -Pbench verify` of the module bench. Tests and checks have their own commands, `mvn verify` and `.ci/run`. -->
+    <!-- `mvn -Pbench verify` measures; see .mvn/modules. Even a skipped step prints three lines for each POM, so these are unbound. -->
     <profile>
       <id>bench</id>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
-      <!-- Even a skipped step loads its plugin, and prints three lines for each module. -->
       <build>
         <plugins>
-          <plugin>
-            <artifactId>maven-resources-plugin</artifactId>
-            <executions>
-              <execution><id>default-testResources</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution><id>default-testCompile</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution><id>default-test</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution><id>quiet-tests</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution><id>unlink-shaded-jars</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution><id>format</id><phase>none</phase></execution>
             </executions>
           </plugin>
         </plugins>
@@ -858,7 +848,7 @@
                 <artifact>balsa-bench</artifact>
                 <artifact>balsa-dist</artifact>
                 <artifact>balsa-examples</artifact>
-                <artifact>balsa-others</artifact>
+                <artifact>balsa-modules</artifact>
               </excludeArtifacts>
             </configuration>
           </plugin>

@@ -16,8 +16,6 @@
   <properties>
     <!-- Built on the machine that it measures, and never published. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- Any command of scripts/bench: `mvn -Pbench verify -Dverb=elections`. MavenRun lists the other properties. -->
-    <verb/>
   </properties>
 
   <dependencies>
@@ -173,32 +171,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- `mvn -Pbench verify` packages, then measures (no tests, no checks); `-Dprofile=NAME` chooses what. -->
-    <profile>
-      <id>bench</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>bench</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>java</goal>
-                </goals>
-                <configuration>
-                  <mainClass>io.balsa.bench.MavenRun</mainClass>
-                  <commandlineArgs>"${maven.multiModuleProjectDirectory}" "${project.build.directory}/benchmarks.jar" "${jvm.flags}" ${verb}</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -115,11 +115,11 @@ find_maven() {
   fi
 }
 
-# run_maven ARGUMENT...: runs Maven on the checkout. Removes colour codes, which Maven prints even if the output is not a terminal.
+# run_maven ARGUMENT...: runs Maven on the checkout, with the array BUILD_OPTIONS. Removes colour codes, which Maven prints even if the output is not a terminal.
 run_maven() {
   local status=0
   # Run in /, because some plugins create relative paths, and the current folder may contain a colon.
-  (cd / && exec "$MAVEN" -f "$BALSA_HOME/pom.xml" -B -ntp -q "$@" 9>&- 2>&1) | sed $'s/\033\\[[0-9;]*m//g' >&2 || status=$?
+  (cd / && exec "$MAVEN" -f "$BALSA_HOME/pom.xml" -B -ntp -q ${BUILD_OPTIONS[@]+"${BUILD_OPTIONS[@]}"} "$@" 9>&- 2>&1) | sed $'s/\033\\[[0-9;]*m//g' >&2 || status=$?
   # After Ctrl-C, Java exits with 130 and is not killed by the signal. So bash would continue, and report a failed build.
   [ "$status" -ne 130 ] || exit 130
   return "$status"
