@@ -4,6 +4,7 @@ name: performance
 
 on:
   pull_request:
+  merge_group:
   push:
     branches: [main]
 
@@ -26,7 +27,7 @@ jobs:
       - run: .ci/run
         env:
           # A forced push has no earlier state in its history. Then .ci/run takes the last series of commits.
-          BASE: ${{ github.event.pull_request.base.sha || (!github.event.forced && !github.event.created && github.event.before) || '' }}
+          BASE: ${{ github.event.pull_request.base.sha || github.event.merge_group.base_sha || (!github.event.forced && !github.event.created && github.event.before) || '' }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
@@ -35,58 +36,69 @@ jobs:
             **/target/test-output
             target/simulations
 
-  gate:
-    if: github.event_name == 'pull_request'
+  # Steps 3 and 4 of `scripts/bench gate`. Each has its own comment, and the label accept-slowdown accepts both.
+  compare:
+    if: github.event_name != 'push'
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [benchmarks, clusters]
     concurrency:
-      group: performance-${{ github.ref }}
+      group: performance-${{ matrix.part }}-${{ github.ref }}
       cancel-in-progress: true
     permissions:
       contents: read
       pull-requests: write
     steps:
       - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0 # the gate builds the base branch as well
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
           cache: maven
-      - name: Is the machine fit?
-        run: scripts/bench doctor
-      - name: Counters, allocation, and time against the base branch
-        id: gate
-        shell: bash # with pipefail, so that the code is the gate's
-        run: |
-          code=0
-          scripts/bench gate "origin/${{ github.base_ref }}" 2>&1 | tee target/gate.log || code=$?
-          # 2, cannot tell, does not stop a merge here: the comment says so.
-          [ "$code" -eq 0 ] || [ "$code" -eq 2 ]
-      - uses: actions/upload-artifact@v7
-        id: pages
-        if: always()
+      - uses: ./compare/action
+        if: ${{ !cancelled() }} # so that a failure above replaces an earlier PASS
         with:
-          name: performance
-          path: |
-            target/gate.log
-            results/comparisons
-            target/allocation
-      - name: Comment
-        if: always() && steps.gate.outcome != 'skipped'
+          command: scripts/bench
+          arguments: ${{ matrix.part == 'clusters' && '--load' || '' }}
+          cannot-tell: warn
+
+  # The check to require. No label accepts its own steps. GitHub counts a skipped job as passed, so it also runs after a failure.
+  gate:
+    if: always() && github.event_name != 'push'
+    needs: compare
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - name: Benchmarks and clusters are not slower
+        run: test "$RESULT" = success
         env:
-          GH_TOKEN: ${{ github.token }}
-        run: |
-          .ci/comment target/gate.log "${{ steps.pages.outputs.artifact-url }}" > target/comment.md
-          # The first push writes the comment, later ones change it. The token of a pull request from a fork may not write.
-          # All workflows comment as the same user, so the heading identifies this comment.
-          issues="repos/$GITHUB_REPOSITORY/issues"
-          comments="$issues/${{ github.event.number }}/comments"
-          id=$(gh api --paginate "$comments" --jq '.[] | select(.user.type == "Bot" and (.body | startswith("### gate: "))) | .id' | tail -n 1)
-          if [ -n "$id" ]; then request=(-X PATCH "$issues/comments/$id"); else request=("$comments"); fi
-          gh api --silent "${request[@]}" -F body=@target/comment.md ||
-            cat target/comment.md >> "$GITHUB_STEP_SUMMARY"
+          RESULT: ${{ needs.compare.result }}
+      - uses: actions/checkout@v7
+        if: ${{ !cancelled() }}
+      - uses: actions/setup-java@v6
+        if: ${{ !cancelled() }}
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Is the machine fit?
+        if: ${{ !cancelled() }}
+        run: scripts/bench doctor
+      - name: A request costs what results/counters.txt says
+        if: ${{ !cancelled() }}
+        run: scripts/counters
+      - name: The commit path does not allocate
+        if: ${{ !cancelled() }}
+        run: scripts/bench alloc
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: allocation
+          path: target/allocation
+          if-no-files-found: ignore
 
   history:
     if: github.event_name == 'push'
