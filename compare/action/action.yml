@@ -74,5 +74,6 @@ runs:
         VERSUS_WORK: ${{ steps.compare.outputs.work }}
         VERSUS_PAGE: ${{ steps.upload.outputs.artifact-url }}
         VERSUS_TOKEN: ${{ inputs.token }}
-        VERSUS_PULL: ${{ steps.compare.outputs.pull }}
+        VERSUS_PULL: ${{ github.event.pull_request.number }}
         VERSUS_HEAD: ${{ github.event.pull_request.head.sha }}
+        VERSUS_QUEUE: ${{ github.event.merge_group.head_ref }}

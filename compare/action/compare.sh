@@ -10,7 +10,6 @@ if [ "$GITHUB_EVENT_NAME" = pull_request_target ]; then
   annotate error "event: found=pull_request_target, expected=pull_request; this event compares the base with itself, or gives a fork's code your token"
   exit 64
 fi
-[[ ! $VERSUS_QUEUE =~ /pr-([0-9]+)-[0-9a-f]+$ ]] || VERSUS_PULL=${BASH_REMATCH[1]}
 
 # Each comparison of a pull request has its own comment and its own artifact. Other inputs do not count: an edit of them must replace the result.
 matrix=$(jq -Sc . <<<"$VERSUS_MATRIX")
@@ -111,7 +110,7 @@ fi
 
 { [ -z "$note" ] || printf '%s\n\n' "$note"; cat "$work/text"; } | compose "$sign Benchmarks: $result${acceptor:+, accepted}"
 cat "$work/comment" >>"$GITHUB_STEP_SUMMARY"
-printf '%s\n' "result=$result" "folder=$folder" "artifact=versus-$key" "work=$work" "pull=$VERSUS_PULL" >>"$GITHUB_OUTPUT"
+printf '%s\n' "result=$result" "folder=$folder" "artifact=versus-$key" "work=$work" >>"$GITHUB_OUTPUT"
 annotate "$level" "Benchmarks: $result${note:+. $note}"
 publish
 exit "$status"

@@ -4,6 +4,8 @@
 export -n VERSUS_TOKEN # The builds have no use for it.
 TRANSIENT=75
 issues=repos/$GITHUB_REPOSITORY/issues
+# In a merge queue, only the name of the branch tells the pull request.
+[[ ! $VERSUS_QUEUE =~ /pr-([0-9]+)-[0-9a-f]+$ ]] || VERSUS_PULL=${BASH_REMATCH[1]}
 
 # annotate LEVEL TEXT: a line break in the text must not start another command of the runner.
 annotate() {
