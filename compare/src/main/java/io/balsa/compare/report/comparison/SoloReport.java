@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import org.apache.commons.statistics.descriptive.Median;
 
 /** Shows the forks of one build, as text and as a page: the time of each benchmark with its interval, and its distribution. */
 public final class SoloReport {
@@ -96,19 +98,20 @@ public final class SoloReport {
     }
 
     private void add(final String key, final List<ForkRecord> forks) {
-        final double waiting = mean(
-                forks,
-                one -> Math.max(
-                        Objects.requireNonNullElse(one.cpuPressure(), 0.0),
-                        Math.min(1, Objects.requireNonNullElse(one.queued(), 0.0) / one.time())));
-        final double steal = mean(forks, Iteration::steal);
+        final double waiting = all(forks, SoloReport::waiting).average().orElseThrow();
+        final double steal = all(forks, Iteration::steal).average().orElseThrow();
         final boolean isBusy = waiting + steal > MOST_WAITING;
         if (isBusy) {
             warnings.add(key + ": threads waited for a processor during " + Format.share(waiting)
                     + " of the time, and the host of this machine took " + Format.share(steal) + ".");
         }
         final Metric metric = Level.metric(forks);
-        addRows(key + (isBusy ? " (?)" : ""), metric, forks, Format.digits(mean(forks, Iteration::allocatedBytes)));
+        addRows(
+                key + (isBusy ? " (?)" : ""),
+                metric,
+                forks,
+                Format.digits(Median.withDefaults()
+                        .evaluate(all(forks, Iteration::allocatedBytes).toArray())));
         for (final String method : ForkPairs.methods(forks, forks)) {
             addRows(key + " " + method, metric, ForkPairs.method(forks, method), "");
         }
@@ -150,11 +153,13 @@ public final class SoloReport {
         times.row(name, unit.text(level.time()), interval, bytes, Integer.toString(forks.size()), clock.toString());
     }
 
-    private static double mean(final List<ForkRecord> forks, final ToDoubleFunction<Iteration> figure) {
-        return forks.stream()
-                .flatMap(fork -> fork.iterations().stream())
-                .mapToDouble(figure)
-                .average()
-                .orElseThrow();
+    private static DoubleStream all(final List<ForkRecord> forks, final ToDoubleFunction<Iteration> figure) {
+        return forks.stream().flatMap(fork -> fork.iterations().stream()).mapToDouble(figure);
+    }
+
+    /** Returns the share of an iteration in which the benchmark's threads, or any others of the machine, waited for a processor. */
+    private static double waiting(final Iteration iteration) {
+        final double own = Objects.requireNonNullElse(iteration.queued(), 0.0) / iteration.time();
+        return Math.max(Math.min(1, own), Objects.requireNonNullElse(iteration.cpuPressure(), 0.0));
     }
 }
