@@ -70,6 +70,7 @@ write_comment() {
   api "${request[@]}" --data-binary "@$work/body"
 }
 
+# shellcheck disable=SC2120 # only compare.sh passes an argument
 publish() {
   [ -z "$VERSUS_PULL" ] || retry write_comment "$@" ||
     annotate warning "the comment was not written, and may show an earlier result: $problem"

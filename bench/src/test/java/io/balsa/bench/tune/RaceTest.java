@@ -31,7 +31,7 @@ class RaceTest {
         }
 
         assertThat(race.running()).containsExactly("good");
-        assertThat(race.dropped("bad")).startsWith("worse than good by +64.9% after 4 rounds");
+        assertThat(race.dropped("bad")).startsWith("worse than good by 64.9% after 4 rounds");
         assertThat(race.isOver()).isTrue();
         assertThat(race.winner()).contains("good");
         assertThat(race.estimate("good")).isCloseTo(-0.2, within(1e-9));

@@ -73,7 +73,9 @@ class TunerTest {
                     search(Objective.THROUGHPUT, new SyntheticArena(seed).with(BATCH, "8192", 1.4, 2.5, 1), seed);
 
             assertThat(result.better()).as("seed %d", seed).isFalse();
-            assertThat(result.reasons().get(0)).as("seed %d", seed).startsWith("worse on another figure: p99.9 +");
+            assertThat(result.reasons().get(0))
+                    .as("seed %d", seed)
+                    .matches("worse on another figure: p99.9 (\\+|[\\d.]+× slower).*");
         }
     }
 
