@@ -8,12 +8,15 @@ import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.compare.SideBySide;
+import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.BenchmarkModule;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -43,7 +46,13 @@ record Comparisons(Suite suite, Profile profile, Path folder, boolean resumes) {
 
     SideBySide.Found ofBenchmarks(final String words, final Arm armA, final Arm armB, final List<String> remarks)
             throws IOException, InterruptedException {
-        return sides().compare(ComparisonRecord.Kind.BRANCHES, words, armA, armB, remarks);
+        final List<String> all = new ArrayList<>(remarks);
+        if (armA.javaHome().equals(armB.javaHome()) && armA.addedArguments().equals(armB.addedArguments())) {
+            final boolean hasEdits = !armA.commit().equals(armB.commit()) || armA.dirty() != armB.dirty();
+            all.addAll(SameBytes.remarks(
+                    armA, BenchmarkModule.of(armA.jar()), armB, BenchmarkModule.of(armB.jar()), hasEdits));
+        }
+        return sides().compare(ComparisonRecord.Kind.BRANCHES, words, armA, armB, all);
     }
 
     LoadArm cluster(final Arm build) throws IOException {

@@ -34,7 +34,7 @@ final class CompareOptions {
 
     @Option(
             names = "--allow-identical",
-            description = "Compare builds with the same bytes, although their sources differ.")
+            description = "Compare, although a benchmark runs a copy of changed code that lacks the change.")
     boolean allowsIdentical;
 
     @Option(

@@ -63,7 +63,8 @@ public final class ProjectBuilder {
                 top, Files.createDirectories(trees).toAbsolutePath().resolve("here"))) {
             return keep(name, tree.path(), project(tree), "this work tree", commit, dirty);
         } catch (final IOException e) {
-            progress.accept("a clean copy of this work tree does not build; building in its own folder");
+            progress.accept(
+                    "building in the work tree's own folder, because a clean copy of it failed: " + e.getMessage());
             return keep(name, top, root, "this work tree with its old output", commit, dirty);
         }
     }

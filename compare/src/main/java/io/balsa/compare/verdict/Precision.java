@@ -12,7 +12,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * confidence, {@link Question#confidenceToStop}. Ranks of a few pairs cannot reach that confidence, so Student's t must confirm their answer.
  */
 public final class Precision {
-    /** Minimum number of pairs for a benchmark that passes. Fewer pairs could miss rare {@link Bursts} and {@link Sleeps}. */
+    /** Minimum number of pairs for a benchmark that passes. Fewer pairs could miss rare {@link Bursts}. */
     private static final int FEWEST_PAIRS = 12;
 
     private Precision() {}

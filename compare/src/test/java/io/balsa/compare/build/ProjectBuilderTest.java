@@ -172,7 +172,7 @@ class ProjectBuilderTest {
     @Test
     void shouldReportOnlyTheCauseWhenMavenFails() {
         final String output =
-                "printf '[ERROR] %s\\n' 'COMPILATION ERROR : ' '' 'A.java:[3,5] not a statement' '-> [Help 1]' ''"
+                "printf '\\033[0m[ERROR] %s\\n' 'COMPILATION ERROR : ' '' 'A.java:[3,5] not a statement' '-> [Help 1]' ''"
                         + " 'To see the full stack trace of the errors, use -e' 'http://help'; exit 1";
         final ProjectBuilder builder = new ProjectBuilder(
                 repository.path(),
