@@ -1,16 +1,17 @@
 package io.balsa.compare.fork;
 
+import java.io.EOFException;
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -32,7 +33,8 @@ import org.openjdk.jmh.results.ScalarResult;
  * on the machine. If a benchmark normally never sleeps, the count reveals even a single sleep in a thousand operations. The mean time would
  * not show that.
  *
- * <p>Threading: runs on JMH's own thread, between iterations.
+ * <p>Threading: runs on JMH's own thread, between iterations. The other threads of the benchmark get that time for free, and this code is mostly
+ * interpreted. So it uses the plainest ways to read files.
  */
 public final class PressureProfiler implements InternalProfiler {
     /** Name of the result: processor time per operation in ns. */
@@ -55,7 +57,8 @@ public final class PressureProfiler implements InternalProfiler {
     private static final String WORKER = "-jmh-worker-";
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-    private static final Path TASKS = Path.of("/proc/self/task");
+    private static final File TASKS = new File("/proc/self/task");
+    private static final int START_BYTES = 256;
     private static final int STEAL_FIELD = 8;
     private static final int LAST_FIELD = 9;
     private static final double NS_PER_US = 1e3;
@@ -101,11 +104,9 @@ public final class PressureProfiler implements InternalProfiler {
         final List<long[]> given = schedules(benchmark).since(start);
         final List<ScalarResult> results = new ArrayList<>();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
-        results.add(scalar(CPU, given.stream().mapToDouble(ns -> (double) ns[0]).sum() / operations));
-        results.add(
-                scalar(QUEUED, given.stream().mapToDouble(ns -> (double) ns[1]).sum() / operations));
-        results.add(scalar(
-                COMPILING, given.stream().mapToDouble(ns -> (double) ns[2]).sum()));
+        results.add(scalar(CPU, sum(given, 0) / operations));
+        results.add(scalar(QUEUED, sum(given, 1) / operations));
+        results.add(scalar(COMPILING, sum(given, 2)));
         results.add(scalar(SLEEPS, sleeps / operations));
         results.add(scalar(STEAL, steal));
         if (cpuStallUs != NOT_TOLD) {
@@ -115,6 +116,14 @@ public final class PressureProfiler implements InternalProfiler {
             results.add(scalar(IO_PRESSURE, Math.min(1, (ioStallUs - startIoStallUs) / elapsedUs)));
         }
         return results;
+    }
+
+    private static double sum(final List<long[]> threads, final int column) {
+        long sum = 0;
+        for (final long[] thread : threads) {
+            sum += thread[column];
+        }
+        return (double) sum;
     }
 
     private ScalarResult scalar(final String name, final double value) {
@@ -132,11 +141,11 @@ public final class PressureProfiler implements InternalProfiler {
     /** Returns the {@link #schedule} of all threads except the current one. */
     private static ThreadCounts schedules(final BenchmarkParams benchmark) {
         final ThreadCounts all = new ThreadCounts();
-        try (DirectoryStream<Path> tasks = Files.newDirectoryStream(TASKS)) {
-            final Path self = Files.readSymbolicLink(Path.of("/proc/thread-self"));
-            for (final Path task : tasks) {
-                if (!self.endsWith(task.getFileName())) {
-                    all.put(Long.parseLong(task.getFileName().toString()), schedule(task, benchmark));
+        try {
+            final String self = new File("/proc/thread-self").getCanonicalFile().getName();
+            for (final String task : Objects.requireNonNullElse(TASKS.list(), new String[0])) {
+                if (!task.equals(self)) {
+                    all.put(Long.parseLong(task), schedule(new File(TASKS, task), benchmark));
                 }
             }
         } catch (final IOException e) {
@@ -146,13 +155,13 @@ public final class PressureProfiler implements InternalProfiler {
     }
 
     /** Returns what a thread has added to {@link #CPU}, {@link #QUEUED} and {@link #COMPILING}, in ns. */
-    private static long[] schedule(final Path task, final BenchmarkParams benchmark) {
+    private static long[] schedule(final File task, final BenchmarkParams benchmark) {
         try {
             // Linux keeps only the first 15 bytes of a name.
-            final String name = new String(Files.readAllBytes(task.resolve("comm")), StandardCharsets.UTF_8).strip();
-            final boolean isWorker = name.contains(WORKER) || (benchmark.getBenchmark() + WORKER).startsWith(name);
-            final String[] fields =
-                    Files.readString(task.resolve("schedstat")).strip().split(" ", -1);
+            final String name = firstLine(new File(task, "comm"));
+            final boolean isWorker = name.contains(WORKER)
+                    || benchmark.getBenchmark().concat(WORKER).startsWith(name);
+            final String[] fields = firstLine(new File(task, "schedstat")).split(" ", -1);
             final long ranNs = Long.parseLong(fields[0]);
             final long queuedNs = Long.parseLong(fields[1]);
             return name.contains("CompilerThre")
@@ -181,8 +190,7 @@ public final class PressureProfiler implements InternalProfiler {
      */
     private static long stallUs(final String resource) {
         try {
-            final String some =
-                    Files.readAllLines(Path.of("/proc/pressure", resource)).get(0);
+            final String some = firstLine(new File("/proc/pressure", resource));
             return Long.parseLong(some.substring(some.indexOf("total=") + "total=".length()));
         } catch (final IOException e) {
             return NOT_TOLD;
@@ -194,7 +202,7 @@ public final class PressureProfiler implements InternalProfiler {
         final long[] ticks = new long[LAST_FIELD];
         try {
             final String[] fields =
-                    Files.readAllLines(Path.of("/proc/stat")).get(0).split(" +", -1);
+                    firstLine(new File("/proc/stat")).replace("  ", " ").split(" ", -1);
             for (int i = 1; i < LAST_FIELD && i < fields.length; i++) {
                 ticks[i] = Long.parseLong(fields[i]);
             }
@@ -202,5 +210,16 @@ public final class PressureProfiler implements InternalProfiler {
             return ticks;
         }
         return ticks;
+    }
+
+    private static String firstLine(final File file) throws IOException {
+        try (FileInputStream in = new FileInputStream(file)) {
+            final byte[] bytes = new byte[START_BYTES];
+            final String start = new String(bytes, 0, Math.max(0, in.read(bytes)), StandardCharsets.UTF_8);
+            if (start.indexOf('\n') < 0) {
+                throw new EOFException(file.getPath());
+            }
+            return start.substring(0, start.indexOf('\n'));
+        }
     }
 }

@@ -8,7 +8,9 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Turns implements AutoCloseable {
     private static final int LOOK_MS = 50;
-    private static final int NO_ROUND = 0;
 
     /** A fork sent nothing for too long. */
     static final class SilentForkException extends IOException {
@@ -51,20 +52,11 @@ final class Turns implements AutoCloseable {
         }
     }
 
-    private record Seat(int number, Socket socket, Process process, ProcessPause pause) {
-        void stop() throws IOException {
-            if (ProcessPause.IS_SUPPORTED) {
-                pause.set(true, Stream.concat(Stream.of(process.toHandle()), process.descendants()));
-            }
-        }
-
-        void resume() throws IOException {
-            pause.set(false, Stream.empty());
-        }
-    }
+    private record Seat(int number, Socket socket, Process process) {}
 
     private final ServerSocket server;
     private final FairOrder<Seat> order;
+    private final Map<Seat, ProcessPause> pauses = new HashMap<>();
 
     /**
      * Opens a port for the forks, on the loopback interface only.
@@ -97,48 +89,53 @@ final class Turns implements AutoCloseable {
         final List<Seat> waiting = seated(forks, patienceMs);
         try {
             for (final Seat fork : List.copyOf(waiting)) {
-                awaitAndStop(fork, waiting);
+                turn(fork, waiting);
             }
-            int previous = NO_ROUND;
+            int[] messages = {TurnProfiler.GO};
             while (!waiting.isEmpty()) {
-                previous = round(waiting, previous);
+                boolean warmsOn = false;
+                for (final Seat fork : order.next(waiting)) {
+                    warmsOn |= turn(fork, waiting, messages) == TurnProfiler.WARM_ON;
+                }
+                messages = new int[] {warmsOn ? TurnProfiler.WARM_ON : TurnProfiler.ROUND_OVER, TurnProfiler.GO};
             }
         } finally {
+            for (final ProcessPause pause : pauses.values()) {
+                pause.end();
+            }
             for (final Seat fork : waiting) {
-                fork.resume();
                 fork.socket().close();
             }
         }
     }
 
     /**
-     * Gives each fork one turn. A turn starts with the work between two iterations, and ends with an iteration or with the fork.
+     * Lets a fork run until it has answered some messages, and stops it again. The other threads of the fork get free time between its iterations.
+     * So the messages are sent and the next pause is prepared before the fork continues.
      *
-     * @param previous the result of the previous round
-     * @return whether the warm-up goes on, as the message for the forks
+     * @return the last answer; negative if the fork has ended
      */
-    private int round(final List<Seat> waiting, final int previous) throws IOException {
-        boolean warmsOn = false;
-        for (final Seat fork : order.next(waiting)) {
-            fork.resume();
-            if (previous != NO_ROUND) {
-                tell(previous, fork);
-                if (next(fork, waiting) < 0) {
-                    continue;
-                }
-            }
-            tell(TurnProfiler.GO, fork);
-            warmsOn |= awaitAndStop(fork, waiting) == TurnProfiler.WARM_ON;
+    private int turn(final Seat fork, final List<Seat> waiting, final int... messages) throws IOException {
+        final ProcessPause following = new ProcessPause();
+        if (ProcessPause.IS_SUPPORTED && waiting.size() > 1) {
+            following.prepare(Stream.concat(
+                    Stream.of(fork.process().toHandle()), fork.process().descendants()));
         }
-        return warmsOn ? TurnProfiler.WARM_ON : TurnProfiler.ROUND_OVER;
-    }
-
-    private static int awaitAndStop(final Seat fork, final List<Seat> waiting) throws IOException {
-        final int message = next(fork, waiting);
-        if (message >= 0 && waiting.size() > 1) {
-            fork.stop();
+        for (final int message : messages) {
+            tell(message, fork);
         }
-        return message;
+        final ProcessPause current = pauses.put(fork, following);
+        if (current != null) {
+            current.end();
+        }
+        int answer = next(fork, waiting);
+        for (int more = 1; more < messages.length && answer >= 0; more++) {
+            answer = next(fork, waiting);
+        }
+        if (answer >= 0) {
+            following.begin();
+        }
+        return answer;
     }
 
     private static void tell(final int what, final Seat fork) {
@@ -193,7 +190,7 @@ final class Turns implements AutoCloseable {
                     fork.close(); // The fork died immediately, or another program has connected.
                     continue;
                 }
-                seats[seat] = new Seat(seat, fork, forks.get(seat), new ProcessPause());
+                seats[seat] = new Seat(seat, fork, forks.get(seat));
             } catch (final SocketTimeoutException e) {
                 continue;
             }
