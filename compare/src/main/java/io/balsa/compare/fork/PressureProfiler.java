@@ -54,7 +54,7 @@ public final class PressureProfiler implements InternalProfiler {
     static final String COMPILING = "compiling";
 
     /** Text that appears in the name of every thread that runs the benchmark. */
-    private static final String WORKER = "-jmh-worker-";
+    static final String WORKER = "-jmh-worker-";
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final File TASKS = new File("/proc/self/task");
@@ -84,7 +84,10 @@ public final class PressureProfiler implements InternalProfiler {
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
-        start = schedules(benchmark);
+        // Later iterations start with the counts of the previous one. So work between two iterations counts, too.
+        if (startNs == 0) {
+            start = schedules(benchmark);
+        }
         startTicks = ticks();
         startCpuStallUs = stallUs("cpu");
         startIoStallUs = stallUs("io");
@@ -101,7 +104,9 @@ public final class PressureProfiler implements InternalProfiler {
         final long cpuStallUs = stallUs("cpu");
         final long ioStallUs = stallUs("io");
         final double steal = stealBetween(startTicks, ticks());
-        final List<long[]> given = schedules(benchmark).since(start);
+        final ThreadCounts end = schedules(benchmark);
+        final List<long[]> given = end.since(start);
+        start = end;
         final List<ScalarResult> results = new ArrayList<>();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
         results.add(scalar(CPU, sum(given, 0) / operations));

@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ import org.openjdk.jmh.results.Result;
  * <p>This profiler must be the first in JMH's command line. JMH then starts this profiler before the others, and stops it after them. So no
  * other profiler measures the waiting time.
  *
- * <p>The warm-up of all forks gets one more iteration as long as one fork has not {@linkplain Settling settled}, up to a limit.
+ * <p>The warm-up of all forks gets one more turn as long as one fork has not {@linkplain Settling settled}, up to a limit.
  *
  * <p>Threading: runs on JMH's own thread, between iterations.
  */
@@ -31,11 +32,17 @@ public final class TurnProfiler implements InternalProfiler {
     static final String SEAT = "io.balsa.compare.turns";
 
     static final int READY = 1;
-    static final int GO = 2;
-    static final int DONE = 3;
-    static final int ROUND_OVER = 4;
-    /** Replaces {@link #DONE} and {@link #ROUND_OVER} if the warm-up must go on. */
-    static final int WARM_ON = 5;
+
+    /** Ends a turn. The flags below may be added. Before the next turn, each fork gets the flags of all. */
+    static final int DONE = 0;
+
+    /** The warm-up must go on. */
+    static final int WARM_ON = 1;
+
+    /** The benchmark has threads of its own, so a turn lasts for {@link #LONG_TURN} iterations. */
+    static final int HAS_THREADS = 2;
+
+    static final int LONG_TURN = 4;
 
     private static final double NS_PER_MS = 1e6;
 
@@ -43,6 +50,7 @@ public final class TurnProfiler implements InternalProfiler {
     private final int mostWarmups;
     private @Nullable Socket turns;
     private int iterations;
+    private int leftInTurn = 1;
     private long startNs;
     private long compiledMs;
 
@@ -58,29 +66,48 @@ public final class TurnProfiler implements InternalProfiler {
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
-        try {
-            final Socket connected = connected();
-            connected.getOutputStream().write(READY);
-            await(connected);
-            startNs = System.nanoTime();
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
+        if (turns == null) {
+            exchange(READY);
         }
+        startNs = System.nanoTime();
     }
 
     @Override
     public Collection<? extends Result<?>> afterIteration(
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
-        try {
-            final Socket connected = connected();
-            connected.getOutputStream().write(needsMoreWarmup(benchmark.getWarmup(), result) ? WARM_ON : DONE);
-            if (await(connected) == WARM_ON) {
-                extend(benchmark.getWarmup());
+        final IterationParams warmup = benchmark.getWarmup();
+        final boolean warmsOn = needsMoreWarmup(warmup, result);
+        leftInTurn--;
+        if (leftInTurn == 0
+                || iterations == warmup.getCount()
+                || iterations == warmup.getCount() + benchmark.getMeasurement().getCount()) {
+            final int flags = exchange(DONE | (warmsOn ? WARM_ON : 0) | (hasOwnThreads() ? HAS_THREADS : 0));
+            leftInTurn = (flags & HAS_THREADS) == 0 ? 1 : LONG_TURN;
+            if ((flags & WARM_ON) != 0) {
+                extend(warmup, Math.min(leftInTurn, mostWarmups - iterations));
             }
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
         }
         return List.of();
+    }
+
+    /** Returns whether a thread runs that belongs neither to JMH nor to the JVM. */
+    private static boolean hasOwnThreads() {
+        ThreadGroup root = Thread.currentThread().getThreadGroup();
+        while (root.getParent() != null) {
+            root = root.getParent();
+        }
+        final Thread[] threads = new Thread[2 * root.activeCount()];
+        for (final Thread thread : Arrays.copyOf(threads, root.enumerate(threads))) {
+            final ThreadGroup group = thread.getThreadGroup();
+            final boolean isOfJvm =
+                    group == null || group.equals(root) || group.getName().equals("InnocuousThreadGroup");
+            if (!isOfJvm
+                    && !thread.equals(Thread.currentThread())
+                    && !thread.getName().contains(PressureProfiler.WORKER)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean needsMoreWarmup(final IterationParams warmup, final IterationResult result) {
@@ -106,13 +133,13 @@ public final class TurnProfiler implements InternalProfiler {
         return iterations == warmup.getCount() && !settling.isSettled();
     }
 
-    /** Adds an iteration. JMH has no API for this, but it reads the count again before each iteration. */
-    private static void extend(final IterationParams warmup) {
+    /** Adds iterations. JMH has no API for this, but it reads the count again before each iteration. */
+    private static void extend(final IterationParams warmup, final int more) {
         for (Class<?> type = warmup.getClass(); type != null; type = type.getSuperclass()) {
             try {
                 final Field count = type.getDeclaredField("count");
                 count.setAccessible(true);
-                count.setInt(warmup, warmup.getCount() + 1);
+                count.setInt(warmup, warmup.getCount() + more);
                 return;
             } catch (final ReflectiveOperationException e) {
                 continue; // The class that declares the field depends on the version of JMH.
@@ -121,12 +148,19 @@ public final class TurnProfiler implements InternalProfiler {
         throw new IllegalStateException("cannot extend the warm-up with this JMH and JVM: expected=JMH 1.21 to 1.37");
     }
 
-    private static int await(final Socket turns) throws IOException {
-        final int message = turns.getInputStream().read();
-        if (message < 0) {
-            throw new IllegalStateException("the comparison that this fork belongs to has ended");
+    /** Sends a message, and waits for the next turn. Returns the flags of all forks. */
+    private int exchange(final int message) {
+        try {
+            final Socket connected = connected();
+            connected.getOutputStream().write(message);
+            final int flags = connected.getInputStream().read();
+            if (flags < 0) {
+                throw new IllegalStateException("the comparison that this fork belongs to has ended");
+            }
+            return flags;
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return message;
     }
 
     private Socket connected() throws IOException {

@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  * Lets the iterations of several forks take turns. All forks exist at the same time, but only one of them runs.
  *
  * <p>The other forks are stopped, with all their threads and child processes. Otherwise a build could empty its queues or collect its garbage
- * during the turn of its opponent, and that work would cost it nothing.
+ * during the turn of its opponent, and that work would cost it nothing. Each change of turns still gives a little time away: signals need
+ * time, and a wait for a clock or a disk ends even in a stopped process. So the turns of a benchmark with threads of its own are longer, and most
+ * of its iterations follow directly on another one.
  *
  * <p>Most disturbances, such as a busy virtual machine on the same host, last for seconds. If forks ran one after the other, a disturbance could
  * affect one fork but not the next. If each turn lasts a tenth of a second, the disturbance affects all forks equally. In each round, every
- * fork runs one iteration, in a {@link FairOrder}.
+ * fork has one turn, in a {@link FairOrder}.
  *
  * <p>Source: Bulej, Horký, Tuma, Farquet, Prokopec, "Duet Benchmarking: Improving Measurement Accuracy in the Cloud", ICPE 2020. In that paper,
  * both benchmarks run in parallel. Here they take turns, so they do not disturb each other.
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Turns implements AutoCloseable {
     private static final int LOOK_MS = 50;
+    private static final int NO_MESSAGE = -1;
 
     /** A fork sent nothing for too long. */
     static final class SilentForkException extends IOException {
@@ -89,15 +92,15 @@ final class Turns implements AutoCloseable {
         final List<Seat> waiting = seated(forks, patienceMs);
         try {
             for (final Seat fork : List.copyOf(waiting)) {
-                turn(fork, waiting);
+                turn(fork, waiting, NO_MESSAGE);
             }
-            int[] messages = {TurnProfiler.GO};
+            int flags = TurnProfiler.DONE;
             while (!waiting.isEmpty()) {
-                boolean warmsOn = false;
+                final int previous = flags;
+                flags &= TurnProfiler.HAS_THREADS;
                 for (final Seat fork : order.next(waiting)) {
-                    warmsOn |= turn(fork, waiting, messages) == TurnProfiler.WARM_ON;
+                    flags |= Math.max(0, turn(fork, waiting, previous));
                 }
-                messages = new int[] {warmsOn ? TurnProfiler.WARM_ON : TurnProfiler.ROUND_OVER, TurnProfiler.GO};
             }
         } finally {
             for (final ProcessPause pause : pauses.values()) {
@@ -110,28 +113,25 @@ final class Turns implements AutoCloseable {
     }
 
     /**
-     * Lets a fork run until it has answered some messages, and stops it again. The other threads of the fork get free time between its iterations.
-     * So the messages are sent and the next pause is prepared before the fork continues.
+     * Lets a fork run until its next message, and stops it again. The other threads of the fork get free time between its iterations.
+     * So its message is sent and the next pause is prepared before the fork continues.
      *
-     * @return the last answer; negative if the fork has ended
+     * @return the answer; negative if the fork has ended
      */
-    private int turn(final Seat fork, final List<Seat> waiting, final int... messages) throws IOException {
+    private int turn(final Seat fork, final List<Seat> waiting, final int message) throws IOException {
         final ProcessPause following = new ProcessPause();
         if (ProcessPause.IS_SUPPORTED && waiting.size() > 1) {
             following.prepare(Stream.concat(
                     Stream.of(fork.process().toHandle()), fork.process().descendants()));
         }
-        for (final int message : messages) {
+        if (message != NO_MESSAGE) {
             tell(message, fork);
         }
         final ProcessPause current = pauses.put(fork, following);
         if (current != null) {
             current.end();
         }
-        int answer = next(fork, waiting);
-        for (int more = 1; more < messages.length && answer >= 0; more++) {
-            answer = next(fork, waiting);
-        }
+        final int answer = next(fork, waiting);
         if (answer >= 0) {
             following.begin();
         }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +137,12 @@ class ForkRunnerTest {
         assertThat(Files.readString(directory.resolve("notes.txt")))
                 .contains("A tick", "B begin")
                 .doesNotContainPattern("B begin\n(A tick\n){2}");
+        assertThat(Files.readAllLines(directory.resolve("notes.txt")).stream()
+                        .filter(line -> line.endsWith("begin"))
+                        .map(line -> line.substring(0, 1))
+                        .collect(Collectors.joining()))
+                .as("the measured iterations of both forks are one long turn")
+                .matches(".*(AAABBB|BBBAAA)");
     }
 
     @Test
