@@ -84,11 +84,10 @@ class PlainJmhTest {
         new Git(folder.resolve("old")).carryOut("not changed", "read-tree", "-u", "--reset", "new");
         final SampleProject project = new SampleProject(folder.resolve("old"), plugins);
         final List<String> options = new ArrayList<>(
-                List.of("--base=old --minutes=8 --margin=30 --warmup-iterations=0 --iteration-ms=50 --allocation=report"
-                        .split(" ")));
+                List.of("--base=old --minutes=8 --margin=30 --warmup-iterations=0 --allocation=report".split(" ")));
         options.addAll(layout.options());
         if (options.stream().noneMatch(option -> option.startsWith("--iterations"))) {
-            options.add("--iterations=3");
+            options.addAll(List.of("--iterations=3", "--iteration-ms=50"));
         }
 
         if (layout.refusal().isEmpty()) {

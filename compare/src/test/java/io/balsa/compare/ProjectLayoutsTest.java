@@ -82,11 +82,13 @@ class ProjectLayoutsTest {
         maven();
         branch();
         benchmark("lib/src/main", "Bench", "");
+        project.write("lib/src/main/resources/input.txt", "new");
 
         final ComparisonRecord found = compare("lib", "--new-benchmarks");
 
         assertDoubled(found, "Bench.work");
         assertThat(Standing.of(found)).isEqualTo(Standing.REGRESSED);
+        assertThat(found.remarks()).noneMatch(remark -> remark.startsWith("not measured"));
         assertThat(compare("lib", "--new-benchmarks", "--iteration-ms=600000").verdicts())
                 .as("forks beyond the time limit")
                 .extracting(Verdict::outcome)

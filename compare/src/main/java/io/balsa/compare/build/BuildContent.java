@@ -1,29 +1,39 @@
 package io.balsa.compare.build;
 
 import io.balsa.compare.fork.BenchmarkModule;
+import io.balsa.compare.platform.ForeignText;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.jar.Attributes;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The classes and resources of a build, as checksums by name. A name can have several versions, in different jars. */
 final class BuildContent {
-    private static final Pattern FOR_A_JDK = Pattern.compile("^META-INF/versions/\\d+/");
+    /** These files do not run. {@link NestedJars} has put the content of its folders on the class path. */
+    private static final Pattern UNUSED =
+            Pattern.compile("(BOOT|WEB)-INF/.*|META-INF/versions/.*|(.*/)?(module|package)-info\\.class");
 
-    /** No class loader reads these files. {@link NestedJars} has put the content of its folders on the class path. */
-    private static final Pattern UNUSED = Pattern.compile("(BOOT|WEB)-INF/.*|(.*/)?module-info\\.class");
+    private static final Pattern TESTS = Pattern.compile("(.*/)?test(-classes)?/");
+    private static final Pattern JAVA_VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
+    private static final int FIRST_WITH_VERSIONS = 9;
 
     /** What the build has compiled; empty if that is unknown. */
     final Versions compiled = new Versions();
+
+    /** What it has compiled from the sources of tests. */
+    final Versions tests = new Versions();
 
     /** What is on the class path of any module. */
     final Versions packaged = new Versions();
@@ -34,24 +44,17 @@ final class BuildContent {
     /** The resources on the class path of each module, by the module's name. */
     final Map<List<String>, Versions> resources = new HashMap<>();
 
-    /** The content of each element of a class path, by its real path. */
-    final Map<Path, Versions> elements = new LinkedHashMap<>();
+    /** The real paths of the elements of each module's class path. */
+    final Map<List<String>, Set<Path>> classPaths = new HashMap<>();
+
+    private final List<Versions> compiledTogether = new ArrayList<>();
+    private final Map<String, Versions> known = new HashMap<>();
+    private final int javaVersion;
 
     /** The checksums of some files. */
     record Versions(Map<String, Set<Long>> sums) {
         Versions() {
             this(new HashMap<>());
-        }
-
-        static Versions in(final Path element) throws IOException {
-            final Versions all = new Versions();
-            BuildDigest.checksums(element).forEach((name, sum) -> {
-                if (!BuildDigest.STAMP.matcher(name).matches()
-                        && !UNUSED.matcher(name).matches()) {
-                    all.add(FOR_A_JDK.matcher(name).replaceFirst(""), Set.of(sum));
-                }
-            });
-            return all;
         }
 
         Set<Long> of(final String name) {
@@ -74,39 +77,76 @@ final class BuildContent {
         }
     }
 
-    BuildContent(final List<BenchmarkModule> modules) throws IOException {
+    /** Reads the modules of a build, as the given JDK sees them. */
+    BuildContent(final List<BenchmarkModule> modules, final Path javaHome) throws IOException {
+        final Path release = javaHome.resolve("release");
+        final Matcher version = JAVA_VERSION.matcher(Files.exists(release) ? ForeignText.read(release) : "");
+        javaVersion = version.find()
+                ? Integer.parseInt(version.group(1))
+                : Runtime.version().feature();
         for (final BenchmarkModule module : modules) {
-            final boolean isCompiled = module.has(BenchmarkModule.COMPILED);
-            final boolean isPackaged = !isCompiled && !module.has(BenchmarkModule.LENT);
-            final Versions into = isCompiled ? compiled : isPackaged ? packaged : lent;
-            final Versions seen = resources.computeIfAbsent(module.values("name"), name -> new Versions());
             for (final Path element : BuildStore.complete(module.classPath())) {
-                final Path real = element.toRealPath();
-                final Versions known = elements.get(real);
-                final Versions files = known == null ? Versions.in(real) : known;
-                if (!isCompiled) {
-                    elements.put(real, files);
-                }
-                files.sums.forEach((name, sums) -> {
-                    into.add(name, sums);
-                    if (!isClass(name) && isPackaged) {
-                        seen.add(name, sums);
-                    }
-                });
+                add(module, element.toRealPath());
             }
         }
+    }
+
+    private void add(final BenchmarkModule module, final Path element) throws IOException {
+        final Versions files = in(element.toString());
+        if (module.has(BenchmarkModule.COMPILED)) {
+            compiledTogether.add(files);
+            files.sums.forEach(compiled::add);
+            if (module.values(BenchmarkModule.COMPILED).stream().anyMatch(TESTS.asMatchPredicate())) {
+                files.sums.forEach(tests::add);
+            }
+        } else if (module.has(BenchmarkModule.LENT)) {
+            files.sums.forEach(lent::add);
+        } else {
+            files.sums.forEach(packaged::add);
+            classPaths
+                    .computeIfAbsent(module.values("name"), name -> new HashSet<>())
+                    .add(element);
+            final Versions seen = resources.computeIfAbsent(module.values("name"), name -> new Versions());
+            files.sums.keySet().stream().filter(name -> !isClass(name)).forEach(name -> seen.add(name, files.of(name)));
+        }
+    }
+
+    /** Returns the files of a jar or a folder; none if the text is no such path. */
+    Versions in(final String source) throws IOException {
+        Versions files = known.get(source);
+        if (files == null) {
+            files = new File(source).exists() ? read(Path.of(source)) : new Versions();
+            known.put(source, files);
+        }
+        return files;
+    }
+
+    private Versions read(final Path element) throws IOException {
+        final Map<String, Long> all = BuildDigest.checksums(element);
+        final boolean hasVersions = Files.isRegularFile(element)
+                && Boolean.parseBoolean(BuildStore.attributes(element).getValue(Attributes.Name.MULTI_RELEASE));
+        final Versions files = new Versions();
+        all.forEach((name, sum) -> {
+            if (!BuildDigest.STAMP.matcher(name).matches()
+                    && !UNUSED.matcher(name).matches()) {
+                long chosen = sum;
+                for (int jdk = FIRST_WITH_VERSIONS; hasVersions && jdk <= javaVersion; jdk++) {
+                    chosen = all.getOrDefault("META-INF/versions/" + jdk + "/" + name, chosen);
+                }
+                files.add(name, Set.of(chosen));
+            }
+        });
+        return files;
     }
 
     static boolean isClass(final String name) {
         return name.endsWith(".class");
     }
 
-    /** Returns the compiled classes that are packaged together with a resource. */
-    List<String> classesBeside(final String resource) {
-        final List<String> classes = new ArrayList<>();
-        elements.values().stream().filter(files -> files.has(resource)).forEach(files -> files.sums.keySet().stream()
-                .filter(compiled::has)
-                .forEach(classes::add));
-        return classes;
+    /** Returns the classes of a jar if they were all compiled together. A jar that also contains other libraries has none of its own. */
+    List<String> ownClasses(final Versions jar) {
+        final List<String> classes =
+                jar.sums.keySet().stream().filter(BuildContent::isClass).toList();
+        return compiledTogether.stream().anyMatch(root -> classes.stream().allMatch(root::has)) ? classes : List.of();
     }
 }

@@ -54,7 +54,7 @@ final class BuildOutput extends SimpleFileVisitor<Path> {
                     Files.copy(tree.resolve(root.getKey() + name), out);
                 }
             }
-            output.modules.add(BenchmarkModule.library(jar, BenchmarkModule.COMPILED, "true"));
+            output.modules.add(BenchmarkModule.library(jar, BenchmarkModule.COMPILED, root.getKey()));
         }
         return output.modules;
     }

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,7 +37,7 @@ public final class ChangedCode {
     final Edits edits;
 
     /** The class files that differ, apart from those that JMH has generated, and those that both arms share on purpose. */
-    final Set<String> classes = new TreeSet<>();
+    final NavigableSet<String> classes = new TreeSet<>();
 
     /** The other files that differ. */
     final Set<String> resources = new TreeSet<>();
@@ -45,9 +47,8 @@ public final class ChangedCode {
 
     private final BuildContent then;
     private final BuildContent now;
-    private final Map<String, Versions> sources = new HashMap<>();
 
-    /** For a class or resource that the build took from elsewhere, its edited source. */
+    /** For a class that the build took from elsewhere, its edited source. */
     private final Map<String, String> borrowed = new HashMap<>();
 
     /** For a compiled class, a changed resource of its jar. */
@@ -61,8 +62,8 @@ public final class ChangedCode {
         this.armB = armB;
         this.edits = edits;
         final boolean isOneBuild = armA.jar().equals(armB.jar());
-        then = new BuildContent(isOneBuild ? List.of() : BenchmarkModule.of(armA.jar()));
-        now = new BuildContent(isOneBuild ? List.of() : BenchmarkModule.of(armB.jar()));
+        then = new BuildContent(isOneBuild ? List.of() : BenchmarkModule.of(armA.jar()), armA.javaHome());
+        now = new BuildContent(isOneBuild ? List.of() : BenchmarkModule.of(armB.jar()), armB.javaHome());
     }
 
     /** Compares the files of two builds. */
@@ -76,20 +77,35 @@ public final class ChangedCode {
 
     private void findClasses() {
         classes.addAll(then.packaged.differences(now.packaged));
-        if (!then.compiled.sums().isEmpty() && !now.compiled.sums().isEmpty()) {
-            classes.addAll(then.compiled.differences(now.compiled));
-        }
+        // A build on old output compiles only some classes, so a missing one proves nothing.
+        then.compiled.differences(now.compiled).stream()
+                .filter(file -> then.compiled.has(file) && now.compiled.has(file))
+                .forEach(classes::add);
         classes.removeIf(file -> !BuildContent.isClass(file) || BenchmarkCode.isGenerated(file) || then.lent.has(file));
     }
 
-    private void findResources() {
-        now.resources.forEach(
-                (module, files) -> seen.put(module, files.differences(then.resources.getOrDefault(module, files))));
-        seen.values().forEach(resources::addAll);
-        for (final String resource : resources) {
-            Stream.of(then, now)
-                    .flatMap(build -> build.classesBeside(resource).stream())
-                    .forEach(file -> neighbours.putIfAbsent(file, resource));
+    private void findResources() throws IOException {
+        for (final Map.Entry<List<String>, Versions> module : now.resources.entrySet()) {
+            final Versions young = module.getValue();
+            final Versions old = then.resources.getOrDefault(module.getKey(), young);
+            final Set<String> changed = young.differences(old);
+            seen.put(module.getKey(), changed);
+            resources.addAll(changed);
+            findNeighbours(now, module.getKey(), changed, old);
+            findNeighbours(then, module.getKey(), changed, young);
+        }
+    }
+
+    private void findNeighbours(
+            final BuildContent build, final List<String> module, final Set<String> changed, final Versions other)
+            throws IOException {
+        for (final Path element : build.classPaths.getOrDefault(module, Set.of())) {
+            final Versions jar = build.in(element.toString());
+            changed.stream()
+                    .filter(resource -> !other.of(resource).containsAll(jar.of(resource)))
+                    .findFirst()
+                    .ifPresent(
+                            resource -> build.ownClasses(jar).forEach(file -> neighbours.putIfAbsent(file, resource)));
         }
     }
 
@@ -103,18 +119,22 @@ public final class ChangedCode {
         final List<String> files = (isCode ? Stream.of(stem + ".class", stem + "Kt.class") : Stream.of(source))
                 .flatMap(ChangedCode::ends)
                 .toList();
-        if (files.stream().noneMatch(this::differs)
-                && !(isCode && edits.isCosmetic().test(source))) {
-            unbuilt.add(source);
-            files.stream().filter(file -> !now.compiled.has(file)).forEach(file -> borrowed.put(file, source));
+        final boolean hasEffect = files.stream().anyMatch(this::differs);
+        final boolean isDropped = !now.compiled.sums().isEmpty()
+                && files.stream().anyMatch(file -> then.compiled.has(file) && !now.compiled.has(file));
+        if ((hasEffect && !isDropped) || (isCode && edits.kinds().apply(source) != Edits.Kind.CODE)) {
+            return;
         }
+        unbuilt.add(source);
+        files.stream().filter(file -> isCode && !now.compiled.has(file)).forEach(file -> borrowed.put(file, source));
     }
 
     private boolean differs(final String file) {
         final String nested = file.replaceFirst("\\.class$", "\\$");
         return resources.contains(file)
                 || classes.contains(file)
-                || classes.stream().anyMatch(one -> one.startsWith(nested));
+                || then.lent.has(file)
+                || Objects.requireNonNullElse(classes.ceiling(nested), "").startsWith(nested);
     }
 
     /** Returns a path without its first folders, in all ways. One of them is the name within a jar. */
@@ -124,14 +144,14 @@ public final class ChangedCode {
                 .mapToObj(path::substring);
     }
 
-    /** Returns the changed classes of the new build that are not among the loaded ones, nor were relocated to one of them. */
+    /** Returns the changed classes of the new build that are no tests, nor among the loaded ones, nor relocated to one of them. */
     List<String> unloaded(final Set<String> loaded) {
         final Set<String> relocated = loaded.stream()
                 .filter(file -> !now.compiled.has(file))
                 .map(ChangedCode::simpleName)
                 .collect(Collectors.toSet());
         return classes.stream()
-                .filter(file -> !loaded.contains(file))
+                .filter(file -> !loaded.contains(file) && !now.tests.has(file))
                 .filter(file -> now.compiled.has(file) ? !relocated.contains(simpleName(file)) : now.packaged.has(file))
                 .toList();
     }
@@ -153,38 +173,26 @@ public final class ChangedCode {
         return Optional.ofNullable(borrowed.get(load.file()));
     }
 
-    /** Returns an edited resource of which a module has only an unchanged copy. */
-    Optional<String> missed(final BenchmarkModule module) {
-        final Versions files = now.resources.getOrDefault(module.values("name"), new Versions());
-        return borrowed.keySet().stream()
-                .filter(files::has)
-                .sorted()
-                .findFirst()
-                .map(borrowed::get);
+    /** Returns the checksum of a loaded class; none if its source cannot be read. */
+    Set<Long> checksum(final Arm arm, final Load load) throws IOException {
+        return (arm.equals(armA) ? then : now).in(load.source()).of(load.file());
     }
 
     private boolean isStale(final Arm arm, final Load load) throws IOException {
         final BuildContent own = arm.equals(armA) ? then : now;
         final BuildContent other = arm.equals(armA) ? now : then;
         final String file = load.file();
-        final Set<Long> loaded = versions(load.source()).of(file);
-        final Path place = new File(load.source()).getCanonicalFile().toPath();
+        final Set<Long> loaded = checksum(arm, load);
         if (!own.compiled.has(file)) {
+            // Some libraries contain classes of the JDK, which never load.
             return own.packaged.has(file)
+                    && !load.source().matches("jrt:/.*|shared objects file")
                     && (loaded.isEmpty() || !own.packaged.of(file).containsAll(loaded));
         }
-        final boolean isRewritten = own.elements.containsKey(place)
+        final Path place = new File(load.source()).getCanonicalFile().toPath();
+        final boolean isRewritten = own.classPaths.values().stream().anyMatch(elements -> elements.contains(place))
                 && !BuildStore.isRelease(place)
                 && !other.packaged.of(file).containsAll(loaded);
         return loaded.isEmpty() || !(own.compiled.of(file).containsAll(loaded) || isRewritten);
-    }
-
-    private Versions versions(final String source) throws IOException {
-        Versions files = sources.get(source);
-        if (files == null) {
-            files = new File(source).exists() ? Versions.in(Path.of(source)) : new Versions();
-            sources.put(source, files);
-        }
-        return files;
     }
 }

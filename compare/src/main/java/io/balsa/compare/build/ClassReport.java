@@ -12,20 +12,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Reports which changed classes the benchmarks have loaded, and from where. A stale copy ends the comparison; see {@link ChangedCode}.
  *
- * <p>The remarks are short. A file has all lines, with tabs between class, arm, benchmark and source. A continued comparison adds to it.
+ * <p>The remarks are short. A file has all lines, with tabs between class, arm, checksum and source. A continued comparison adds to it.
  *
  * <p>Threading: one thread.
  */
@@ -36,7 +36,6 @@ public final class ClassReport implements ClassLog.Listener {
     private static final String LOADED = "changed classes that each side loaded from its own build: ";
     private static final String RESOURCES = "changed resources: ";
     private static final String UNCHECKED = "this JVM does not log its classes, so their sources were not checked";
-    private static final Pattern TEST = Pattern.compile(".*(Tests?|IT|package-info)(\\$.*)?");
     private static final int TOLD_NAMES = 8;
     private static final int SOURCE_COLUMN = 3;
 
@@ -71,7 +70,6 @@ public final class ClassReport implements ClassLog.Listener {
         if (loads.isEmpty()) {
             warnings.add(UNCHECKED);
         }
-        refuse(changes.missed(module), plan, "its class path has an unchanged copy");
         final String helpers = ForkHelpers.jar().toRealPath().toString();
         final int known = lines.size();
         for (final ClassLog.Load load : loads) {
@@ -80,9 +78,12 @@ public final class ClassReport implements ClassLog.Listener {
             }
             final Optional<String> missed = changes.missed(arm, module, load);
             if (missed.isPresent()) {
-                refuse(missed, plan, "it loaded " + name(load.file()) + " from " + origin(load));
+                refuse(missed.get(), plan, load);
             } else if (changes.classes.contains(load.file())) {
-                lines.add(String.join("\t", name(load.file()), arm.name(), plan.benchmark(), origin(load)));
+                final String sum = changes.checksum(arm, load).stream()
+                        .map(Long::toHexString)
+                        .collect(Collectors.joining());
+                lines.add(String.join("\t", name(load.file()), arm.name(), sum, origin(load)));
             }
         }
         if (lines.size() > known || Files.notExists(file)) {
@@ -97,31 +98,42 @@ public final class ClassReport implements ClassLog.Listener {
         return origins.getOrDefault(new File(load.source()).toPath(), load.source());
     }
 
-    private void refuse(final Optional<String> missed, final ForkPlan plan, final String how) throws IOException {
-        if (missed.isEmpty()) {
-            return;
-        }
+    private void refuse(final String missed, final ForkPlan plan, final ClassLog.Load load) throws IOException {
         if (!changes.edits.allowsStale()) {
             throw new IOException(
-                    "a benchmark does not run the changed code of its build, because " + how + ": benchmark="
-                            + plan.benchmark() + ", changed=" + missed.get()
+                    "a benchmark does not run the changed code of its build, because it loaded " + name(load.file())
+                            + " from " + origin(load) + ": benchmark=" + plan.benchmark() + ", changed=" + missed
                             + "; make the benchmarks depend on the version that these sources build, not on a released or installed one."
                             + " To compare them as they are, use --allow-identical");
         }
-        warnings.add(NOT_MEASURED + ", because a benchmark ran another copy: " + name(missed.get()));
+        warnings.add(NOT_MEASURED + ", because a benchmark ran another copy: " + name(missed));
+    }
+
+    /** Returns the classes that the arms have loaded in different versions, each with its source in the last arm. */
+    private Map<String, String> measured() {
+        final Map<String, String> sources = new TreeMap<>();
+        final Map<String, Map<String, Set<String>>> versions = new HashMap<>();
+        for (final String line : lines) {
+            final String[] cells = line.split("\t", SOURCE_COLUMN + 1);
+            sources.put(cells[0], cells[SOURCE_COLUMN]);
+            versions.computeIfAbsent(cells[0], name -> new HashMap<>())
+                    .computeIfAbsent(cells[1], arm -> new HashSet<>())
+                    .add(cells[SOURCE_COLUMN - 1]);
+        }
+        versions.forEach((name, byArm) -> {
+            if (byArm.size() > 1 && Set.copyOf(byArm.values()).size() == 1) {
+                sources.remove(name);
+            }
+        });
+        return sources;
     }
 
     /** Returns what the reader of the verdicts must know. */
     public List<String> remarks() {
-        // The class is told with the source of the last arm that has loaded it.
-        final Map<String, String> sources = new TreeMap<>();
-        lines.stream()
-                .map(line -> line.split("\t", SOURCE_COLUMN + 1))
-                .forEach(line -> sources.put(line[0], line[SOURCE_COLUMN]));
         final Map<String, List<String>> bySource = new TreeMap<>();
-        sources.forEach(
-                (name, source) -> bySource.computeIfAbsent(new File(source).getName(), unused -> new ArrayList<>())
-                        .add(name));
+        measured().forEach((name, source) -> bySource.computeIfAbsent(
+                        new File(source).getName(), unused -> new ArrayList<>())
+                .add(name));
         final List<String> remarks = new ArrayList<>();
         add(
                 remarks,
@@ -140,13 +152,10 @@ public final class ClassReport implements ClassLog.Listener {
     }
 
     private List<String> unloaded() {
-        final Set<String> loaded = lines.stream()
-                .map(line -> line.split("\t", 2)[0].replace('.', '/') + ".class")
+        final Set<String> loaded = measured().keySet().stream()
+                .map(name -> name.replace('.', '/') + ".class")
                 .collect(Collectors.toSet());
-        return changes.unloaded(loaded).stream()
-                .map(ClassReport::name)
-                .filter(TEST.asMatchPredicate().negate())
-                .toList();
+        return changes.unloaded(loaded).stream().map(ClassReport::name).toList();
     }
 
     private static void add(

@@ -97,11 +97,17 @@ public final class Commits {
     public Edits edits(final Arm then, final Arm now, final boolean allowsStale) {
         final boolean isKnown = !then.dirty() && !now.commit().equals(Environment.UNKNOWN);
         return new Edits(
-                isKnown ? changes(then, now) : List.of(),
-                file -> text(then, file)
-                        .flatMap(old -> text(now, file).map(text -> Edits.hasSameCode(old, text)))
-                        .orElse(false),
-                allowsStale);
+                isKnown ? changes(then, now) : List.of(), file -> kind(text(then, file), text(now, file)), allowsStale);
+    }
+
+    /** A file of a submodule has no text in either commit. */
+    private static Edits.Kind kind(final Optional<String> old, final Optional<String> young) {
+        if (old.isPresent() && young.isEmpty()) {
+            return Edits.Kind.DELETED;
+        }
+        return old.isPresent() && Edits.hasSameCode(old.get(), young.orElseThrow())
+                ? Edits.Kind.COMMENTS
+                : Edits.Kind.CODE;
     }
 
     private Optional<String> text(final Arm arm, final String file) {

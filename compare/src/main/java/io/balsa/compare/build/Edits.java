@@ -1,23 +1,33 @@
 package io.balsa.compare.build;
 
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
  * The sources that differ between two builds.
  *
  * @param files their paths within the repository
- * @param isCosmetic whether a file differs only in comments and white space
+ * @param kinds finds out what has happened to a file
  * @param allowsStale whether the user accepts that a benchmark runs a copy of changed code that lacks the change
  */
-public record Edits(List<String> files, Predicate<String> isCosmetic, boolean allowsStale) {
+public record Edits(List<String> files, Function<String, Kind> kinds, boolean allowsStale) {
     /** The edits of builds whose sources are unknown. */
-    public static final Edits UNKNOWN = new Edits(List.of(), file -> false, false);
+    public static final Edits UNKNOWN = new Edits(List.of(), file -> Kind.CODE, false);
 
     /** Matches a literal as the first group, or else a run of comments and white space. */
     private static final Pattern TOKEN = Pattern.compile(
             "(?s)(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)')|(?:\\s++|//[^\\n]*+|/\\*.*?\\*/)++");
+
+    /** What has happened to a source file. */
+    public enum Kind {
+        /** The file is new, or its code differs. */
+        CODE,
+        /** Only comments and white space differ. */
+        COMMENTS,
+        /** The new build lacks the file. */
+        DELETED
+    }
 
     static boolean hasSameCode(final String one, final String other) {
         return TOKEN.matcher(one)

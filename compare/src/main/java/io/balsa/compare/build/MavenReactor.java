@@ -27,7 +27,10 @@ final class MavenReactor {
         final Map<Path, String> poms = new TreeMap<>();
         final Git git = new Git(project);
         final String files =
-                git.ask("ls-files", "-z", "--recurse-submodules", ":/*pom.xml").orElse("") + "pom.xml";
+                git.ask("ls-files", "-z", "--recurse-submodules", ":/*pom.xml").orElse("")
+                        + git.ask("ls-files", "-z", "--others", "--exclude-standard", ":/*pom.xml")
+                                .orElse("")
+                        + "pom.xml";
         for (final String file : files.split("\0", -1)) {
             final Path pom = project.resolve(file).normalize();
             if (pom.endsWith("pom.xml") && !file.matches("(.*/)?src/(it|test|main)/.*") && Files.isRegularFile(pom)) {

@@ -21,6 +21,7 @@ public final class ProjectBuilder {
     private static final int KEPT_COMMITS = 20;
 
     private final Path root;
+    private final Path top;
     private final Git git;
     private final BuildStore store;
     private final Path trees;
@@ -41,6 +42,7 @@ public final class ProjectBuilder {
             final Recipe recipe,
             final Consumer<String> progress) {
         this.root = root.toAbsolutePath().normalize();
+        top = new Commits(root).top();
         git = new Git(this.root);
         this.store = store;
         this.trees = trees;
@@ -58,14 +60,17 @@ public final class ProjectBuilder {
         final boolean dirty = git.ask("status", "--porcelain")
                 .map(changes -> !changes.isBlank())
                 .orElse(true);
-        final Path top = new Commits(root).top();
+        // A repository of personal settings is no reason to copy a whole home folder.
+        final boolean isInHome = top.equals(Path.of(System.getProperty("user.home")))
+                && git.ask("ls-files").orElse("").isEmpty();
+        final Path sources = isInHome ? root : top;
         try (CommitTree tree = CommitTree.ofWorkTree(
-                top, Files.createDirectories(trees).toAbsolutePath().resolve("here"))) {
-            return keep(name, tree.path(), project(tree), "this work tree", commit, dirty);
+                sources, Files.createDirectories(trees).toAbsolutePath().resolve("here"))) {
+            return keep(name, tree.path(), isInHome ? tree.path() : project(tree), "this work tree", commit, dirty);
         } catch (final IOException e) {
             progress.accept(
                     "building in the work tree's own folder, because a clean copy of it failed: " + e.getMessage());
-            return keep(name, top, root, "this work tree with its old output", commit, dirty);
+            return keep(name, sources, root, "this work tree with its old output", commit, dirty);
         }
     }
 
@@ -103,11 +108,7 @@ public final class ProjectBuilder {
 
     private Path project(final CommitTree tree) throws IOException {
         return tree.path()
-                .resolve(new Commits(root)
-                        .top()
-                        .toRealPath()
-                        .relativize(root.toRealPath())
-                        .toString());
+                .resolve(top.toRealPath().relativize(root.toRealPath()).toString());
     }
 
     private Build keep(
@@ -123,8 +124,7 @@ public final class ProjectBuilder {
             final FileTime start = Files.getLastModifiedTime(scratch);
             final List<BenchmarkModule> modules = new ArrayList<>();
             // The tree is deleted after the build, so paths in settings must lead to the work tree.
-            recipe.build(project, scratch)
-                    .forEach(module -> modules.add(module.replacing(tree, new Commits(root).top())));
+            recipe.build(project, scratch).forEach(module -> modules.add(module.replacing(tree, top)));
             modules.addAll(BuildOutput.in(tree, start, scratch));
             return store.keepModules(name, modules, label, commit, dirty);
         } finally {

@@ -21,6 +21,7 @@ public final class Recipe {
     /** The property that names the file in which Maven or Gradle describes the modules. */
     public static final String CLASS_PATH_FILE = "versus.classpath";
 
+    private static final String TOOL_OPTIONS = "JAVA_TOOL_OPTIONS";
     private static final String JMH_RUNNER = "org/openjdk/jmh/runner/Runner";
     private static final int TOLD_LINES = 15;
 
@@ -94,7 +95,12 @@ public final class Recipe {
         final PathMatcher pattern = Path.of("").getFileSystem().getPathMatcher("glob:" + jar.replaceFirst("^\\./", ""));
         return new Recipe(List.of(String.join(" ", command), jar), (project, scratch) -> {
             final long startMs = Files.getLastModifiedTime(scratch).toMillis();
-            run(project, command, scratch);
+            try {
+                run(project, command, withoutJmh(scratch));
+            } catch (final IOException e) {
+                // The JVM announces the added flag, which confuses a script that reads the output of java -version.
+                run(project, command, Map.of());
+            }
             final Map<Path, Path> newest = new TreeMap<>();
             try (Stream<Path> files = new File(project.toFile(), jar).isFile()
                     ? Stream.of(project.resolve(jar))
@@ -140,12 +146,12 @@ public final class Recipe {
             throws IOException, InterruptedException {
         final Path file = Files.createFile(scratch.resolve("modules"));
         command.add("-D" + CLASS_PATH_FILE + "=" + file);
-        run(project, command, scratch);
+        run(project, command, withoutJmh(scratch));
         return BenchmarkModule.parse(Files.readString(file), file);
     }
 
-    /** Returns a JVM flag with which {@link IdleRunner} hides JMH's runner from every class loader that asks its parent first. */
-    private static String withoutJmh(final Path scratch) throws IOException {
+    /** Returns the environment in which {@link IdleRunner} hides JMH's runner from every class loader that asks its parent first. */
+    private static Map<String, String> withoutJmh(final Path scratch) throws IOException {
         final String own = IdleRunner.class.getName().replace('.', '/');
         final Path file = scratch.resolve("idle").resolve(JMH_RUNNER + ".class");
         Files.createDirectories(file.getParent());
@@ -155,14 +161,17 @@ public final class Recipe {
                     .replace((char) own.length() + own, (char) JMH_RUNNER.length() + JMH_RUNNER);
             Files.writeString(file, renamed, StandardCharsets.ISO_8859_1);
         }
-        return "\"-Xbootclasspath/a:" + scratch.resolve("idle") + "\"";
+        return Map.of(
+                TOOL_OPTIONS,
+                System.getenv().getOrDefault(TOOL_OPTIONS, "") + " \"-Xbootclasspath/a:" + scratch.resolve("idle")
+                        + "\"");
     }
 
-    private static void run(final Path project, final List<String> command, final Path scratch)
+    private static void run(final Path project, final List<String> command, final Map<String, String> variables)
             throws IOException, InterruptedException {
         final ProcessBuilder builder =
                 new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true);
-        builder.environment().merge("JAVA_TOOL_OPTIONS", withoutJmh(scratch), (given, own) -> given + " " + own);
+        builder.environment().putAll(variables);
         final Process process = builder.start();
         process.getOutputStream().close();
         try {
@@ -174,7 +183,7 @@ public final class Recipe {
                             .strip())
                     .filter(line -> !line.isEmpty()
                             && !line.equals("-> [Help 1]")
-                            && !line.startsWith("Picked up JAVA_TOOL_OPTIONS"))
+                            && !line.startsWith("Picked up " + TOOL_OPTIONS))
                     .toList();
             if (process.waitFor() != 0) {
                 throw new IOException("the build failed: project=" + project + ", output="

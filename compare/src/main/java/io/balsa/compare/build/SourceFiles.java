@@ -2,6 +2,7 @@ package io.balsa.compare.build;
 
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.Git;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -12,7 +13,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Copies the sources of a work tree. It leaves out what git ignores, and the usual folders for output unless git tracks them. */
+/**
+ * Copies the sources of a work tree. It leaves out the usual folders for output unless git tracks them, and what git ignores. Ignored resources
+ * are copied, because benchmarks often download their data there.
+ */
 final class SourceFiles {
     private static final Set<String> OUTPUT = Set.of("target", "build", "out", ".gradle", Workplace.NAME);
 
@@ -21,7 +25,7 @@ final class SourceFiles {
     private final Path trees;
 
     private final Git git;
-    private final Set<Path> ignored;
+    private final Set<String> ignored;
 
     private SourceFiles(final Path top, final Path trees) {
         this.top = top;
@@ -30,8 +34,8 @@ final class SourceFiles {
         ignored = Stream.of(git.ask("ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
                         .orElse("")
                         .split("\0", -1))
-                .filter(name -> !name.isEmpty())
-                .map(top::resolve)
+                .filter(name -> !name.matches("(.*/)?src/[^/]+/(resources/.*)?"))
+                .map(name -> name.replaceFirst("/$", ""))
                 .collect(Collectors.toSet());
     }
 
@@ -48,7 +52,9 @@ final class SourceFiles {
         }
         for (final Path source : list(from)) {
             final Path copy = to.resolve(source.getFileName());
-            if (ignored.contains(source) || isOutput(source) || source.equals(trees)) {
+            if (ignored.contains(top.relativize(source).toString().replace(File.separatorChar, '/'))
+                    || isOutput(source)
+                    || source.equals(trees)) {
                 continue;
             }
             if (isFolder(source)) {

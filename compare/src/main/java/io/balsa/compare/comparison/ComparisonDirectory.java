@@ -119,7 +119,7 @@ public final class ComparisonDirectory {
         return path.resolve(ForkFile.NAME);
     }
 
-    /** Returns the path of the file that lists the changed classes, and which benchmarks have loaded them. */
+    /** Returns the path of the file that lists the changed classes, and from where the forks have loaded them. */
     Path classesFile() {
         return path.resolve("classes.tsv");
     }

@@ -6,7 +6,7 @@
  *     forks.ndjson        one line per fork, written when the fork ends: {@link io.balsa.compare.fork.ForkRecord}
  *     comparison.json     what is compared, in which environment, and finally the result: {@link io.balsa.compare.comparison.ComparisonRecord}
  *     builds.txt          digests of both builds; a later comparison of the same builds can continue this one
- *     classes.tsv         the changed classes, and which benchmark loaded them from where: {@link io.balsa.compare.build.ClassReport}
+ *     classes.tsv         the changed classes, and from where the forks loaded them: {@link io.balsa.compare.build.ClassReport}
  * </pre>
  *
  * <p>The first two files exist from the start. If a comparison is killed, {@link io.balsa.compare.comparison.Judgement} can still judge the

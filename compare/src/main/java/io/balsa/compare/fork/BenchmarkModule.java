@@ -29,7 +29,7 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
     /** The entry that describes the modules in the jar of a kept build. */
     public static final String ENTRY = "META-INF/versus-modules";
 
-    /** Marks a library with the classes that the build has compiled, before they were packaged. */
+    /** Marks a library with the classes that the build has compiled, before they were packaged. The value is their folder. */
     public static final String COMPILED = "compiled";
 
     /** Marks a library with the benchmarks that the other build has lent to this one. */

@@ -2,6 +2,7 @@ package io.balsa.compare.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.BenchmarkModule;
@@ -27,6 +28,7 @@ class ClassReportTest {
     private Path folder;
 
     private Edits edits = Edits.UNKNOWN;
+    private String compiledIn = "target/classes/";
 
     @Test
     void shouldTellLoadedFromUnmeasuredClasses() throws IOException {
@@ -41,14 +43,12 @@ class ClassReportTest {
         assertThat(report.remarks())
                 .containsExactly(
                         "changed classes that each side loaded from its own build: a.Used in B.classes",
-                        "not measured, because no benchmark loaded these changed classes: a.New, a.Other",
+                        "not measured, because no benchmark loaded these changed classes: a.New, a.Other, a.OtherTest",
                         "changed resources: a.txt");
         final ClassReport continued = report(then, now);
         load(continued, now, "a/New.class");
         assertThat(continued.remarks()).anyMatch(one -> one.endsWith(": a.New, a.Used in B.classes"));
-        assertThat(folder.resolve("classes.tsv"))
-                .content()
-                .contains("a.Used\tB\tBench.work\t", "a.Other\tnot measured");
+        assertThat(folder.resolve("classes.tsv")).content().contains("a.Used\tB\t", "a.Other\tnot measured");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -86,33 +86,29 @@ class ClassReportTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "compiled to the same bytes, src/a/L.java, a/L.class=1, false, false",
-        "only a comment, src/a/L.java, '', true, false",
-        "never compiled, src/a/L.java, '', false, true",
-        "a resource that was never copied, src/main/resources/a.txt, '', false, true",
-        "a class of the same name, src/b/L.java, '', false, false"
+        "compiled to the same bytes, src/a/L.java, a/L.class=1, CODE, false",
+        "only a comment, src/a/L.java, '', COMMENTS, false",
+        "never compiled, src/a/L.java, '', CODE, true",
+        "a resource of the same name, src/it/resources/a.txt, '', CODE, false",
+        "a class of the same name, src/b/L.java, '', CODE, false"
     })
     void shouldRefuseAnEditThatTheBuildHasNotSeen(
-            final String kind,
-            final String source,
-            final String compiled,
-            final boolean isCosmetic,
-            final boolean isStale)
+            final String name, final String source, final String compiled, final Edits.Kind kind, final boolean isStale)
             throws IOException {
-        edits = new Edits(List.of(source), file -> isCosmetic, false);
+        edits = new Edits(List.of(source), file -> kind, false);
         final Arm then = arm("A", "a/L.class=1 a.txt=1", compiled);
         final Arm now = arm("B", "a/L.class=1 a.txt=1", compiled);
         if (isStale) {
             assertThatThrownBy(() -> load(report(then, now), now, "a/L.class"))
                     .hasMessageContaining("changed=" + source);
-            edits = new Edits(edits.files(), edits.isCosmetic(), true);
+            edits = new Edits(edits.files(), edits.kinds(), true);
         }
         final ClassReport report = report(then, now);
 
         load(report, now, "a/L.class");
 
         assertThat(report.remarks())
-                .hasSize(isCosmetic ? 0 : isStale ? 2 : 1)
+                .hasSize(kind == Edits.Kind.COMMENTS ? 0 : isStale ? 2 : 1)
                 .allMatch(one -> one.startsWith("not measured"));
     }
 
@@ -125,6 +121,64 @@ class ClassReportTest {
         load(report, now, "shaded/L.class");
 
         assertThat(report.remarks()).singleElement().asString().contains("build: shaded.L in");
+    }
+
+    @Test
+    void shouldRefuseAClassThatOnlyTheOldBuildCompilesUnlessItsSourceIsGone() throws IOException {
+        final Arm then = arm("A", "L.class=1", "L.class=1 B.class=1");
+        final Arm now = arm("B", "L.class=0", "B.class=1");
+        edits = new Edits(List.of("moved/L.java"), file -> Edits.Kind.CODE, false);
+        assertThatThrownBy(() -> load(report(then, now), now, "L.class")).hasMessageContaining("changed=moved/L.java");
+
+        edits = new Edits(edits.files(), file -> Edits.Kind.DELETED, false);
+        load(report(then, now), now, "L.class");
+    }
+
+    @Test
+    void shouldNotCallAClassMeasuredWhenBothArmsLoadTheSameVariant() throws IOException {
+        final Arm then = arm("A", "L.class=1 META-INF/versions/99/L.class=1", "L.class=1");
+        final Arm now = arm("B", "L.class=1 META-INF/versions/99/L.class=2", "L.class=1");
+        final Arm withVariant = with(
+                now, "B2", BenchmarkModule.library(files("variant", "L.class=2"), BenchmarkModule.COMPILED, "v99/"));
+        final ClassReport report = report(then, withVariant);
+
+        load(report, then, "L.class");
+        load(report, withVariant, "L.class");
+
+        assertThat(report.remarks())
+                .containsExactly("not measured, because no benchmark loaded these changed classes: L");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"L.class=1, true", "L.class=1 Tool.class=1, false"})
+    void shouldRefuseAnotherCopyOfALibraryWhoseResourceHasChanged(final String classes, final boolean isLibrary)
+            throws IOException {
+        final List<Arm> arms = new ArrayList<>();
+        for (final String name : List.of("A", "B")) {
+            final Path other = files(name + ".other", classes + " a.txt=" + name);
+            arms.add(with(
+                    arm(name, "L.class=1 a.txt=0", "L.class=1"),
+                    name + 2,
+                    new BenchmarkModule(List.of(other), List.of("-name other"))));
+        }
+
+        assertThat(catchThrowable(() -> load(report(arms.get(0), arms.get(1)), arms.get(1), "L.class")) != null)
+                .isEqualTo(isLibrary);
+    }
+
+    @Test
+    void shouldIgnoreTestsAndCopiesOfTheJdk() throws IOException {
+        compiledIn = "target/test-classes/";
+        final Arm then = arm("A", "Jdk.class=1", "Check.class=1");
+        final Arm now = arm("B", "Jdk.class=2", "Check.class=2");
+        final ClassReport report = report(then, now);
+
+        for (final Arm arm : List.of(then, now)) {
+            report.onFork(arm, PLAN, module(arm), List.of(new Load("Jdk.class", "jrt:/java.xml")));
+        }
+
+        assertThat(report.remarks())
+                .containsExactly("not measured, because no benchmark loaded these changed classes: Jdk");
     }
 
     @Test
@@ -184,10 +238,18 @@ class ClassReportTest {
     private Arm arm(final String name, final String packaged, final String compiled) throws IOException {
         final List<BenchmarkModule> modules = List.of(
                 new BenchmarkModule(List.of(files(name + ".classes", packaged)), List.of()),
-                BenchmarkModule.library(files(name + ".compiled", compiled), BenchmarkModule.COMPILED, "true"));
+                BenchmarkModule.library(files(name + ".compiled", compiled), BenchmarkModule.COMPILED, compiledIn));
         return new BuildStore(folder)
                 .keepModules(name, modules, name, name, false)
                 .arm(name, List.of());
+    }
+
+    private Arm with(final Arm arm, final String name, final BenchmarkModule more) throws IOException {
+        final List<BenchmarkModule> modules = Stream.concat(BenchmarkModule.of(arm.jar()).stream(), Stream.of(more))
+                .toList();
+        return new BuildStore(folder)
+                .keepModules(name, modules, name, name, false)
+                .arm(arm.name(), List.of());
     }
 
     private Path files(final String name, final String content) throws IOException {

@@ -122,7 +122,8 @@ class ProjectBuilderTest {
         repository.commit("deleted");
         repository.commit("edited");
         Files.delete(repository.path().resolve("deleted"));
-        for (final String file : List.of("edited", "src/build/New.java", "target/old", "module/build/old")) {
+        for (final String file : List.of(
+                "edited", "src/build/New.java", "src/main/resources/generated", "target/old", "module/build/old")) {
             Files.createDirectories(repository.path().resolve(file).getParent());
             Files.writeString(repository.path().resolve(file), "new");
         }
@@ -135,7 +136,8 @@ class ProjectBuilderTest {
 
         final Path kept = BuildStore.onlyJar(here(MAVEN));
 
-        assertThat(Stream.of("edited", "src/build/New.java").map(kept::resolve))
+        assertThat(Stream.of("edited", "src/build/New.java", "src/main/resources/generated")
+                        .map(kept::resolve))
                 .allSatisfy(file -> assertThat(file).hasContent("new"));
         assertThat(Stream.of("deleted", "target", "module/build", "generated", ".versus")
                         .map(kept::resolve))
@@ -161,6 +163,32 @@ class ProjectBuilderTest {
 
         assertThat(build.label()).isEqualTo("this work tree");
         assertThat(notes).doesNotExist();
+    }
+
+    @Test
+    void shouldRunAScriptThatNeedsAPlainEnvironment() throws Exception {
+        final List<String> command = List.of(
+                "sh",
+                "-c",
+                "case $JAVA_TOOL_OPTIONS in *idle*) exit 1;; esac; cp \"$0\" b.jar",
+                ForkHelpers.jar().toString());
+
+        assertThat(Workplace.at(folder)
+                        .builder(repository.path(), Recipe.ofJar(command, "b.jar"), told::add)
+                        .commit("HEAD")
+                        .jar())
+                .exists();
+    }
+
+    @Test
+    void shouldFindALibraryWhosePomIsNotCommitted() throws Exception {
+        final Path project = Files.createDirectory(repository.path().resolve("jmh"));
+        Files.writeString(
+                project.resolve("pom.xml"),
+                "<artifactId>jmh</artifactId><dependencies><artifactId>lib</artifactId></dependencies>");
+        Files.writeString(repository.path().resolve("pom.xml"), "<artifactId>lib</artifactId>");
+
+        assertThat(MavenReactor.withLibraries(project)).isPresent();
     }
 
     private Build here(final String script) throws IOException, InterruptedException {
