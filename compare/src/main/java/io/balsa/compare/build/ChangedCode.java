@@ -48,7 +48,7 @@ public final class ChangedCode {
     private final BuildContent then;
     private final BuildContent now;
 
-    /** For a class that the build took from elsewhere, its edited source. */
+    /** For a class that the new build took from elsewhere, its edited source. */
     private final Map<String, String> borrowed = new HashMap<>();
 
     /** For a compiled class, a changed resource of its jar. */
@@ -170,7 +170,7 @@ public final class ChangedCode {
                 && !seen.getOrDefault(module.values("name"), resources).contains(resource)) {
             return Optional.of(resource);
         }
-        return Optional.ofNullable(borrowed.get(load.file()));
+        return Optional.ofNullable(arm.equals(armB) ? borrowed.get(load.file()) : null);
     }
 
     /** Returns the checksum of a loaded class; none if its source cannot be read. */

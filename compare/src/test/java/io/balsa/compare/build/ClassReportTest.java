@@ -128,6 +128,7 @@ class ClassReportTest {
         final Arm then = arm("A", "L.class=1", "L.class=1 B.class=1");
         final Arm now = arm("B", "L.class=0", "B.class=1");
         edits = new Edits(List.of("moved/L.java"), file -> Edits.Kind.CODE, false);
+        load(report(then, now), then, "L.class");
         assertThatThrownBy(() -> load(report(then, now), now, "L.class")).hasMessageContaining("changed=moved/L.java");
 
         edits = new Edits(edits.files(), file -> Edits.Kind.DELETED, false);
