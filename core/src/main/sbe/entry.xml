@@ -77,4 +77,8 @@
                  description="Payload of a MEMBERSHIP entry that changes no member; the leader writes it only if all members have a zone">
         <field name="needsTwoZones" id="1" type="uint8" description="1 if commits need voters in two zones from now on, 0 if not"/>
     </sbe:message>
+    <sbe:message name="SplitVerdictEntry" id="9" description="Payload of a SPLIT_VERDICT entry">
+        <field name="index" id="1" type="int64" description="Index of the command that splits the group"/>
+        <field name="refused" id="2" type="uint8" description="1 if the split is refused, 0 if the hosts store the child"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -286,6 +286,15 @@ public class Raft {
         roles.changeMembership(membership);
     }
 
+    /**
+     * Reports whether the owner applies nothing until a leader has committed a further entry. A committed membership change then no longer
+     * keeps this node from campaigning, or the group could never get that leader. This is safe while it is the only unapplied change: a node
+     * that has not heard of the commit campaigns with the same members. Pass false before the next entry is applied.
+     */
+    public void onApplyAwaitsLeader(final boolean awaits) {
+        roles.onApplyAwaitsLeader(awaits);
+    }
+
     /** Reports that the log has deleted its entries up to {@code index}. They were applied, and a snapshot contains them. */
     public void onCompacted(final long index) {
         toApply.onCompacted(index);

@@ -31,6 +31,8 @@ final class Roles {
     private final Leader leader;
     private final Voter voter;
     private boolean everHeard;
+    /** See {@link Raft#onApplyAwaitsLeader}. */
+    private boolean applyAwaitsLeader;
     /** Null if the first election was never delayed, or once this node has known a leader. */
     private @Nullable FirstElection firstElection;
 
@@ -127,7 +129,20 @@ final class Roles {
                 && !membership.isWitness(state.nodeId())
                 && state.pendingSnapshotIndex() <= state.commitIndex()
                 && !follower.isSnapshotWanted()
-                && !state.memberships().isAnyCommitted(state.commitIndex());
+                && (!state.memberships().isAnyCommitted(state.commitIndex())
+                        || (applyAwaitsLeader && !state.memberships().hasSeveral()));
+    }
+
+    void onApplyAwaitsLeader(final boolean awaits) {
+        applyAwaitsLeader = awaits;
+        cancelOutdatedElection();
+    }
+
+    /** The votes of an election were counted with a membership that may no longer be valid. */
+    private void cancelOutdatedElection() {
+        if (state.role() != Role.FOLLOWER && !isLeader() && !isPromotable()) {
+            becomeFollower(state.term(), 0);
+        }
     }
 
     /** Returns whether this node has recently heard from a leader. It should then not vote (dissertation, 4.2.3). */
@@ -438,10 +453,7 @@ final class Roles {
             return;
         }
         state.commitTo(index);
-        if (state.role() != Role.FOLLOWER && !isPromotable()) {
-            // Cancel the election: its votes were counted with a membership that may no longer be valid.
-            becomeFollower(state.term(), 0);
-        }
+        cancelOutdatedElection();
     }
 
     /** @return false if the message is from an older term; the sender then learns about the newer term */

@@ -25,6 +25,10 @@ final class UnappliedMemberships {
         return count == 0 ? 0 : indexes[count - 1];
     }
 
+    boolean hasSeveral() {
+        return count > 1;
+    }
+
     /** Returns whether the oldest change is committed and will be applied soon. */
     boolean isAnyCommitted(final long commitIndex) {
         return count > 0 && indexes[0] <= commitIndex;

@@ -302,6 +302,30 @@ class MembershipChangeTest {
         assertThat(node.candidate().raft().role()).isEqualTo(Role.CANDIDATE);
     }
 
+    @Test
+    void shouldCampaignDespiteOneCommittedChangeWhileApplyingAwaitsALeader() {
+        final ScriptedRaft node = ScriptedRaft.follower(1, 1, 1);
+        node.raft().onMembershipEntry(2);
+        node.raft().onHeartbeat(2, 1, 2, 0);
+
+        node.raft().onApplyAwaitsLeader(true);
+        assertThat(node.candidate().raft().role()).isEqualTo(Role.CANDIDATE);
+
+        node.raft().onApplyAwaitsLeader(false);
+        assertThat(node.raft().role()).isEqualTo(Role.FOLLOWER);
+    }
+
+    @Test
+    void shouldNotCampaignWithTwoUnappliedChangesEvenIfApplyingAwaitsALeader() {
+        final ScriptedRaft node = ScriptedRaft.recovered(3, 1, 0, 1, 1, 1, 1);
+        node.raft().onMembershipEntry(2);
+        node.raft().onMembershipEntry(4);
+
+        node.raft().onApplyAwaitsLeader(true);
+
+        assertThat(node.raft().status().isPromotable()).isFalse();
+    }
+
     /**
      * A leader proposes a change only after it has applied the previous one. So if a log has two changes, the first is committed. After a
      * restart, a node must not elect itself with the membership before both changes.

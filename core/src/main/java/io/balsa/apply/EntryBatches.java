@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.codec.SplitVerdict;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.apply.disk.DiskState;
@@ -133,7 +134,7 @@ final class EntryBatches {
         final int count = progress.appliedIndex() < untilIndex && !progress.lacksRoom()
                 ? applyUntil(untilIndex, limit, scratch)
                 : 0;
-        if (progress.appliedIndex() == nextHashIndex) {
+        if (progress.appliedIndex() == nextHashIndex && !state.splits.isTentative()) {
             state.hashes().onApplied(nextHashIndex);
             nextHashIndex = state.hashes().nextIndex();
         }
@@ -205,6 +206,9 @@ final class EntryBatches {
                 isInEntry = !state.clock.onEntry(cursor, scratch);
                 hasChanged |= isInEntry;
             }
+            case EntryType.SPLIT_VERDICT ->
+                state.splits.onVerdict(
+                        SplitVerdict.decode(cursor.buffer(), cursor.payloadOffset(), cursor.payloadLength()));
             case EntryType.WITHHELD -> WitnessMachine.skipEntry(stateMachine);
             default -> throw new UnknownVersionException("entry of a type that this version does not know");
         }

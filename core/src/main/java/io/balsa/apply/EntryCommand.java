@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.codec.SplitVerdict;
 import io.balsa.apply.call.BorrowedViews;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.log.LogCursor;
@@ -28,6 +29,7 @@ final class EntryCommand implements CommittedCommand {
     private long sessionId;
     private int version;
     private long timeMs;
+    private boolean isMarked;
 
     /** Sets the command. It follows a head of {@code headLength} bytes in the payload of an entry. */
     void wrap(final LogCursor entry, final int headLength, final long session, final ApplyProgress progress) {
@@ -36,7 +38,9 @@ final class EntryCommand implements CommittedCommand {
         sessionId = session;
         version = progress.commandVersion();
         timeMs = progress.timeMs();
-        view.wrap(entry.buffer(), entry.payloadOffset() + headLength, entry.payloadLength() - headLength);
+        final DirectBuffer buffer = entry.buffer();
+        isMarked = SplitVerdict.isMarked(buffer, entry.payloadOffset());
+        view.wrap(buffer, entry.payloadOffset() + headLength, entry.payloadLength() - headLength);
     }
 
     /** Gives the command access to its replica, for one callback. */
@@ -106,7 +110,7 @@ final class EntryCommand implements CommittedCommand {
             throw new IllegalStateException(
                     "a command is used after its call: newGroup=" + groupId + "; split inside apply");
         }
-        splits.begin(this, groupId, part, timerIds);
+        splits.begin(this, isMarked, groupId, part, timerIds);
     }
 
     @Override

@@ -33,6 +33,9 @@ public final class EntryType {
      */
     public static final int WITHHELD = 8;
 
+    /** Accepts or refuses the split of an earlier command, see {@link SplitVerdict}. A host of an older release stops its replica at this entry. */
+    public static final int SPLIT_VERDICT = 9;
+
     private EntryType() {}
 
     /** Returns the name of a type, for messages and tools. */
@@ -46,6 +49,7 @@ public final class EntryType {
             case VERSION -> "VERSION";
             case TIME -> "TIME";
             case WITHHELD -> "WITHHELD";
+            case SPLIT_VERDICT -> "SPLIT_VERDICT";
             default -> "UNKNOWN(" + type + ")";
         };
     }

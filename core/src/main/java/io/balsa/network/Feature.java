@@ -52,7 +52,9 @@ public enum Feature {
     /** The short messages with which groups link, rest and report travel as rows of a list. */
     MESSAGE_LISTS(9, Absent.IGNORED),
     /** A learner reports how far it has applied its log. An older one becomes a voter as soon as it has stored the log. */
-    APPLY_REPORTS(10, Absent.IGNORED);
+    APPLY_REPORTS(10, Absent.IGNORED),
+    /** A split waits for a verdict in the log. An older host would store the child of a refused split. */
+    SPLIT_VERDICTS(10, Absent.AWAITED);
 
     private enum Absent {
         AWAITED,

@@ -92,7 +92,7 @@ public final class RaftGroup {
         final Replica replica = group.replica();
         if (replica == null) {
             throw new IllegalStateException(
-                    "the replica could not start: groupId=" + id + ", nodeId="
+                    "the replica could not start, or starts again: groupId=" + id + ", nodeId="
                             + host.config().nodeId(),
                     group.failure());
         }

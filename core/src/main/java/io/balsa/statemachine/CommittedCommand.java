@@ -59,11 +59,14 @@ public interface CommittedCommand {
      * {@link StateMachine#loadSnapshot}. It inherits the clock and the command version. Sessions stay with this group, so a repeated command
      * still gets its first response.
      *
+     * <p>If another group has the id, the hosts discard this state machine with all that the command has changed. A new one loads the
+     * state, and applies the command again. This method then throws.
+     *
      * @param groupId id of the new group, which no group of the cluster may ever have had
      * @param part the state of the new group; the node closes it, unless this method throws. It may be open at the same time as a view from
      *     {@link StateMachine#beginSnapshot}
      * @param timerIds the timers that move to the new group; ids that are not scheduled are ignored
-     * @throws CommandRejectedException if the id is negative or this group has used it, if the command has already split the group, or if the
+     * @throws CommandRejectedException if the id is negative or was used before, if the command has already split the group, or if the
      *     group does not run on a {@code RaftHost}
      */
     default void split(final int groupId, final StateSnapshot part, final long... timerIds) {

@@ -124,6 +124,19 @@ class GroupRestoreTest extends SplittingHosts {
 
     @Thorough
     @Test
+    void shouldRecoverTheEntriesAfterARefusedSplit() {
+        start(3, false);
+        hosts.create(IntStream.of(1), 1, 2, 3);
+        await(send(1, Kind.ADD, 7));
+        assertThatThrownBy(() -> await(send(0, Kind.SPLIT, 1))).hasMessageContaining("was used before");
+        await(send(0, Kind.ADD, 5));
+        catchUp(1, 0);
+
+        assertThat(recoverCoinsFromHost1()).isEqualTo(105);
+    }
+
+    @Thorough
+    @Test
     void shouldKeepThePartOfASplitThatTheSurvivorHasNotStored() {
         start(3, false);
         catchUp(1, 0);
@@ -131,16 +144,19 @@ class GroupRestoreTest extends SplittingHosts {
         await(send(0, Kind.ADD, 0));
         final CompletableFuture<byte[]> unused = send(0, Kind.SPLIT, 1);
         Spin.until(() -> purse(1, 0).hasOpenPart);
+
+        assertThat(recoverCoinsFromHost1()).isEqualTo(100);
+        assertThat(notes).anyMatch(line -> line.contains("left out"));
+    }
+
+    private long recoverCoinsFromHost1() {
         IntStream.of(2, 3).forEach(hosts::kill);
         Spin.until(() -> hosts.host(1).group(0).status().leaderId() == 0);
-
         final Path file = backups()
                 .recover(0, directory.resolve("recovered"), lines -> true)
                 .path();
-
-        assertThat(notes).anyMatch(line -> line.contains("left out"));
         try (ReplayedState state = ReplayedState.of(file, new PurseMachine())) {
-            assertThat(new UnsafeBuffer(state.query(new byte[1])).getLong(0)).isEqualTo(100);
+            return new UnsafeBuffer(state.query(new byte[1])).getLong(0);
         }
     }
 

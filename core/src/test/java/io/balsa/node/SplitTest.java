@@ -103,7 +103,8 @@ class SplitTest extends SplittingHosts {
 
     @Thorough
     @Test
-    void shouldWaitWhileAnotherGroupHasTheId() {
+    void shouldWaitWhileAnotherGroupHasTheIdWithoutVerdicts() {
+        peerVersion = 9;
         start(1, false);
         hosts.create(IntStream.of(1), 1);
         await(send(1, Kind.ADD, 7));
@@ -277,7 +278,8 @@ class SplitTest extends SplittingHosts {
 
     @Thorough
     @Test
-    void shouldKeepBothPartsWhenTwoParentsChooseOneId() {
+    void shouldKeepBothPartsWhenTwoParentsChooseOneIdWithoutVerdicts() {
+        peerVersion = 9;
         start(1, false);
         await(send(0, Kind.SPLIT, 1));
         await(send(1, Kind.ADD, 10));

@@ -38,6 +38,7 @@ abstract class SplittingHosts {
     TestHosts hosts;
     GroupClient client;
     int snapshotEntries = 100_000;
+    int peerVersion;
     volatile boolean writesParts = true;
     volatile long commandNs;
     volatile BiConsumer<Integer, Integer> beforeMachine = (hostId, groupId) -> {};
@@ -81,6 +82,7 @@ abstract class SplittingHosts {
                 config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries)
                         .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
                         .set(NodeSetting.HOST_LOOPS, 2)
+                        .set(NodeSetting.PEER_VERSION, peerVersion)
                         .adminUsers("*"));
         hosts.create(IntStream.of(0), IntStream.rangeClosed(1, hostCount).toArray());
         client = GroupClient.open(hosts.clientAddresses());

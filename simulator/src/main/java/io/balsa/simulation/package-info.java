@@ -79,7 +79,7 @@
  *       with the newest one, and some return to the first. If the state machines use timers and events, these begin with the upgrade.
  *   <li>In plan {@code witness}, almost half of the nodes are witnesses, and only these may lose their disks. Plan {@code any} does not
  *       include it.
- *   <li>The plans {@code groups}, {@code rest}, {@code splits}, {@code salvage} and {@code reshape} run many groups on {@link io.balsa.node.RaftHost}s; see
+ *   <li>The plans {@code groups}, {@code rest}, {@code splits}, {@code salvage}, {@code reshape} and {@code reuse} run many groups on {@link io.balsa.node.RaftHost}s; see
  *       {@link io.balsa.simulation.groups}. Plan {@code any} does not include them, and their runs have no page.
  *   <li>In plan {@code beyond}, majorities lose their disks, and the clients continue with the next cluster.
  *   <li>In plan {@code slow}, the links have 1 to 10 Mbit/s, commands are long, and snapshots have megabytes. Some runs have long distances, or

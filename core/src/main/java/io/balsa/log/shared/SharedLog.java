@@ -337,6 +337,12 @@ public final class SharedLog implements LoopStorage {
         return new Group(get(groupId));
     }
 
+    /** Like {@link #open}, for a replica that starts again while the log is open. The summary must cover the group's entries of today. */
+    public ReplicaStorage reopen(final int groupId, final RecoveredEntries summary) {
+        get(groupId).recovered = summary;
+        return open(groupId);
+    }
+
     @Override
     public StorageIdentity identity() {
         return layout.identity();

@@ -35,7 +35,7 @@ final class StoredGroup {
     /** Position of the newest state record, 0 for none. */
     long statePosition;
 
-    final RecoveredEntries recovered = new RecoveredEntries();
+    RecoveredEntries recovered = new RecoveredEntries();
     /** Length of the entries. It is an estimate, because a removed entry counts with the average length. */
     long bytes;
     /** Length of all entries that the log had at the start or has got since, including compacted ones. */

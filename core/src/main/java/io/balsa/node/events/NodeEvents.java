@@ -389,6 +389,15 @@ public final class NodeEvents {
                 cause);
     }
 
+    public static void splitRefused(final int nodeId, final int childId, final long index) {
+        log(
+                System.Logger.Level.WARNING,
+                "host {0} starts its replica again, because the split at index {1} is refused: the id {2} was used before",
+                nodeId,
+                index,
+                childId);
+    }
+
     public static void childLeftOut(final int nodeId, final String reason) {
         log(System.Logger.Level.WARNING, "host {0} lacks the child of a split: {1}", nodeId, reason);
     }

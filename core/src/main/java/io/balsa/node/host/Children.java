@@ -1,5 +1,17 @@
 package io.balsa.node.host;
 
+import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import io.balsa.node.placement.PeerCalls;
+import io.balsa.node.replica.Replica;
+import io.balsa.node.replica.peers.SplitHandler.Stage;
+import io.balsa.client.hosts.Standing;
+import io.balsa.client.hosts.Standing.Kind;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.NewGroup;
@@ -13,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Creates the replicas of groups that come from a split: with the state that the parent hands over, or empty after an {@link Invitation}.
+ * Before that, it checks the id of the child.
  *
  * <p>Threading: any loop. Each creation is an operation of {@link Groups}.
  */
@@ -29,11 +42,89 @@ final class Children implements SplitHost {
     private final Groups groups;
     private final GroupFolders folders;
     private final int nodeId;
+    /** The split for which each id is kept free. A claim lasts while the parent waits at that split. */
+    private final Map<Integer, Descent> claims = new ConcurrentHashMap<>();
+
+    private @Nullable PeerCalls calls;
 
     Children(final Groups groups, final GroupFolders folders, final int nodeId) {
         this.groups = groups;
         this.folders = folders;
         this.nodeId = nodeId;
+    }
+
+    /** Called before the loops run. */
+    void askWith(final PeerCalls toHosts) {
+        calls = toHosts;
+    }
+
+    @Override
+    public CompletableFuture<Stage> claim(final NewGroup child) {
+        final CompletableFuture<Stage> own = new CompletableFuture<>();
+        return groups.inTurn(child.groupId(), () -> {
+                    own.complete(claimHere(child));
+                    return CompletableFuture.completedFuture(null);
+                })
+                .thenCompose(none -> own)
+                .thenCombine(isUsedElsewhere(child.groupId()), (stage, isUsed) -> isUsed ? Stage.TAKEN : stage)
+                .exceptionally(error -> Stage.BARRED);
+    }
+
+    private Stage claimHere(final NewGroup child) {
+        claims.values().removeIf(split -> !isWaiting(split));
+        return switch (child.placeIn(groups.loopOf(child.groupId()).log())) {
+            case FREE, EMPTY ->
+                claims.computeIfAbsent(child.groupId(), id -> child.descent()).equals(child.descent())
+                        ? Stage.CLAIMED
+                        : Stage.TAKEN;
+            case REMOVED, SETTLED -> Stage.BARRED;
+            case TAKEN -> Stage.TAKEN;
+        };
+    }
+
+    boolean isClaimed(final int groupId) {
+        final Descent split = claims.get(groupId);
+        return split != null && isWaiting(split);
+    }
+
+    private boolean isWaiting(final Descent split) {
+        final HostedGroup parent = groups.find(split.parentId());
+        return parent != null
+                && parent.isRunning()
+                && parent.published.get(PublishedStatus.Figure.APPLIED_INDEX) <= split.index();
+    }
+
+    /** A replica on another host counts unless that host shows that it is empty, as after a join that has overtaken the split. */
+    private CompletableFuture<Boolean> isUsedElsewhere(final int groupId) {
+        return IntStream.of(groups.loopOf(groupId).router().peerGroups().hostsWith(groupId))
+                .mapToObj(hostId -> CompletableFuture.completedFuture(Standing.call(groupId))
+                        .thenComposeAsync(
+                                call -> Objects.requireNonNull(calls).call(hostId, call),
+                                groups.loops().get(0))
+                        .thenApply(answer -> Standing.decode(answer).kind())
+                        .handle((kind, error) -> error != null || kind == Kind.SERVING || kind == Kind.UNSURE))
+                .reduce(
+                        CompletableFuture.completedFuture(false),
+                        (one, other) -> one.thenCombine(other, Boolean::logicalOr));
+    }
+
+    @Override
+    public void restart(final int groupId, final Set<Long> refusedIndexes) {
+        final HostedGroup group = Objects.requireNonNull(groups.find(groupId));
+        final Replica replica = group.replica();
+        group.refusedSplits = Stream.concat(group.refusedSplits.stream(), refusedIndexes.stream())
+                .collect(Collectors.toUnmodifiableSet());
+        final CompletableFuture<Void> unused = groups.inTurn(
+                groupId,
+                () -> group.isRunning() && group.replica() == replica
+                        ? groups.restart(group)
+                        : CompletableFuture.completedFuture(null));
+    }
+
+    @Override
+    public Set<Long> refusalsOf(final int groupId) {
+        final HostedGroup group = groups.find(groupId);
+        return group == null ? Set.of() : group.refusedSplits;
     }
 
     @Override

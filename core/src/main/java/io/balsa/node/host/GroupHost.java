@@ -89,6 +89,7 @@ public final class GroupHost {
                     host.addresses()::addressedIds,
                     loops.get(0),
                     environment.timeMs());
+            groups.children().askWith(calls);
             desk = new RemoteAdmin(groups, restores, process, host, calls);
             host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);

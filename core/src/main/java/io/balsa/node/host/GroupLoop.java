@@ -1,5 +1,8 @@
 package io.balsa.node.host;
 
+import io.balsa.log.segment.RecoveredEntries;
+import io.balsa.log.LogCursor;
+import io.balsa.log.ReplicaLog;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ServedGroup;
@@ -44,6 +47,7 @@ final class GroupLoop implements Chores, Executor {
     private static final long GROUP_BYTES = 12 << 10;
 
     private static final long TOMBSTONE_BYTES = 160;
+    private static final int SUMMARY_STEP_ENTRIES = 1024;
 
     /** A stopped replica whose state machine another thread may still use. */
     private record Closing(Replica replica, CompletableFuture<Void> done) {
@@ -227,6 +231,22 @@ final class GroupLoop implements Chores, Executor {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         closing.add(new Closing(replica, done));
         return done;
+    }
+
+    /** Adds the entries of a stopped replica after an index to a summary. Each task of the loop reads a few. */
+    CompletableFuture<Void> summarize(final int groupId, final long afterIndex, final RecoveredEntries summary) {
+        final ReplicaLog entries = log.open(groupId).log();
+        final long fromIndex = Math.max(afterIndex, entries.baseIndex());
+        final long lastIndex = Math.min(entries.lastIndex(), fromIndex + SUMMARY_STEP_ENTRIES);
+        final LogCursor cursor = entries.newCursor();
+        cursor.seek(fromIndex + 1);
+        while (cursor.next(lastIndex)) {
+            summary.add(cursor.index(), cursor.term(), cursor.type());
+        }
+        final CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        return lastIndex == entries.lastIndex()
+                ? done
+                : done.thenComposeAsync(none -> summarize(groupId, lastIndex, summary), this);
     }
 
     /** Returns a future that completes when all changes to the log so far are durable. */

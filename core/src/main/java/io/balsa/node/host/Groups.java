@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.consensus.membership.Membership;
@@ -115,6 +116,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         }
     }
 
+    Children children() {
+        return children;
+    }
+
     GroupRestores restores() {
         return new GroupRestores(this, starts, folders);
     }
@@ -227,6 +232,21 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     /** @param split the split that has written the group's first snapshot, or null */
     CompletableFuture<Void> resume(final HostedGroup group, final @Nullable NewGroup split) {
         return add(group, split, () -> group.loop.log().open(group.id));
+    }
+
+    /** Starts a replica again from what its disk has, with a new state machine. Only inside an operation of the group. */
+    CompletableFuture<Void> restart(final HostedGroup group) {
+        final RecoveredEntries summary = new RecoveredEntries();
+        return withdraw(group, group.loop.stop(group))
+                .thenRunAsync(
+                        () -> {
+                            reporting("the state machine of a replica", group, () -> starts.closeMachine(group));
+                            retire(group, group::forgetReplica);
+                        },
+                        worker)
+                .thenComposeAsync(none -> group.loop.summarize(group.id, 0, summary), group.loop)
+                .exceptionallyComposeAsync(error -> abandon(group, GroupOperations.causeOf(error)), group.loop)
+                .thenCompose(none -> add(group, null, () -> group.loop.log().reopen(group.id, summary), worker));
     }
 
     boolean takesGroups() {
@@ -357,6 +377,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
             throw new IllegalStateException("the group was removed from this host: groupId=" + groupId + ", nodeId="
                     + nodeId + "; choose another id, or use join if the group runs on other hosts");
         }
+        if (children.isClaimed(groupId)) {
+            throw new IllegalStateException(
+                    "a split is creating a group with this id: groupId=" + groupId + "; choose another id");
+        }
         final int[] knownIds = host.addresses().addressedIds();
         if (IntStream.of(members.voters()).anyMatch(id -> Arrays.binarySearch(knownIds, id) < 0)) {
             throw new IllegalStateException("this host has no address for a member: groupId=" + groupId + ", " + members
@@ -440,7 +464,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                 .thenRunAsync(
                         () -> {
                             unclosedRemovals--;
-                            unlist(group);
+                            retire(group, () -> listed.remove(group.id));
                             group.loop.execute(() -> group.loop.router().onAbsent(group.id));
                             worker.execute(() -> tellWatchers(group.id));
                             deleteMachine(group);
@@ -458,11 +482,12 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return work;
     }
 
-    private synchronized void unlist(final HostedGroup group) {
-        listed.remove(group.id);
+    /** Keeps the counters of a replica that an action takes out of the sums. */
+    private synchronized void retire(final HostedGroup group, final Runnable action) {
         for (final Total total : Total.values()) {
             removedTotals[total.ordinal()] += total.of(group);
         }
+        action.run();
     }
 
     private void deleteMachine(final HostedGroup group) {
@@ -517,7 +542,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     }
 
     Stream<Replica> running() {
-        return all().filter(HostedGroup::isRunning).map(group -> Objects.requireNonNull(group.replica()));
+        return all().filter(HostedGroup::isRunning).map(HostedGroup::replica).filter(Objects::nonNull);
     }
 
     /** Returns a sum that includes the removed groups, so that it never falls. */

@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import java.util.Set;
 import io.balsa.client.Impairment;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
@@ -28,6 +29,9 @@ public final class HostedGroup {
     final int id;
     final GroupLoop loop;
     final PublishedStatus published;
+
+    /** The indexes of the refused splits that earlier replicas have met. Only for the group's loop. */
+    Set<Long> refusedSplits = Set.of();
 
     private final Membership firstMembers;
     private final NodeStatus status;
@@ -145,6 +149,12 @@ public final class HostedGroup {
 
     void onStopped() {
         isRunning = false;
+    }
+
+    /** Releases a stopped replica, so that the heap need not hold its state beside that of the next one. */
+    void forgetReplica() {
+        replica = null;
+        splits = null;
     }
 
     void onFailed(final Throwable error) {

@@ -111,7 +111,9 @@ final class ExceptionComparison implements ExceptionCountHandler {
         for (final Peer peer : peers) {
             answer(peer);
         }
-        if (own.isWaiting() && (question == null || question.lastIndex != apply.appliedIndex())) {
+        if (own.isWaiting()
+                && isFinal(apply.appliedIndex())
+                && (question == null || question.lastIndex != apply.appliedIndex())) {
             begin();
         }
         if (question != null && unconfirmed != null && mayContinue(question, unconfirmed) && own.isWaiting()) {
@@ -186,9 +188,14 @@ final class ExceptionComparison implements ExceptionCountHandler {
         }
     }
 
+    /** Returns whether an entry is applied for good. */
+    private boolean isFinal(final long index) {
+        return index <= apply.appliedIndex() - (apply.splits().isTentative() ? 1 : 0);
+    }
+
     private void answer(final Peer peer) {
         final Question asked = peer.question;
-        if (asked != null && asked.lastIndex <= apply.appliedIndex()) {
+        if (asked != null && isFinal(asked.lastIndex)) {
             peer.question = null;
             final long count = isWitness ? ThrownExceptions.UNKNOWN : own.countIn(asked.firstIndex, asked.lastIndex);
             publisher().sendExceptionCount(peer.nodeId, false, asked.firstIndex, asked.lastIndex, count);

@@ -253,6 +253,9 @@ public final class ReplicaBuilder {
         final ReplicaSplits added =
                 new ReplicaSplits(local, starting.recovery.state(), snapshots, features, seat, links, output, children);
         splits = added;
+        if (PartSettings.uses(config, Feature.SPLIT_VERDICTS)) {
+            added.markCommandsOf(requests);
+        }
         agenda.add(Topic.CHILD, child);
         agenda.add(Topic.SPLITS, added);
         if (split != null) {

@@ -1,5 +1,9 @@
 package io.balsa.node.replica;
 
+import java.util.Set;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.node.events.NodeEvents;
+import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ChildGroup;
 import io.balsa.apply.Split;
@@ -25,7 +29,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the splits of a replica, see {@link io.balsa.apply.Splits} and {@link OpenSplit}. {@link ChildStart} continues in the child.
+ * Carries out the splits of a replica, see {@link io.balsa.apply.Splits}, {@link TentativeSplit} and {@link OpenSplit}.
+ * {@link ChildStart} continues in the child.
  *
  * <p>A new group has the membership of its parent at the split, with its learners, and joint if that one is. A host that became a member of
  * the parent later discards the handed state.
@@ -35,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaSplits implements SplitHandler, Part {
     /** Time for which a parent without progress delays the invitation of its child, in election timeouts. */
     private static final int PATIENCE = 5;
+
+    private static final int LINGER_TICKS = 3;
 
     private final LocalReplica replica;
     private final ReplicaState state;
@@ -48,11 +55,20 @@ public final class ReplicaSplits implements SplitHandler, Part {
     private final SplitHost host;
     private final PastSplits past;
 
+    /** Null if this host keeps verdicts off. */
+    private @Nullable ClientRequests requests;
+
+    private @Nullable TentativeSplit tentative;
+    /** The ticks until a replica with a refused split restarts. */
+    private int restartTicks;
+
+    private boolean isRestarting;
     private @Nullable OpenSplit open;
     /** Number of the children in the state that {@link #standInForOlderMembers} has seen. */
     private int seenChildren;
 
     private int askTicks;
+    private Stage toldStage = Stage.OPEN;
 
     // The last progress that an invitation has seen.
     private long progressIndex = -1;
@@ -78,12 +94,34 @@ public final class ReplicaSplits implements SplitHandler, Part {
         groupId = seat.groupId();
         nodeId = replica.raft().status().config().nodeId();
         past = new PastSplits(nodeId, replica.raft().status(), state);
-        replica.apply().splits().allow(groupId);
+        replica.apply().splits().allow(groupId, host.refusalsOf(groupId));
+    }
+
+    /** Lets the commands of this replica wait for verdicts, once all members can apply them. */
+    void markCommandsOf(final ClientRequests ofReplica) {
+        requests = ofReplica;
+    }
+
+    /** A member counts with its last connection, so that an id is also refused while that member is down. */
+    private void updateMarks(final ClientRequests marker) {
+        final Membership members = replica.raft().membership();
+        boolean uses = true;
+        for (int slot = 0; slot < members.memberCount(); slot++) {
+            final int version = links.lastVersion(members.memberAt(slot));
+            uses &= members.memberAt(slot) == nodeId
+                    || (version == ProtocolVersions.NONE ? past.usesVerdicts() : Feature.SPLIT_VERDICTS.isIn(version));
+        }
+        past.useVerdicts(uses);
+        marker.markCommands(uses);
     }
 
     @Override
     public void tick(final long nowNs) {
         askTicks--;
+        if (tentative != null) {
+            tentative.tick();
+            restartTicks = Math.max(0, restartTicks - 1);
+        }
         if (open != null) {
             open.tick();
         }
@@ -136,6 +174,9 @@ public final class ReplicaSplits implements SplitHandler, Part {
     @Override
     public int afterApply() {
         past.update();
+        if (requests != null) {
+            updateMarks(requests);
+        }
         final ApplyAgent apply = replica.apply();
         if (!apply.isAtHand()) {
             return 0;
@@ -146,6 +187,9 @@ public final class ReplicaSplits implements SplitHandler, Part {
             return 0;
         }
         final long index = apply.appliedIndex();
+        if (apply.splits().isTentative()) {
+            return isRestarting ? 0 : awaitVerdict(split, new Descent(groupId, index));
+        }
         if (apply.exceptions().isInDoubt()) {
             // The new group would keep a wrong state. So ask the other members now, not after further entries.
             apply.exceptions().continueTo(index);
@@ -166,6 +210,85 @@ public final class ReplicaSplits implements SplitHandler, Part {
         return 1;
     }
 
+    /** Returns the amount of work. */
+    private int awaitVerdict(final Split split, final Descent descent) {
+        final TentativeSplit current = tentative == null ? beginTentative(split, descent) : tentative;
+        tentative = current;
+        if (!current.tryRead()) {
+            return 1;
+        }
+        if (current.isDecided(past.isComplete(descent.index()))) {
+            return current.isRefused() ? onRefused(current, split) : onAccepted();
+        }
+        if (snapshots.newestIndex() >= descent.index()) {
+            // The leader's log no longer has the verdict. The replica starts from the snapshot that it has got instead.
+            restart(Set.of());
+            return 0;
+        }
+        final boolean hasAppended = current.proceed();
+        tell(split, descent, current.stage(), replica.raft().isLeader());
+        // A leader that refuses a split stays for a moment, so that the followers learn of the commit.
+        restartTicks = replica.raft().isLeader() && links.peerIds().length > 0 ? LINGER_TICKS : 0;
+        return hasAppended ? 1 : 0;
+    }
+
+    private TentativeSplit beginTentative(final Split split, final Descent descent) {
+        replica.raft().onApplyAwaitsLeader(true);
+        announceCommit();
+        return new TentativeSplit(
+                descent.index(), replica.raft(), replica.log(), () -> awaited(host.claim(childOf(split, descent))));
+    }
+
+    private int onAccepted() {
+        tentative = null;
+        replica.raft().onApplyAwaitsLeader(false);
+        replica.apply().splits().onAccepted();
+        return 1;
+    }
+
+    private int onRefused(final TentativeSplit refused, final Split split) {
+        if (!past.isComplete(refused.index)) {
+            past.onComplete(refused.index);
+            NodeEvents.splitRefused(nodeId, split.groupId(), refused.index);
+            announceCommit();
+        }
+        if (restartTicks == 0) {
+            restart(refused.refusals());
+        }
+        return 0;
+    }
+
+    private void restart(final Set<Long> refusedIndexes) {
+        isRestarting = true;
+        host.restart(groupId, refusedIndexes);
+    }
+
+    /** The round of a read tells the followers of a commit before the next heartbeat. */
+    private void announceCommit() {
+        askTicks = 0;
+        if (replica.raft().isLeader()) {
+            replica.raft().requestRead();
+            schedule.wakeUp();
+        }
+    }
+
+    /** Sends the stage of this replica to the others when it has changed, and again from time to time. */
+    private void tell(final Split split, final Descent descent, final Stage stage, final boolean isQuestion) {
+        if (askTicks <= 0 || stage != toldStage) {
+            askTicks = replica.raft().status().config().heartbeatTicks();
+            toldStage = stage;
+            for (final int peerId : links.peerIds()) {
+                send(peerId, split.groupId(), descent.index(), stage, isQuestion);
+            }
+        }
+    }
+
+    private void send(
+            final int peerId, final int childId, final long index, final Stage stage, final boolean isQuestion) {
+        final boolean isUnknown = stage.isClaim() && features.isBlockedBy(peerId, Feature.SPLIT_VERDICTS);
+        peers.sendSplitStatus(peerId, childId, index, isUnknown ? Stage.OPEN : stage, isQuestion);
+    }
+
     /** Returns whether the split is complete. */
     private boolean proceed(final Split split, final Descent descent) {
         final OpenSplit current = open == null ? begin(split, descent) : open;
@@ -179,14 +302,8 @@ public final class ReplicaSplits implements SplitHandler, Part {
                 current.onOlderMember(peerId);
             }
         }
-        final Stage before = current.stage();
         final boolean isComplete = current.proceed();
-        if (askTicks <= 0 || current.stage() != before) {
-            askTicks = replica.raft().status().config().heartbeatTicks();
-            for (final int peerId : links.peerIds()) {
-                peers.sendSplitStatus(peerId, split.groupId(), descent.index(), current.stage(), !isComplete);
-            }
-        }
+        tell(split, descent, current.stage(), !isComplete);
         if (!isComplete) {
             current.requireHope();
         }
@@ -196,26 +313,26 @@ public final class ReplicaSplits implements SplitHandler, Part {
     private OpenSplit begin(final Split split, final Descent descent) {
         final Raft raft = replica.raft();
         final boolean isFirst = raft.isLeader() && replica.apply().appliedTerm() == raft.term();
-        if (isFirst) {
-            // The round of a read tells the followers of the commit before the next heartbeat.
-            raft.requestRead();
-            schedule.wakeUp();
-        }
-        askTicks = 0;
+        announceCommit();
         return new OpenSplit(
                 split,
                 descent.index(),
                 raft.status(),
                 past.mayInclude(descent.index()),
                 !isFirst && raft.membership().memberCount() + links.peerIds().length > 1,
-                () -> store(split, descent));
+                () -> awaited(host.store(childOf(split, descent))));
     }
 
-    private CompletableFuture<Void> store(final Split split, final Descent descent) {
+    private <T> CompletableFuture<T> awaited(final CompletableFuture<T> work) {
+        final CompletableFuture<T> unused = work.whenComplete((result, error) -> schedule.wakeUp());
+        return work;
+    }
+
+    private NewGroup childOf(final Split split, final Descent descent) {
         final Membership members = replica.raft().membership();
         final SnapshotHead head =
                 replica.store().nextHead(descent.index(), replica.apply().appliedTerm(), members);
-        final CompletableFuture<Void> stored = host.store(new NewGroup(
+        return new NewGroup(
                 split.groupId(),
                 descent,
                 Membership.ofVoters(members.members()),
@@ -223,23 +340,24 @@ public final class ReplicaSplits implements SplitHandler, Part {
                 new NewGroup.Start(
                         head.term(),
                         replica.raft().isLeader(),
-                        directory -> snapshots.writeChild(split, head, directory))));
-        final CompletableFuture<Void> unused = stored.whenComplete((none, error) -> schedule.wakeUp());
-        return stored;
+                        directory -> snapshots.writeChild(split, head, directory)));
     }
 
     @Override
     public void onSplitStatus(
             final int from, final int childId, final long index, final Stage stage, final boolean isQuestion) {
         Stage own = Stage.OPEN;
-        if (open != null && open.index == index) {
-            open.onReport(from, stage);
+        if (tentative != null && tentative.index == index) {
+            tentative.onReport(from, stage);
+            own = tentative.stage();
+        } else if (open != null && open.index == index) {
+            open.onReport(from, stage.isClaim() ? Stage.OPEN : stage);
             own = open.stage();
         } else if (hasPassed(index)) {
             own = host.has(childId) ? Stage.COMPLETE : Stage.GONE;
         }
         if (isQuestion) {
-            peers.sendSplitStatus(from, childId, index, own, false);
+            send(from, childId, index, own, false);
         }
     }
 }

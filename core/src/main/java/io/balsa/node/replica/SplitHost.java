@@ -1,11 +1,22 @@
 package io.balsa.node.replica;
 
+import java.util.Set;
+import io.balsa.node.replica.peers.SplitHandler.Stage;
 import io.balsa.node.replica.peers.Descent;
 import io.balsa.node.replica.peers.Invitation;
 import java.util.concurrent.CompletableFuture;
 
 /** What a replica that splits needs from its host. Threading: any loop. */
 public interface SplitHost {
+    /** Finds out whether the id of a child is free, and keeps it free while the parent waits. The result {@link Stage#isClaim is a claim}. */
+    CompletableFuture<Stage> claim(NewGroup child);
+
+    /** Starts a replica again from its disk, with a new state machine. It then knows that the splits at these indexes are refused. */
+    void restart(int groupId, Set<Long> refusedIndexes);
+
+    /** Returns all indexes that {@link #restart} has got for a replica. */
+    Set<Long> refusalsOf(int groupId);
+
     /** Stores the state of a child, unless the host has or had it. The future completes when it is durable. */
     CompletableFuture<Void> store(NewGroup child);
 

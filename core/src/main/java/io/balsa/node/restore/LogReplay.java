@@ -152,6 +152,7 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
 
     /** Discards the part that the last entry has handed to a new group. */
     void endSplit(final ChildGroup child) {
+        splits().onAccepted();
         splits().onSettled(child);
         while (splits().isUnderWay()) {
             apply.doWork();

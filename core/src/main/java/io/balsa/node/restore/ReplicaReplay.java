@@ -1,5 +1,9 @@
 package io.balsa.node.restore;
 
+import io.balsa.codec.SplitVerdict;
+import io.balsa.codec.EntryType;
+import java.util.Set;
+import java.util.HashSet;
 import io.balsa.apply.ChildGroup;
 import io.balsa.apply.Split;
 import io.balsa.codec.EntryFrame;
@@ -39,6 +43,11 @@ public final class ReplicaReplay {
         boolean isHandedOver(int childId, long index);
     }
 
+    private interface Step {
+        /** Returns whether the next entry may follow. */
+        boolean tryTake(long index, DirectBuffer frames, int at);
+    }
+
     private final RestoreFiles files;
     private final int groupId;
     private final Source source;
@@ -67,31 +76,49 @@ public final class ReplicaReplay {
                     ? source.lastIndexAfter(0, 0)
                     : source.lastIndexAfter(
                             snapshot.head().index(), snapshot.head().term());
-            final long splitIndex = tryWrite(snapshot, lastIndex, user);
+            final Set<Long> refused =
+                    refusalsIn(snapshot == null ? 1 : snapshot.head().index() + 1, lastIndex);
+            final long splitIndex = tryWrite(snapshot, lastIndex, refused, user);
             if (splitIndex == 0) {
                 return "";
             }
-            tryWrite(snapshot, splitIndex - 1, user);
+            tryWrite(snapshot, splitIndex - 1, refused, user);
             return "the entries " + splitIndex + " to " + lastIndex
                     + " are left out. The first one splits the group, but"
                     + " this host lacks the new group. So the backup still contains the part of that group";
         }
     }
 
+    /** Returns the indexes of the splits that some entries refuse. */
+    private Set<Long> refusalsIn(final long firstIndex, final long lastIndex) {
+        final Set<Long> refused = new HashSet<>();
+        forEach(firstIndex, lastIndex, (index, frames, at) -> {
+            if (EntryFrame.type(frames, at) == EntryType.SPLIT_VERDICT) {
+                final SplitVerdict verdict =
+                        SplitVerdict.decode(frames, at + EntryFrame.HEADER_LENGTH, payloadLength(frames, at));
+                if (verdict.isRefused()) {
+                    refused.add(verdict.index());
+                }
+            }
+            return true;
+        });
+        return refused;
+    }
+
     /** Returns 0, or the index of a split whose part would be lost. */
-    private long tryWrite(final @Nullable SnapshotReader snapshot, final long lastIndex, final String user)
+    private long tryWrite(
+            final @Nullable SnapshotReader snapshot, final long lastIndex, final Set<Long> refused, final String user)
             throws IOException {
         final Path folder = files.folder().resolve("replay");
         final StateMachine machine = source.newMachine();
         try (LogReplay replay = new LogReplay(files.disk(), machine, folder)) {
-            replay.splits().allow(groupId);
+            replay.splits().allow(groupId, refused);
             if (snapshot != null) {
                 replay.restore(snapshot);
             }
-            while (replay.appliedIndex() < lastIndex) {
-                if (!tryApply(replay, source.entriesFrom(replay.appliedIndex() + 1), lastIndex)) {
-                    return replay.appliedIndex();
-                }
+            if (!forEach(
+                    replay.appliedIndex() + 1, lastIndex, (index, frames, at) -> tryApply(replay, index, frames, at))) {
+                return replay.appliedIndex();
             }
             machine.checkAdministrator(user, new byte[0]);
             SnapshotCopy.copy(
@@ -100,20 +127,35 @@ public final class ReplicaReplay {
         }
     }
 
-    private boolean tryApply(final LogReplay replay, final DirectBuffer frames, final long lastIndex) {
-        for (int at = 0;
-                at < frames.capacity() && replay.appliedIndex() < lastIndex;
-                at += EntryFrame.align(EntryFrame.length(frames, at))) {
-            final long index = replay.appliedIndex() + 1;
-            final int length = EntryFrame.length(frames, at) - EntryFrame.HEADER_LENGTH;
-            replay.onEntry(index, EntryFrame.term(frames, at), EntryFrame.type(frames, at), frames, at, length);
-            final Split split = replay.splits().awaited();
-            if (split != null) {
-                if (!source.isHandedOver(split.groupId(), index)) {
+    /** Returns whether all entries were taken. */
+    private boolean forEach(final long firstIndex, final long lastIndex, final Step step) {
+        long index = firstIndex;
+        while (index <= lastIndex) {
+            final DirectBuffer frames = source.entriesFrom(index);
+            for (int at = 0;
+                    at < frames.capacity() && index <= lastIndex;
+                    at += EntryFrame.align(EntryFrame.length(frames, at))) {
+                if (!step.tryTake(index++, frames, at)) {
                     return false;
                 }
-                replay.endSplit(new ChildGroup(split.groupId(), index, List.of()));
             }
+        }
+        return true;
+    }
+
+    private static int payloadLength(final DirectBuffer frames, final int at) {
+        return EntryFrame.length(frames, at) - EntryFrame.HEADER_LENGTH;
+    }
+
+    private boolean tryApply(final LogReplay replay, final long index, final DirectBuffer frames, final int at) {
+        replay.onEntry(
+                index, EntryFrame.term(frames, at), EntryFrame.type(frames, at), frames, at, payloadLength(frames, at));
+        final Split split = replay.splits().awaited();
+        if (split != null) {
+            if (!source.isHandedOver(split.groupId(), index)) {
+                return false;
+            }
+            replay.endSplit(new ChildGroup(split.groupId(), index, List.of()));
         }
         return true;
     }

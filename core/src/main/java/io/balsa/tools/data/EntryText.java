@@ -1,5 +1,6 @@
 package io.balsa.tools.data;
 
+import io.balsa.codec.SplitVerdict;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.MembershipCodec;
 import io.balsa.codec.PrintableText;
@@ -83,6 +84,13 @@ final class EntryText {
                 }
                 time.wrapAndApplyHeader(buffer, offset, header);
                 yield "time=" + Instant.ofEpochMilli(time.timeMs());
+            }
+            case EntryType.SPLIT_VERDICT -> {
+                if (length < SplitVerdict.LENGTH) {
+                    yield PrintableText.bytes(buffer, offset, length);
+                }
+                final SplitVerdict verdict = SplitVerdict.decode(buffer, offset, length);
+                yield (verdict.isRefused() ? "refuses" : "accepts") + " index=" + verdict.index();
             }
             default -> PrintableText.bytes(buffer, offset, length);
         };

@@ -89,6 +89,7 @@ public enum Effect {
     CAME_BACK_TO_A_LEADER,
     /** A group handed a part of its state to a new group. */
     GROUP_SPLIT,
+    SPLIT_REFUSED,
     /** A step of a balance or a drain replaced a voter. */
     VOTER_BALANCED,
     /** A group was removed from all hosts. */

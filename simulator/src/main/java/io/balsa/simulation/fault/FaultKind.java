@@ -147,7 +147,9 @@ public enum FaultKind {
     /** An operator removes the replica of a group from a host, whether the host is a member or not. */
     REMOVE_REPLICA,
     /** An operator removes a group from all hosts that run. */
-    REMOVE_GROUP;
+    REMOVE_GROUP,
+    /** A client splits a busy group, and gives the child the id of another group. */
+    REUSE_ID;
 
     /** After these faults, a node no longer has everything that it acknowledged. */
     public static final Set<FaultKind> LOSSES =

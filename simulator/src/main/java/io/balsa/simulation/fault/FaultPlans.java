@@ -69,6 +69,7 @@ import static io.balsa.simulation.fault.FaultKind.ROLLING_RESTART;
 import static io.balsa.simulation.fault.FaultKind.SLOW_NODE;
 import static io.balsa.simulation.fault.FaultKind.SLOW_SYNC;
 import static io.balsa.simulation.fault.FaultKind.SNAPSHOT;
+import static io.balsa.simulation.fault.FaultKind.REUSE_ID;
 import static io.balsa.simulation.fault.FaultKind.SPLIT;
 import static io.balsa.simulation.fault.FaultKind.SYNC_ERROR;
 import static io.balsa.simulation.fault.FaultKind.TRANSFER;
@@ -468,6 +469,7 @@ public final class FaultPlans {
                     .with(CRASH, 0.2)
                     .withGroups(),
             reshaping(),
+            reusing(),
             groups("placement", 12, 0.03)
                     .with(SPLIT, 0.5)
                     .with(ISOLATE, 0.2)
@@ -508,6 +510,26 @@ public final class FaultPlans {
                 .with(ISOLATE, 0.4)
                 .with(BLOCKED_COMMAND, 0.1)
                 .withGroups();
+    }
+
+    /** Splits with used ids. With four hosts, each majority of a parent has a replica of each other group, and so can know its id. */
+    private static FaultPlan reusing() {
+        return new FaultPlan("reuse", 8)
+                .with(REUSE_ID, 1)
+                .with(SPLIT, 0.7)
+                .with(MEMBERSHIP, 1)
+                .with(MEMBERSHIP, Moment.SPLITTING, 0.3)
+                .with(TRANSFER, Moment.SPLITTING, 0.1)
+                .with(CRASH, 0.2)
+                .with(CRASH, Moment.SPLITTING, 0.2)
+                .with(CRASH_IN_OPERATION, Moment.SPLITTING, 0.1)
+                .with(BLACKOUT, 0.1)
+                .with(ISOLATE, 0.2)
+                .with(ISOLATE, Moment.SPLITTING, 0.2)
+                .with(DISK_FULL, 0.1)
+                .with(SLOW_SYNC, 0.2)
+                .withGroups()
+                .withNodes(4);
     }
 
     /** All faults of networks, machines, disks and clients together, for hosts with many groups. */

@@ -21,4 +21,9 @@ record CheckedCommands(int groupId, SimMachine machine, GroupTable groups) imple
     public void onSplit(final int childId, final long index) {
         groups.onSplit(machine.nodeId(), groupId, childId, index);
     }
+
+    @Override
+    public void onRefused(final int childId, final long index) {
+        groups.onRefused(childId);
+    }
 }

@@ -104,7 +104,14 @@ final class GroupCaller {
     /** @param number unique in the run, from 1 */
     void split(final int number) {
         final int register = nextRegister();
-        final int childId = number * RangeMachine.FIRST_GROUPS + register / RangeMachine.REGISTERS_PER_GROUP;
+        split(register, number * RangeMachine.FIRST_GROUPS + register / RangeMachine.REGISTERS_PER_GROUP);
+    }
+
+    void splitInto(final int usedId) {
+        split(nextRegister(), usedId);
+    }
+
+    private void split(final int register, final int childId) {
         final CompletableFuture<byte[]> unused =
                 process.life().client().group(owners[register]).commandAsync(RangeMachine.split(register, childId));
         process.life().run();

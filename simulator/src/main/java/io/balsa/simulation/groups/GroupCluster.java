@@ -172,6 +172,13 @@ public final class GroupCluster implements SimHosts {
             case REMOVE_GROUP -> operator.removeGroup(group);
             case TRANSFER -> operator.transfer(group, fault.node());
             case SPLIT -> callers.get(fault.node() % CALLERS).split(++splits);
+            case REUSE_ID -> {
+                final SimGroup first = groups.get((int) (fault.parameter() % RangeMachine.FIRST_GROUPS));
+                // Before its first entry, a group has not used its id.
+                if (first.origin() != 0) {
+                    callers.get(fault.node() % CALLERS).splitInto(first.id());
+                }
+            }
             default -> {
                 return false;
             }

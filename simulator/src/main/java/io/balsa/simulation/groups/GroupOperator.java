@@ -75,6 +75,7 @@ final class GroupOperator {
         if (group.origin() != 0
                 && group.firstMembers().length > 0
                 && (group.parent() != null || loss.areGroupsFounded())) {
+            group.onJoined();
             final CompletableFuture<Boolean> unused = group.on(hostId)
                     .call(HostCall.of(
                             HostCall.Operation.JOIN,

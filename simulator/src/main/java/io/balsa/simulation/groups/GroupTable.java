@@ -91,4 +91,11 @@ final class GroupTable {
             cluster.effects().on(Effect.GROUP_SPLIT);
         }
     }
+
+    void onRefused(final int childId) {
+        cluster.effects().on(Effect.SPLIT_REFUSED);
+        if (childId >= RangeMachine.FIRST_GROUPS) {
+            get(childId).onRefused();
+        }
+    }
 }

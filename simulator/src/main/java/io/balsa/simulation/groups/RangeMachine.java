@@ -2,6 +2,7 @@ package io.balsa.simulation.groups;
 
 import static io.balsa.simulation.SimViolation.require;
 
+import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.apply.JournaledMachine;
 import io.balsa.disk.Disk;
 import io.balsa.simulation.service.RegisterMachine;
@@ -41,9 +42,13 @@ public final class RangeMachine implements TimedStateMachine, SessionStateMachin
 
         /** The command at this index has split the group. */
         default void onSplit(final int childId, final long index) {}
+
+        /** The split at this index is refused, even if an earlier state machine has reported it. */
+        default void onRefused(final int childId, final long index) {}
     }
 
     static final String TIMERS = "each timer expires once, in the group of its register";
+    static final String REUSE = "a split is refused if its id is used, and leaves nothing";
     public static final int FIRST_GROUPS = 6;
     public static final int REGISTERS_PER_GROUP = 8;
     public static final int REGISTERS = FIRST_GROUPS * REGISTERS_PER_GROUP;
@@ -66,6 +71,8 @@ public final class RangeMachine implements TimedStateMachine, SessionStateMachin
     private final Listener listener;
     private final long[] state = new long[HASH + 1];
     private @Nullable Timers timers;
+    /** Whether a split has got the id of a first group. The host must discard this state machine. */
+    private boolean hasReusedId;
 
     public RangeMachine(final int groupId, final Disk disk, final Listener listener) {
         this.groupId = groupId;
@@ -109,20 +116,32 @@ public final class RangeMachine implements TimedStateMachine, SessionStateMachin
 
     @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
+        requireNoReuse();
         listener.beforeCommand();
         final int register = (int) command.buffer().getLong(command.offset());
         final long id = command.buffer().getLong(command.offset() + ID_OFFSET);
         state[HASH] = StateHash.mix(state[HASH], command.index());
         final boolean isSplit = command.buffer().getByte(command.offset() + SPLIT_OFFSET) == 1;
         if (isSplit) {
+            // The next command reports the hash, because a split may still be refused.
             splitOff((int) id, command);
-        } else if (owns(register)) {
+        } else {
+            write(register, id, command);
+        }
+        answer(register, response);
+    }
+
+    private void write(final int register, final long id, final CommittedCommand command) {
+        if (owns(register)) {
             state[VALUES + register] = id;
             state[EXPIRIES + register] = command.timeMs() + 1 + id * 131 % LONGEST_TIMER_MS;
             Objects.requireNonNull(timers).schedule(register, state[EXPIRIES + register]);
         }
-        listener.onApplied(command.index(), !isSplit && owns(register) ? id : 0, stateHash());
-        answer(register, response);
+        listener.onApplied(command.index(), owns(register) ? id : 0, stateHash());
+    }
+
+    private void requireNoReuse() {
+        require(!hasReusedId, REUSE, "the parent continues after such a split: group=%d", groupId);
     }
 
     private void splitOff(final int childId, final CommittedCommand command) {
@@ -138,11 +157,17 @@ public final class RangeMachine implements TimedStateMachine, SessionStateMachin
             part[EXPIRIES + register] = state[EXPIRIES + register];
         }
         final long[] timerIds = IntStream.of(moved).asLongStream().toArray();
-        if (isOnDisk(groupId)) {
-            command.splitFiles(childId, JournaledMachine.part(disk, command.index(), bytesOf(part)), timerIds);
-        } else {
-            command.split(childId, new RegisterMachine.Image(new UnsafeBuffer(bytesOf(part))), timerIds);
+        try {
+            if (isOnDisk(groupId)) {
+                command.splitFiles(childId, JournaledMachine.part(disk, command.index(), bytesOf(part)), timerIds);
+            } else {
+                command.split(childId, new RegisterMachine.Image(new UnsafeBuffer(bytesOf(part))), timerIds);
+            }
+        } catch (final CommandRejectedException e) {
+            listener.onRefused(childId, command.index());
+            throw e;
         }
+        hasReusedId = childId < FIRST_GROUPS;
         for (final int register : moved) {
             state[OWNERS + register] = childId;
             state[EXPIRIES + register] = 0;
@@ -180,6 +205,7 @@ public final class RangeMachine implements TimedStateMachine, SessionStateMachin
 
     @Override
     public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
+        requireNoReuse();
         answer((int) query.getLong(offset), response);
     }
 

@@ -1,5 +1,7 @@
 package io.balsa.simulation.groups;
 
+import io.balsa.simulation.SimViolation;
+import java.util.Objects;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.replica.peers.Descent;
@@ -27,6 +29,8 @@ final class SimGroup {
 
     private boolean isSplitComplete;
     private boolean isRemoved;
+    private boolean wasJoined;
+    private boolean isRefused;
 
     /** @param splitIndex 0 for a group without a parent */
     SimGroup(
@@ -63,7 +67,7 @@ final class SimGroup {
     }
 
     boolean hasGot(final int register) {
-        return register >= fromRegister && register < untilRegister;
+        return !isRefused && register >= fromRegister && register < untilRegister;
     }
 
     long splitIndex() {
@@ -82,6 +86,12 @@ final class SimGroup {
 
     /** Learns from the replica on a host, and from its parent. */
     void look(final int hostId) {
+        SimViolation.require(
+                !isRefused || !on(hostId).holds(1),
+                RangeMachine.REUSE,
+                "the child survives: group=%d, node=%d",
+                id,
+                hostId);
         if (on(hostId).isRunning() && (origin == 0 || firstMembers.length == 0)) {
             firstMembers = on(hostId).group().firstMembers();
             origin = origin == 0 ? on(hostId).view().replica().local().origin().committedNumber() : origin;
@@ -94,6 +104,23 @@ final class SimGroup {
                 firstMembers = source.raft().membership().members();
             }
         }
+    }
+
+    void onJoined() {
+        wasJoined = true;
+    }
+
+    /** An operator who joins or removes a child before its verdict has used its id. The parent then keeps the registers. */
+    void onRefused() {
+        SimViolation.require(wasJoined || isRemoved, RangeMachine.REUSE, "an unused id is refused: group=%d", id);
+        if (!isRefused) {
+            isRefused = true;
+            Objects.requireNonNull(parent).keptRegister = fromRegister;
+        }
+    }
+
+    boolean isRefused() {
+        return isRefused;
     }
 
     void onRemoved() {
@@ -110,9 +137,9 @@ final class SimGroup {
         return parent != null && parent.isRemoved && !isSplitComplete;
     }
 
-    /** Returns false if the operator has removed the group, or the parent with the last copy of its state. */
+    /** Returns false after a refused split, and if the operator has removed the group, or the parent with the last copy of its state. */
     boolean isAlive() {
-        return !isRemoved && (!isOrphan() || replicas.stream().anyMatch(SimReplica::couldLead));
+        return !isRemoved && !isRefused && (!isOrphan() || replicas.stream().anyMatch(SimReplica::couldLead));
     }
 
     Checkers checkers() {

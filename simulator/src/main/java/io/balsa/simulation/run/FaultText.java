@@ -82,7 +82,7 @@ final class FaultText {
             case SYNC_ERROR, WRITE_ERROR, READ_ERROR, DISK_FULL, SLOW_SYNC -> "disk";
             case BIT_ROT, WORN_PAGE, LOST_FILE, LOST_SYNC, OLD_FILE, OLD_COPY -> "disk";
             case MOVE, RELOCATE, RELOCATE_ALL -> "address";
-            case MEMBERSHIP, SPLIT, BALANCE, JOIN_GROUP, REMOVE_REPLICA, REMOVE_GROUP -> "membership";
+            case MEMBERSHIP, SPLIT, REUSE_ID, BALANCE, JOIN_GROUP, REMOVE_REPLICA, REMOVE_GROUP -> "membership";
             case TRANSFER -> "transfer";
             case SNAPSHOT -> "snapshot";
         };

@@ -55,6 +55,7 @@ class EffectsTest {
         run("reshape", 1, 2);
         run("restart", 3, 17);
         run("retire", 2, 4, 7);
+        run("reuse", 1);
         run("salvage", 4, 6);
         run("splits", 1);
         run("state", 1, 2, 3, 4);

@@ -66,6 +66,14 @@ public final class PeerGroups {
         return false;
     }
 
+    /** Returns the other hosts that have a replica of a group, even a stopped one, and are not silent. */
+    public synchronized int[] hostsWith(final int groupId) {
+        return byHost.keySet().stream()
+                .mapToInt(id -> id)
+                .filter(id -> !silent.contains(id) && presence(id, groupId) == Presence.PRESENT)
+                .toArray();
+    }
+
     public synchronized Presence presence(final int hostId, final int groupId) {
         final IntHashSet groupIds = byHost.get(hostId);
         if (groupIds != null && groupIds.contains(groupId)) {

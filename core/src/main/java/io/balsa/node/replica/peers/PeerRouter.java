@@ -1,5 +1,7 @@
 package io.balsa.node.replica.peers;
 
+import org.agrona.collections.Int2IntHashMap;
+import io.balsa.network.ProtocolVersions;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.DissolvedDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
@@ -66,6 +68,9 @@ public final class PeerRouter implements FrameHandler, Transport {
     private final Int2ObjectHashMap<ReplicaLinks> replicas = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<PeerHost> hostById = new Int2ObjectHashMap<>();
     private final List<PeerHost> hosts = new ArrayList<>();
+    /** The protocol version of the newest connection with each host. */
+    private final Int2IntHashMap lastVersions = new Int2IntHashMap(ProtocolVersions.NONE);
+
     private final Deque<ReplicaLinks> candidates = new ArrayDeque<>();
     private final PeerCodecs codecs = new PeerCodecs();
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
@@ -225,10 +230,17 @@ public final class PeerRouter implements FrameHandler, Transport {
         host.awaitedTicks = isStarting && recoveredCount > LINKS_PER_TICK ? electionTicks : 0;
         hosts.add(host);
         hostById.put(peerId, host);
+        if (version(peerId) != ProtocolVersions.NONE) {
+            lastVersions.put(peerId, version(peerId));
+        }
         replicas.forEachInt((groupId, replica) -> host.untoldGroups.addInt(groupId));
         notices.onConnected(host, loop);
         endNaming(host);
         addresses.onPeerConnected(peerId);
+    }
+
+    int lastVersion(final int peerId) {
+        return lastVersions.get(peerId);
     }
 
     @Override

@@ -147,6 +147,11 @@ public final class ReplicaLinks implements Peers {
                 .toArray();
     }
 
+    /** Returns the protocol version of a host's last connection, or {@link ProtocolVersions#NONE} if it has had none since the start. */
+    public int lastVersion(final int peerId) {
+        return router.lastVersion(peerId);
+    }
+
     /** @param source returns the invitation for a host, or null if it needs none */
     public void inviteWith(final IntFunction<@Nullable Invitation> source) {
         invitations = source;

@@ -13,7 +13,18 @@ public interface SplitHandler {
         /** A majority has stored the child's state. */
         COMPLETE,
         /** The split is complete, but the host has no replica of the child. The child may have been removed. */
-        GONE
+        GONE,
+        /** The split waits for its verdict, and the host keeps the child's id free for it. */
+        CLAIMED,
+        /** The split waits for its verdict, and the host cannot store the child, because it has removed a replica with that id. */
+        BARRED,
+        /** The split waits for its verdict, and another group or another split has the child's id. */
+        TAKEN;
+
+        /** Returns whether this stage precedes the verdict. Only protocol version 10 knows these. */
+        public boolean isClaim() {
+            return compareTo(CLAIMED) >= 0;
+        }
     }
 
     /** @param isQuestion whether the sender waits for the stage of this replica */

@@ -1,5 +1,7 @@
 package io.balsa.node.replica.requests;
 
+import io.balsa.codec.SplitVerdict;
+import org.agrona.MutableDirectBuffer;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.WitnessMachine;
@@ -87,6 +89,9 @@ public final class ClientRequests implements IngressHandler {
     private volatile boolean isLastRejected;
 
     private boolean othersFull;
+
+    /** Whether commands get the mark of a {@link SplitVerdict}. */
+    private boolean marksCommands;
 
     public ClientRequests(
             final NodeConfig config,
@@ -412,8 +417,17 @@ public final class ClientRequests implements IngressHandler {
         if (index < 0) {
             return false;
         }
+        if (marksCommands && type == EntryType.COMMAND) {
+            // The request ends here, so its bytes may change.
+            SplitVerdict.mark((MutableDirectBuffer) buffer, offset);
+        }
         log.append(index, raft.term(), type, buffer, offset, length);
         return true;
+    }
+
+    /** Sets whether the splits of later commands wait for a {@link SplitVerdict}. */
+    public void markCommands(final boolean marks) {
+        marksCommands = marks;
     }
 
     /**

@@ -1,0 +1,159 @@
+package io.balsa.node;
+
+import static io.balsa.node.CountingMachine.countOf;
+import static io.balsa.node.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.node.PurseMachine.Kind;
+import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A reused id in a split is refused, and the parent continues with its whole state. */
+@Thorough
+class SplitRefusalTest extends SplittingHosts {
+    /** Creates group 1 with 7 coins, on the hosts from an id on. */
+    private void useTheId(final int firstHostId, final int lastHostId) {
+        hosts.create(
+                IntStream.of(1), IntStream.rangeClosed(firstHostId, lastHostId).toArray());
+        await(send(1, Kind.ADD, 7));
+    }
+
+    private static void assertRefused(final CompletableFuture<byte[]> split) {
+        assertThatThrownBy(() -> await(split)).hasMessageContaining("was used before");
+    }
+
+    private void assertWhole(final int... hostIds) {
+        assertThat(List.of(coins(0), coins(1))).containsExactly(100L, 7L);
+        for (final int hostId : hostIds) {
+            catchUp(hostId, 0);
+            assertThat(purse(hostId, 0).coins).isEqualTo(100);
+        }
+    }
+
+    @ParameterizedTest(name = "used on the hosts {0} to {1} of {1}, on disk: {2}")
+    @CsvSource({"1, 1, false", "1, 3, true", "2, 3, false", "3, 3, false"})
+    void shouldRefuseAnIdThatAMemberUses(final int firstHostId, final int hostCount, final boolean isOnDisk) {
+        start(hostCount, isOnDisk);
+        useTheId(firstHostId, hostCount);
+
+        assertRefused(send(0, Kind.SPLIT_WITH_TIMERS, 1));
+
+        IntStream.range(1, firstHostId)
+                .forEach(id -> assertThat(hosts.host(id).groups()).containsExactly(0));
+        // Both timers have stayed with the parent.
+        Spin.until(() -> coins(0) == 3100);
+        assertThat(List.of(countOf(send(0, Kind.SPLIT, 2)), coins(1), coins(2))).containsExactly(1550L, 7L, 1550L);
+    }
+
+    @Test
+    void shouldRefuseAnIdThatOnlyOtherHostsUse() {
+        start(3, false);
+        useTheId(3, 3);
+        hosts.create(IntStream.of(5), 1, 2);
+        await(send(5, Kind.ADD, 10));
+
+        assertRefused(send(5, Kind.SPLIT, 1));
+
+        assertThat(List.of(coins(5), coins(1))).containsExactly(10L, 7L);
+    }
+
+    @Test
+    void shouldRefuseAnIdWhoseEmptyReplicasAMajorityHasRemoved() {
+        start(3, false);
+        for (final int id : List.of(2, 3)) {
+            await(hosts.host(id).join(1, 1, 2, 3));
+            await(hosts.host(id).remove(1));
+        }
+
+        assertRefused(send(0, Kind.SPLIT, 1));
+
+        assertThat(hosts.host(1).groups()).containsExactly(0);
+    }
+
+    @Test
+    void shouldGiveAnIdToAtMostOneOfTwoParents() {
+        start(3, false);
+        await(send(0, Kind.SPLIT, 1));
+        await(send(1, Kind.ADD, 0));
+
+        final List<CompletableFuture<byte[]>> splits = List.of(send(0, Kind.SPLIT, 2), send(1, Kind.SPLIT, 2));
+
+        Spin.until(() -> splits.stream().allMatch(CompletableFuture::isDone));
+        final List<CompletableFuture<byte[]>> refused = splits.stream()
+                .filter(CompletableFuture::isCompletedExceptionally)
+                .toList();
+        assertThat(refused).isNotEmpty().allSatisfy(SplitRefusalTest::assertRefused);
+        assertThat(coins(0) + coins(1) + (refused.size() == 1 ? coins(2) : 0)).isEqualTo(100);
+    }
+
+    @ParameterizedTest(name = "skips the command: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseWhileAMemberIsDownEvenAfterARestart(final boolean skips) {
+        snapshotEntries = skips ? 4 : snapshotEntries;
+        start(3, false);
+        useTheId(1, 2);
+        IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
+        IntStream.of(3, 2, 1).forEach(hosts::stop);
+        IntStream.of(1, 2).forEach(hosts::start);
+
+        assertRefused(send(0, Kind.SPLIT, 1));
+
+        if (skips) {
+            shortenLog(0, 1, 2);
+        }
+        hosts.start(3);
+        assertWhole(1, 2, 3);
+        assertThat(hosts.host(3).groups()).containsExactly(0);
+    }
+
+    @ParameterizedTest(name = "on disk: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldKeepARefusalWhenTheIdHasBecomeFree(final boolean isOnDisk) {
+        start(1, isOnDisk);
+        useTheId(1, 1);
+        final List<CompletableFuture<byte[]>> splits = List.of(send(0, Kind.SPLIT, 1), send(0, Kind.SPLIT, 1));
+        splits.forEach(SplitRefusalTest::assertRefused);
+        await(send(0, Kind.SPLIT, 2));
+        client.group(1).close();
+        await(hosts.host(1).remove(1));
+
+        hosts.kill(1);
+        hosts.start(1);
+
+        assertThat(List.of(coins(0), coins(2))).containsOnly(50L);
+        assertThat(hosts.host(1).groups()).containsExactly(0, 2);
+    }
+
+    @Test
+    void shouldNotCompareTheExceptionOfARefusedSplit() {
+        start(3, false);
+        useTheId(1, 3);
+
+        assertRefused(send(0, Kind.SPLIT_AND_THROW, 1));
+
+        assertWhole(1, 2, 3);
+    }
+
+    @Test
+    void shouldWriteNoVerdictWhileAMemberHasAnOlderRelease() {
+        start(3, false);
+        useTheId(1, 2);
+        hosts.stop(3);
+        hosts.start(hosts.config(3).set(NodeSetting.PEER_VERSION, 9).build());
+        catchUp(3, 0);
+        hosts.stop(3);
+
+        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
+
+        Spin.until(() -> !events.linesWith("another group has this id").isEmpty());
+        assertThat(split).isNotDone();
+    }
+}
