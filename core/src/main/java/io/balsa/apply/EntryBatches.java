@@ -1,12 +1,12 @@
 package io.balsa.apply;
 
-import io.balsa.codec.SplitVerdict;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
 import io.balsa.codec.EntryType;
+import io.balsa.codec.SplitVerdict;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.SessionStateMachine;

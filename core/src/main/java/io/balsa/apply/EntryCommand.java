@@ -1,8 +1,8 @@
 package io.balsa.apply;
 
-import io.balsa.codec.SplitVerdict;
 import io.balsa.apply.call.BorrowedViews;
 import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.codec.SplitVerdict;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;

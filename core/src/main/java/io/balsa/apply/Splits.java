@@ -1,14 +1,14 @@
 package io.balsa.apply;
 
-import io.balsa.codec.SplitVerdict;
-import java.util.Set;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.progress.OpenWork;
+import io.balsa.codec.SplitVerdict;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.StateSnapshot;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param commandVersion the active command version; -1 if the replica does not run, or its host runs an older release
  * @param newestCommandVersion the newest command version that the replica can apply, or -1 likewise
  * @param heapBytes about the heap that its state takes; 0 for a state on disk, or if its host runs an older release
+ * @param isForMove whether a move has chosen this replica as a voter, and it is none yet; null if its host runs an older release
  */
 public record ReplicaReport(
         int groupId,
@@ -43,8 +44,9 @@ public record ReplicaReport(
         long queryCount,
         int commandVersion,
         int newestCommandVersion,
-        long heapBytes) {
-    /** Creates a report without the heap. */
+        long heapBytes,
+        @Nullable Boolean isForMove) {
+    /** Creates a report without the heap and the move. */
     public ReplicaReport(
             final int groupId,
             final int hostId,
@@ -81,7 +83,8 @@ public record ReplicaReport(
                 queryCount,
                 commandVersion,
                 newestCommandVersion,
-                0);
+                0,
+                null);
     }
 
     /** Creates a report like that of an older release. */

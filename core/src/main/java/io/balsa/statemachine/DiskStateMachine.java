@@ -107,8 +107,8 @@ public interface DiskStateMachine extends StateMachine {
 
     /**
      * Deletes what the state machine keeps outside its folder, such as its keys in a database of the whole host. A host calls this before
-     * {@link #close} if the group was removed, and so does a replay for its temporary state. A crash can prevent the call, so an empty folder
-     * must always mean an empty state.
+     * {@link #close} if the group was removed, and so does a replay for its temporary state. After a crash, the host's next start calls it
+     * on a new state machine, without {@link #open}. The call may fail, so an empty folder must always mean an empty state.
      */
     default void delete() throws IOException {}
 

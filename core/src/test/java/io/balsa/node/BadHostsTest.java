@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.Impairment;
+import io.balsa.client.RawHostCalls;
 import io.balsa.client.ReplicaReport;
+import io.balsa.client.hosts.BalancePlan;
+import io.balsa.client.hosts.BalanceStep;
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.disk.WatchedDisk;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -65,6 +70,47 @@ class BadHostsTest extends AdministeredHosts {
         assertThat(votersOn(2)).isEqualTo(GROUPS / 2);
     }
 
+    /** Neither the planner nor the target remembers more than its disk has. */
+    @Test
+    void shouldTellTheLearnerOfAMoveFromThatOfAnOperatorAfterARestart() {
+        start(2, settings -> settings.adminUsers("*"));
+        admin().create(0, 2, 1);
+        addToAll(1);
+        final BalanceStep join = new BalancePlan(admin().survey(0), Set.of(1), false)
+                .steps()
+                .get(0)
+                .get(0);
+        RawHostCalls.send(config(), 2, join.call());
+        admin().join(1, 2);
+        IntStream.of(0, 1).forEach(id -> Spin.until(() -> addsLearner(id)));
+        hosts.kill(2);
+        beforeMachine = groupId -> {
+            throw new IllegalStateException("failed by the test");
+        };
+        hosts.start(2);
+
+        assertThat(new BalancePlan(admin().survey(), Set.of(), true).steps())
+                .flatMap(steps -> steps)
+                .map(BalanceStep::toString)
+                .startsWith("group 0: remove the learner on host 2")
+                .noneMatch(step -> step.startsWith("group 1"));
+
+        beforeMachine = groupId -> {};
+        hosts.kill(2);
+        hosts.start(2);
+        admin().balance(line -> {});
+        assertThat(hosts.leader(1).status().membership().learners()).containsExactly(2);
+        Spin.until(() -> admin().survey().groups().get(0).stream()
+                .allMatch(replica -> replica.hostId() == 2 && Boolean.FALSE.equals(replica.isForMove())));
+    }
+
+    private boolean addsLearner(final int groupId) {
+        return hosts.leader(groupId)
+                .changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2))
+                .handle((members, error) -> error == null)
+                .join();
+    }
+
     @Test
     void shouldPauseAndDrainWithoutWaitingForAStalledDisk() {
         try {
@@ -107,8 +153,8 @@ class BadHostsTest extends AdministeredHosts {
         admin().pausePlacement(true);
         admin().create(0, GROUPS, 1, 2, 3);
         addToAll(2);
+        // No group writes from here on.
         isStalled = true;
-        addToAll(2);
         Spin.until(() -> admin().survey().problemOf(0).contains("host 1: " + Impairment.Cause.STALLED_DISK.text()));
         admin().pausePlacement(isPaused);
     }

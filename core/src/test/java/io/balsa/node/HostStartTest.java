@@ -4,8 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.GroupClient;
+import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.statemachine.NoRoomException;
+import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Background;
+import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +69,44 @@ class HostStartTest extends CountingHosts {
 
         assertThat(host.group(1).failure()).hasMessage("no machine");
         assertThat(add(1, LAST)).isEqualTo(2);
+    }
+
+    @Thorough
+    @Test
+    void shouldStartAReplicaWhenItsDiskHasRoomAgainUnlessItWasRemoved() {
+        beforeMachine = groupId -> {
+            if (groupId < 2) {
+                throw new IllegalStateException(new NoRoomException("full", new IOException()));
+            }
+        };
+        final RaftHost host = hosts.start(1);
+        assertThat(host.group(1).failure()).hasMessageContaining("full");
+        TestHosts.await(host.remove(0));
+
+        beforeMachine = groupId -> {};
+
+        Spin.until(() -> host.group(1).failure() == null);
+        assertThat(add(1, 1)).isEqualTo(2);
+        assertThat(host.group(1).status().impairment()).isNull();
+        assertThat(host.groups()).doesNotContain(0);
+    }
+
+    @Test
+    void shouldDeleteAStateWhenACrashHasFollowedItsTombstone() throws IOException {
+        TestHosts.await(hosts.start(1).remove(1));
+        hosts.close();
+        final Path state = Files.createDirectories(directory.resolve("host-1/groups/1/state"));
+        final List<String> calls = new CopyOnWriteArrayList<>();
+        final StateMachine removed = (StateMachine) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DiskStateMachine.class}, (proxy, method, arguments) -> {
+                    calls.add(method.getName() + " " + Files.exists(state));
+                    return null;
+                });
+        hosts = new TestHosts(
+                directory, 1, (hostId, groupId) -> groupId == 1 ? removed : new CountingMachine(), config -> config);
+
+        assertThat(calls).containsExactly("delete true", "close true");
+        assertThat(state).doesNotExist();
     }
 
     @Test

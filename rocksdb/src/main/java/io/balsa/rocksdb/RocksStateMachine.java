@@ -348,6 +348,8 @@ public abstract class RocksStateMachine implements DiskStateMachine {
             // The deletion does not respect the views of slow queries.
             calls.database().parallelReads().close();
             shared.delete(keys);
+        } else if (shared != null) {
+            shared.deleteUnopened(keys);
         }
     }
 

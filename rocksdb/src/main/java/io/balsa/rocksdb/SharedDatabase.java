@@ -44,11 +44,8 @@ public final class SharedDatabase implements AutoCloseable {
     private final CopyRoom copyRoom;
     private final Removals removals;
     private final Set<KeySpace> inUse = new HashSet<>();
-    /**
-     * The stored groups without a state machine, if they were removed or this process has seen their token. If a crash has interrupted a
-     * removal, the host deletes the token after its start.
-     */
-    private final Set<KeySpace> unused = ConcurrentHashMap.newKeySet();
+    /** The removed groups whose keys are still stored, after a crash or on a full disk. */
+    private final Set<KeySpace> removed = ConcurrentHashMap.newKeySet();
 
     private final ExecutorService threads = Executors.newFixedThreadPool(2, Engine.daemons("balsa-rocksdb-reclaimer"));
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -63,7 +60,7 @@ public final class SharedDatabase implements AutoCloseable {
         try {
             findGroups();
             removals.endRecovery();
-            deleteAbandoned();
+            clearRemoved();
         } catch (final IOException | RocksDBException e) {
             engine.release(false);
             throw new IOException(engine.describe(e), e);
@@ -108,9 +105,9 @@ public final class SharedDatabase implements AutoCloseable {
                 }
                 final KeySpace keys = new KeySpace(ByteBuffer.wrap(groups.key()).getInt());
                 final Path token = tokenOf(keys);
-                if (token == null || removals.recover(keys, token) || Files.exists(token)) {
-                    unused.add(keys);
-                } else if (engine.flushedIndex(keys) != 0) {
+                if (token != null && removals.recover(keys, token)) {
+                    removed.add(keys);
+                } else if (token != null && Files.notExists(token) && engine.flushedIndex(keys) != 0) {
                     Engine.LOG.log(
                             Level.WARNING,
                             "the folder of a stored group is missing, so its keys are kept: groupId=" + keys.groupId()
@@ -124,27 +121,17 @@ public final class SharedDatabase implements AutoCloseable {
         }
     }
 
-    private void deleteAbandoned() throws RocksDBException {
-        for (final KeySpace keys : unused) {
-            deleteIfAbandoned(keys);
+    private void clearRemoved() throws RocksDBException {
+        for (final KeySpace keys : removed) {
+            clearIfRemoved(keys);
         }
     }
 
-    private synchronized void deleteIfAbandoned(final KeySpace keys) throws RocksDBException {
-        final Path token = tokenOf(keys);
-        if ((token == null || isDeleted(token)) && unused.contains(keys)) {
-            if (token != null) {
-                removals.add(keys, token);
-                clear(keys, null);
-            }
-            unused.remove(keys);
+    private synchronized void clearIfRemoved(final KeySpace keys) throws RocksDBException {
+        if (removed.contains(keys) && !inUse.contains(keys)) {
+            clear(keys, null);
+            removed.remove(keys);
         }
-    }
-
-    /** A token is at {@code groups/ID/state}. If {@code groups} has gone with it, the host has not deleted it. */
-    private static boolean isDeleted(final Path token) {
-        return Files.notExists(token)
-                && Files.isDirectory(token.resolve("../../..").normalize());
     }
 
     private void reclaimUntilClosed() {
@@ -161,7 +148,7 @@ public final class SharedDatabase implements AutoCloseable {
     /** Frees the disk space of deleted keys. Returns false after a problem, which it has logged. */
     boolean reclaim() {
         try {
-            deleteAbandoned();
+            clearRemoved();
             removals.forgetFlushed();
             if (reclaimer.compactMarked()) {
                 return true;
@@ -193,7 +180,7 @@ public final class SharedDatabase implements AutoCloseable {
             opened.claimLater(stateFolder);
         }
         inUse.add(keys);
-        unused.remove(keys);
+        removed.remove(keys);
         return opened;
     }
 
@@ -239,7 +226,6 @@ public final class SharedDatabase implements AutoCloseable {
 
     synchronized void release(final KeySpace keys) {
         inUse.remove(keys);
-        unused.add(keys);
     }
 
     private @Nullable Path tokenOf(final KeySpace keys) throws RocksDBException {
@@ -269,6 +255,13 @@ public final class SharedDatabase implements AutoCloseable {
         }
     }
 
+    /** Like {@link #delete}, for a state machine that has not opened the group. */
+    synchronized void deleteUnopened(final KeySpace keys) throws IOException {
+        if (!isClosed && !inUse.contains(keys)) {
+            delete(keys);
+        }
+    }
+
     /** Deletes the stored state of an open group that the host has removed. */
     void delete(final KeySpace keys) throws IOException {
         try {
@@ -281,10 +274,11 @@ public final class SharedDatabase implements AutoCloseable {
             reclaimer.dropTables(keys);
             clear(keys, null);
         } catch (final RocksDBException e) {
-            // On a full disk, the reclaimer deletes the keys later.
             if (!Engine.isNoRoom(e)) {
                 throw new IOException(engine.describe(e), e);
             }
+            // On a full disk, the reclaimer deletes the keys later.
+            removed.add(keys);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.rocksdb;
 
 import static io.balsa.rocksdb.DrivenMachine.bytes;
+import static io.balsa.rocksdb.SmallDisk.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,8 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +56,7 @@ class FullDiskTest {
         final int index = writeUntilRefused(machine);
         assertThatThrownBy(() -> machine.write(index)).isInstanceOf(NoRoomException.class);
         disk.free();
-        untilRoom(() -> machine.write(index));
+        await(() -> machine.write(index));
         machine.beginCheckpoint(disk.path().resolve("checkpoint")).finish();
 
         assertThat(machine.restore(disk.path().resolve("checkpoint"))).isEqualTo(index);
@@ -77,7 +76,7 @@ class FullDiskTest {
         final int index = writeUntilRefused(machine);
         disk.free();
 
-        assertThat(untilRoom(() -> machine.write(index)).keys()).hasSize(index);
+        assertThat(await(() -> machine.write(index)).keys()).hasSize(index);
     }
 
     /** The disk has room for each flush, but never for a compaction. */
@@ -94,7 +93,7 @@ class FullDiskTest {
         assertThat(disk.path().resolve("db/LOG")).content().contains("background compaction error");
         disk.free();
 
-        assertThat(untilRoom(() -> machine.write(index)).keys()).hasSize(index);
+        assertThat(await(() -> machine.write(index)).keys()).hasSize(index);
     }
 
     @ParameterizedTest(name = "shared {0}")
@@ -119,7 +118,7 @@ class FullDiskTest {
         }
         disk.free();
 
-        assertThat(untilRoom(() -> machine.restore(checkpoint))).isOne();
+        assertThat(await(() -> machine.restore(checkpoint))).isOne();
         assertThat(machine.put("c").write(2).keys()).containsExactly("a", "c");
     }
 
@@ -134,7 +133,7 @@ class FullDiskTest {
         final DrivenMachine added = open(true, 3).put("b");
         assertThatThrownBy(() -> added.write(1)).isInstanceOf(NoRoomException.class);
         disk.free();
-        untilRoom(() -> added.write(1)).close();
+        await(() -> added.write(1)).close();
 
         assertThat(open(true, 3).keys()).isEqualTo(List.of("b"));
         assertThat(open(true, 2).keys()).isEmpty();
@@ -165,17 +164,6 @@ class FullDiskTest {
                 machine.write(index);
             } catch (final NoRoomException e) {
                 return index;
-            }
-        }
-    }
-
-    private static <T> T untilRoom(final Callable<T> call) throws Exception {
-        while (true) {
-            try {
-                return call.call();
-            } catch (final NoRoomException e) {
-                assertThat(Thread.interrupted()).as("timed out after %s", e).isFalse();
-                LockSupport.parkNanos(20_000_000);
             }
         }
     }

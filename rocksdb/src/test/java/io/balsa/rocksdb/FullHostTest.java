@@ -1,5 +1,6 @@
 package io.balsa.rocksdb;
 
+import static io.balsa.rocksdb.SmallDisk.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.FreePorts;
@@ -11,20 +12,22 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftHost;
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.NoRoomException;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +55,7 @@ class FullHostTest {
 
     @ParameterizedTest(name = "shared {0}")
     @ValueSource(booleans = {false, true})
-    void shouldContinueWithoutARestartWhenTheDiskHasRoomAgain(final boolean isShared) throws IOException {
+    void shouldContinueWithoutARestartWhenTheDiskHasRoomAgain(final boolean isShared) throws Exception {
         final SmallDisk disk = SmallDisk.mount(folder.resolve("3"), 128);
         opened.push(disk);
         final List<RaftHost> hosts = List.of(launch(1, isShared), launch(2, isShared), launch(3, isShared));
@@ -75,17 +78,32 @@ class FullHostTest {
         await(() -> client(hosts.get(2)).query(0L, ReadMode.LOCAL) == count);
     }
 
+    @Test
+    void shouldOpenADatabaseThatHadNoRoomAtTheStart() throws Exception {
+        final SmallDisk disk = SmallDisk.mount(folder.resolve("3"), 128);
+        opened.push(disk);
+        final RaftHost first = launch(3, false);
+        first.create(1, 3).join();
+        writeUntil(client(first), () -> count == 10);
+        first.close();
+        // RocksDB would get the room of the files that it replaces.
+        for (final Path file : DatabaseFiles.list(disk.path().resolve("data/groups/1/state"))) {
+            Files.createLink(disk.path().resolve(file.getFileName()), file);
+        }
+        disk.fill(0);
+
+        final RaftHost host = launch(3, false);
+        assertThat(host.group(1).failure()).hasCauseInstanceOf(NoRoomException.class);
+        disk.free();
+
+        await(() -> host.group(1).failure() == null);
+        assertThat(client(host).query(0L)).isEqualTo(count);
+    }
+
     private void writeUntil(final TypedClient<Long, Long, Long> client, final BooleanSupplier isDone) {
         while (!isDone.getAsBoolean()) {
             assertThat(client.command(0L)).isEqualTo(++count);
             assertThat(count).isLessThan(2_000);
-        }
-    }
-
-    private static void await(final BooleanSupplier isDone) {
-        while (!isDone.getAsBoolean()) {
-            assertThat(Thread.interrupted()).as("timed out").isFalse();
-            LockSupport.parkNanos(20_000_000);
         }
     }
 

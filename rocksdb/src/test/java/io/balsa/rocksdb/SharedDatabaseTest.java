@@ -14,15 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -213,10 +210,13 @@ class SharedDatabaseTest {
     void shouldSurviveCallsInTheWrongOrder() throws IOException {
         final DrivenMachine group = group(1);
         assertThatThrownBy(() -> group(1)).hasMessageContaining("another state machine");
+        group.put("kept").write(1);
+        new DrivenMachine(database, 1).delete();
+        assertThat(group.keys()).containsExactly("kept");
         database.close();
         assertThatThrownBy(() -> group(2)).hasMessageContaining("closed");
 
-        final DiskStateMachine.Checkpoint late = group.put("a").write(1).beginCheckpoint(folder.resolve("late"));
+        final DiskStateMachine.Checkpoint late = group.put("a").write(2).beginCheckpoint(folder.resolve("late"));
         group.close();
 
         assertThatThrownBy(late::finish).hasMessageContaining("closed");
@@ -322,19 +322,18 @@ class SharedDatabaseTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
-    void shouldFreeTheDiskByItselfWhenAHostCompletesARemovalAfterItsStart() throws Exception {
+    void shouldFreeTheDiskOnlyWhenAHostReportsTheRemovalAfterItsStart() throws Exception {
         filled(1, 1);
         close();
         open();
 
         IoUtil.delete(folder.resolve("1").toFile(), false);
+        assertThat(reclaimedTableMib()).as("a missing token is no proof").isOne();
 
-        final long startNs = System.nanoTime();
-        while (tableBytes() > MIB / 2 && System.nanoTime() - startNs < TimeUnit.MINUTES.toNanos(1)) {
-            LockSupport.parkNanos(10_000_000);
+        try (DrivenMachine unopened = new DrivenMachine(database, 1)) {
+            unopened.delete();
         }
-        assertThat(tableBytes()).isLessThan(MIB / 2);
+        assertThat(reclaimedTableMib()).isZero();
     }
 
     /** Returns a group with values that cannot be compressed. The keys of each MiB begin with its number. */

@@ -3,11 +3,14 @@ package io.balsa.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.balsa.statemachine.NoRoomException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 
 /** A real file system of a fixed size, in memory. Mounting it needs root. */
 record SmallDisk(Path path) implements AutoCloseable {
@@ -36,6 +39,22 @@ record SmallDisk(Path path) implements AutoCloseable {
         } catch (final IOException e) {
             // Another writer has taken the last page.
             assertThat(path.resolve("filler")).exists();
+        }
+    }
+
+    /** Repeats a call until it returns a result other than false, and has found room. The timeout of the test ends the wait. */
+    static <T> T await(final Callable<T> call) throws Exception {
+        while (true) {
+            try {
+                final T result = call.call();
+                if (!Boolean.FALSE.equals(result)) {
+                    return result;
+                }
+            } catch (final NoRoomException e) {
+                // RocksDB checks the disk only every five seconds.
+            }
+            assertThat(Thread.interrupted()).as("timed out").isFalse();
+            LockSupport.parkNanos(20_000_000);
         }
     }
 

@@ -26,7 +26,8 @@ import org.agrona.collections.Int2IntCounterMap;
  *
  * <p>The aims, most important first: no member on a host that leaves, and no {@linkplain Faults lost} voter; the voters of a group in different
  * zones, and not on both sides of a cut link; equal {@linkplain HostShares shares} of the voters; equal shares of the leaders. Each change
- * improves one aim and harms no earlier one, so the search ends. The number of voters of a group never changes.
+ * improves one aim and harms no earlier one, so the search ends. The number of voters of a group never changes. Only the first aim may make a
+ * voter of an operator's learner.
  *
  * <p>An {@linkplain Impairment impaired} replica gets no leadership, and gives its own to a fit voter. A host gets only the groups
  * for which it has {@link Room}.
@@ -212,7 +213,8 @@ public final class BalancePlan {
                 final int gain = neighbours - neighbours(group, fromId, toId);
                 return gain > 0 || (gain == 0 && mayGive && voterShares.gains(group.weight, fromId, toId, tolerance));
             };
-            if ((mayGive || neighbours > 0) && moveVoter(group, fromId, isBetter)) {
+            if ((mayGive || neighbours > 0)
+                    && moveVoter(group, fromId, isBetter.and(toId -> !group.hasOwnLearner(toId)))) {
                 return true;
             }
         }

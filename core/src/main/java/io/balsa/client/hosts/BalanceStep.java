@@ -10,10 +10,6 @@ import java.util.List;
  * @param targetId the host that this step prepares for a voter or makes one, 0 for none; a failure counts against it
  */
 public record BalanceStep(int hostId, HostCall call, int targetId) {
-    public BalanceStep(final int hostId, final HostCall call) {
-        this(hostId, call, call.operation() == HostCall.Operation.REPLACE ? call.toId() : 0);
-    }
-
     /** Returns a step that prepares a host for a voter. */
     static BalanceStep prepare(final int targetId, final HostCall call) {
         return new BalanceStep(targetId, call, targetId);
@@ -21,19 +17,20 @@ public record BalanceStep(int hostId, HostCall call, int targetId) {
 
     static BalanceStep lead(final int groupId, final int leaderId, final int toId) {
         return new BalanceStep(
-                leaderId, new HostCall(HostCall.Operation.LEAD, groupId, 1, leaderId, toId, 0, List.of()));
+                leaderId, new HostCall(HostCall.Operation.LEAD, groupId, 1, leaderId, toId, 0, List.of()), 0);
     }
 
     static BalanceStep replace(
             final int groupId, final int leaderId, final Collection<Integer> voters, final int fromId, final int toId) {
         return new BalanceStep(
-                leaderId, new HostCall(HostCall.Operation.REPLACE, groupId, 1, fromId, toId, 0, List.copyOf(voters)));
+                leaderId,
+                new HostCall(HostCall.Operation.REPLACE, groupId, 1, fromId, toId, 0, List.copyOf(voters)),
+                toId);
     }
 
     /** @param first the best informed replica of the group */
     static BalanceStep discard(final ReplicaReport first, final int hostId, final long index) {
-        return new BalanceStep(
-                hostId, new HostCall(HostCall.Operation.DISCARD, first.groupId(), 1, 0, 0, index, first.voters()));
+        return new BalanceStep(hostId, HostCall.discard(first, index), 0);
     }
 
     /** Returns whether the step moves a leader or a voter, instead of preparing that or cleaning up. */

@@ -84,7 +84,7 @@ public record HostCall(
     }
 
     /** Like {@link #join}, but the host refuses unless the group fits. The index carries its size, and {@code fromId} its heap in KiB. */
-    static HostCall joinIfRoom(final ReplicaReport other) {
+    static HostCall joinForMove(final ReplicaReport other) {
         final int heapKib = (int) Math.min(Integer.MAX_VALUE, other.heapBytes() >> 10);
         return new HostCall(
                 Operation.JOIN,
@@ -92,9 +92,19 @@ public record HostCall(
                 1,
                 heapKib,
                 0,
-                other.sizeBytes(),
+                Math.max(1, other.sizeBytes()),
                 other.firstMembers(),
                 List.of(other.logOrigin()));
+    }
+
+    /** Returns whether a {@code JOIN} comes from {@link #joinForMove}. */
+    public boolean isForMove() {
+        return index > 0;
+    }
+
+    /** @param first the best informed replica of the group */
+    static HostCall discard(final ReplicaReport first, final long index) {
+        return new HostCall(Operation.DISCARD, first.groupId(), 1, 0, 0, index, first.voters());
     }
 
     public HostCall with(final List<Long> newOrigins) {

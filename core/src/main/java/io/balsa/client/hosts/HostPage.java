@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *            | number of missed hosts 1 | hostId 4 | missedMs 8 | ...      only with both, and a majority
  *   replica  | length 2 | groupId 4 | leaderId 4 | term 8 | commit 8 | applied 8 | origin 8 | voters | learners | joint 1 | first | problem |
  *            | cause 1, -1 for none | durationMs 8 | size 8 | queries 8 | command version 4 | newest command version 4 | heap 8 |
+ *            | for a move 1 |
  * </pre>
  */
 public final class HostPage {
@@ -88,7 +89,8 @@ public final class HostPage {
             out.putLong(replica.sizeBytes()).putLong(replica.queryCount());
             out.putInt(replica.commandVersion())
                     .putInt(replica.newestCommandVersion())
-                    .putLong(replica.heapBytes());
+                    .putLong(replica.heapBytes())
+                    .put((byte) (Boolean.TRUE.equals(replica.isForMove()) ? 1 : 0));
             out.putShort(start, (short) (out.position() - start));
         }
         return Arrays.copyOf(out.array(), out.position());
@@ -120,7 +122,8 @@ public final class HostPage {
                     in.hasRemaining() ? in.getLong() : 0,
                     in.hasRemaining() ? in.getInt() : -1,
                     in.hasRemaining() ? in.getInt() : -1,
-                    in.hasRemaining() ? in.getLong() : 0));
+                    in.hasRemaining() ? in.getLong() : 0,
+                    in.hasRemaining() ? in.get() != 0 : null));
         }
         final int zone = host.getInt();
         final long uptimeMs = host.getLong();

@@ -106,11 +106,10 @@ final class PlannedGroup {
                 steps.add(BalanceStep.lead(groupId, oldId, leaderId));
             }
             if (hasStopped(toId)) {
-                steps.add(BalanceStep.prepare(
-                        toId, BalanceStep.discard(now, toId, now.appliedIndex()).call()));
+                steps.add(BalanceStep.prepare(toId, HostCall.discard(now, now.appliedIndex())));
             }
-            if (!isOn(toId) || hasStopped(toId)) {
-                steps.add(BalanceStep.prepare(toId, HostCall.joinIfRoom(now)));
+            if (!isOn(toId) || hasStopped(toId) || (!now.hasMember(toId) && isForMove(toId, false))) {
+                steps.add(BalanceStep.prepare(toId, HostCall.joinForMove(now)));
             }
             steps.add(BalanceStep.replace(groupId, leaderId, voters, fromId, toId));
             voters.remove(fromId);
@@ -133,13 +132,16 @@ final class PlannedGroup {
         return leaving.contains(hostId)
                 || (answeringIds.contains(hostId) && !isOn(hostId) && !isTarget)
                 || (hasStopped(hostId)
-                        && (isTarget
-                                || faults.hasFailed(now.groupId(), hostId)
-                                || has(hostId, PlannedGroup::hasNeverLoaded)));
+                        && (isTarget || faults.hasFailed(now.groupId(), hostId) || isForMove(hostId, true)));
     }
 
-    /** A replica that could not start reports no commit index either. */
-    private static boolean hasNeverLoaded(final ReplicaReport replica) {
-        return replica.appliedIndex() == 0 && replica.commitIndex() > 0;
+    /** Returns whether an operator has added a learner on a host. Making it a voter would cost the group a copy. */
+    boolean hasOwnLearner(final int hostId) {
+        return now.learners().contains(hostId) && isForMove(hostId, false);
+    }
+
+    /** An older release gives neither answer. */
+    private boolean isForMove(final int hostId, final Boolean answer) {
+        return has(hostId, replica -> answer.equals(replica.isForMove()));
     }
 }

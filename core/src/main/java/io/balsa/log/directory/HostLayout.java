@@ -17,8 +17,11 @@ import java.util.List;
 
 /** The owner and the paths of a {@link HostDirectory}. */
 public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean isWitness, int loopCount) {
+    /** The folder of a state on disk, in the folder of its group. */
+    public static final String STATE_FOLDER = "state";
+
     /** The folders that a group has in both formats. */
-    public static final List<String> GROUP_FOLDERS = List.of(Damage.SNAPSHOT_DIRECTORY, "state-invalid", "state");
+    public static final List<String> GROUP_FOLDERS = List.of(Damage.SNAPSHOT_DIRECTORY, "state-invalid", STATE_FOLDER);
 
     /** Returns whether a directory has format 2. */
     public static boolean isAt(final Disk disk, final Path path) {

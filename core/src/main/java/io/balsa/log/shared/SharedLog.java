@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
@@ -117,7 +118,8 @@ public final class SharedLog implements LoopStorage {
             }
             count();
             collector.onRemoved(replay.removedBytes());
-            cleaner.delete(removedIds());
+            cleaner.delete(
+                    IntStream.of(removedIds()).filter(id -> !hasState(id)).toArray());
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietClose(files);
             throw e;
@@ -325,6 +327,31 @@ public final class SharedLog implements LoopStorage {
     /** Runs a task when all changes so far are durable, with every sync policy. */
     public void whenDurable(final Runnable task) {
         writer.whenDurable(task);
+    }
+
+    /**
+     * Deletes the folders that removed groups still have at the start, because they contain a state on disk.
+     *
+     * @param deleteState first gets the id of each such group. So a crash repeats this call, too
+     */
+    public void finishRemovals(final IntConsumer deleteState) {
+        final int[] groupIds = IntStream.of(removedIds()).filter(this::hasState).toArray();
+        if (groupIds.length > 0) {
+            IntStream.of(groupIds).forEach(deleteState);
+            cleaner.delete(groupIds);
+        }
+    }
+
+    private boolean hasState(final int groupId) {
+        return layout.disk().exists(directoryOf(groupId).resolve(HostLayout.STATE_FOLDER));
+    }
+
+    /** Writes and syncs the state of any group again, so that a stalled disk shows even if no group writes. */
+    public void probe() {
+        if (!numbers.isEmpty() && writer.canTake(Records.STATE_BYTES)) {
+            writer.writeState(get(numbers.keySet().iterator().nextValue()));
+            whenDurable(() -> {});
+        }
     }
 
     /** Returns the agent that deletes the folders of removed groups, for a thread that may wait for the disk. */

@@ -1,27 +1,29 @@
 package io.balsa.node.host;
 
-import java.util.Set;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import io.balsa.node.placement.PeerCalls;
-import io.balsa.node.replica.Replica;
-import io.balsa.node.replica.peers.SplitHandler.Stage;
 import io.balsa.client.hosts.Standing;
 import io.balsa.client.hosts.Standing.Kind;
+import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.node.events.NodeEvents;
+import io.balsa.node.placement.PeerCalls;
+import io.balsa.node.replica.MoveMark;
 import io.balsa.node.replica.NewGroup;
+import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.SplitHost;
 import io.balsa.node.replica.peers.Descent;
 import io.balsa.node.replica.peers.Invitation;
+import io.balsa.node.replica.peers.SplitHandler.Stage;
 import io.balsa.node.status.PublishedStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the replicas of groups that come from a split: with the state that the parent hands over, or empty after an {@link Invitation}.
@@ -114,11 +116,7 @@ final class Children implements SplitHost {
         final Replica replica = group.replica();
         group.refusedSplits = Stream.concat(group.refusedSplits.stream(), refusedIndexes.stream())
                 .collect(Collectors.toUnmodifiableSet());
-        final CompletableFuture<Void> unused = groups.inTurn(
-                groupId,
-                () -> group.isRunning() && group.replica() == replica
-                        ? groups.restart(group)
-                        : CompletableFuture.completedFuture(null));
+        groups.restartIf(group, () -> group.isRunning() && group.replica() == replica);
     }
 
     @Override
@@ -252,11 +250,21 @@ final class Children implements SplitHost {
                 .thenCompose(none -> groups.add(
                         groups.newGroup(groupId, child.firstMembers()),
                         child.start() == null ? null : child,
-                        () -> child.storeIn(log)))
+                        () -> store(child, log)))
                 // If the group is stored and only fails to start, its state is safe.
                 .exceptionallyComposeAsync(
                         error -> log.contains(groupId) ? loop.whenDurable() : CompletableFuture.failedFuture(error),
                         loop);
+    }
+
+    /** The learner of a move is a learner of the child, too. */
+    private ReplicaStorage store(final NewGroup child, final SharedLog log) {
+        final ReplicaStorage storage = child.storeIn(log);
+        final HostedGroup parent = groups.find(child.descent().parentId());
+        if (parent != null && parent.move.isSet()) {
+            MoveMark.setIn(storage.state());
+        }
+        return storage;
     }
 
     /** Writes the first snapshot, if there is one. A failure leaves no files. */

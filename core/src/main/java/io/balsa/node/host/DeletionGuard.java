@@ -85,7 +85,7 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
     }
 
     private boolean isReplaced(final HostedGroup group, final Map<Integer, Standing> answers) {
-        final ReplicaLog log = group.loop.log().open(group.id).log();
+        final ReplicaLog log = entriesOf(group.loop.log(), group.id);
         final long lastTerm = StoppedReplica.termAt(log, log.lastIndex());
         final List<Standing> witnesses = answers.values().stream()
                 .filter(other ->
@@ -111,7 +111,7 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                 .map(Standing::kind)
                 .filter(kind -> kind != Kind.EMPTY)
                 .toList();
-        return log.open(group.id).log().lastIndex() == 0
+        return isEmpty(log, group.id)
                 && log.lostIndexOf(group.id) != 0
                 && !kinds.isEmpty()
                 && kinds.stream().allMatch(kind -> kind == Kind.DELETED || kind == Kind.DISSOLVED);
@@ -119,9 +119,15 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
 
     /** Returns whether the dissolution of a log concerns a replica: it has that origin, or neither an origin nor entries. On its loop. */
     static boolean isDissolved(final HostedGroup group, final long origin) {
-        return originOf(group) != 0
-                ? hasOrigin(group, origin)
-                : group.loop.log().open(group.id).log().lastIndex() == 0;
+        return originOf(group) != 0 ? hasOrigin(group, origin) : isEmpty(group.loop.log(), group.id);
+    }
+
+    private static boolean isEmpty(final SharedLog log, final int groupId) {
+        return !log.contains(groupId) || entriesOf(log, groupId).lastIndex() == 0;
+    }
+
+    private static ReplicaLog entriesOf(final SharedLog log, final int groupId) {
+        return log.open(groupId).log();
     }
 
     /** A restored replica that has met no leader knows only its backup. */
@@ -150,7 +156,7 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
         if (log.isRemoved(groupId) && log.lostIndexOf(groupId) != 0) {
             return Standing.of(log.isDissolved(groupId) ? Kind.DISSOLVED : Kind.DELETED);
         }
-        if (!log.contains(groupId) || log.open(groupId).log().lastIndex() == 0) {
+        if (isEmpty(log, groupId)) {
             return Standing.of(Kind.EMPTY);
         }
         if (group == null || !group.isRunning() || !serves(Objects.requireNonNull(group.replica()))) {

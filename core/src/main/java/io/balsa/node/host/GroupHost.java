@@ -75,6 +75,7 @@ public final class GroupHost {
                     .layout()
                     .afterRepair(() -> loops.forEach(loop -> loop.log().onRepaired()));
             groups = resources.add(new Groups(host, loops, tasks, machines, view));
+            groups.finishRemovals();
             stored = groups.listStored();
             NodeEvents.hostRecovered(config, groups.groups().length, loops.size());
             if (config.tls().mode() != TlsMode.OFF && config.adminUsers().isEmpty()) {

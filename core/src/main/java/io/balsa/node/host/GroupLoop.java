@@ -1,12 +1,12 @@
 package io.balsa.node.host;
 
-import io.balsa.log.segment.RecoveredEntries;
-import io.balsa.log.LogCursor;
-import io.balsa.log.ReplicaLog;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ServedGroup;
+import io.balsa.log.LogCursor;
+import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.HostDirectory;
+import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.network.Transport;
 import io.balsa.node.NodeConfig;
@@ -188,6 +188,7 @@ final class GroupLoop implements Chores, Executor {
                 state,
                 state.recovery().openOrigin(host.environment()::nextRandom));
         builder.peerIndexes().storeAtOnce();
+        builder.watchMove(group.move);
         final ReplicaSplits splits = builder.allowSplits(links, children, split);
         final Replica replica = builder.start(AnnouncementHandler.NONE);
         replica.applier().state().users().useConnections(connectionId -> host.clientPort()
@@ -247,6 +248,13 @@ final class GroupLoop implements Chores, Executor {
         return lastIndex == entries.lastIndex()
                 ? done
                 : done.thenComposeAsync(none -> summarize(groupId, lastIndex, summary), this);
+    }
+
+    /** See {@link SharedLog#probe}. Any thread may call this. */
+    void probeDisk() {
+        if (!fitness.hangs()) {
+            execute(log::probe);
+        }
     }
 
     /** Returns a future that completes when all changes to the log so far are durable. */

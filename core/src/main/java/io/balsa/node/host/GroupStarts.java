@@ -22,15 +22,18 @@ import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +50,14 @@ final class GroupStarts {
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The new groups that wait for room on the disk. Only the worker uses this queue. */
-    private final Queue<Retry> retries = new ArrayDeque<>();
+    /** Longer, because a restart may load a whole state. */
+    private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int MOST_CAUSES = 16;
+
+    /** The groups that wait for room on the disk. Any thread adds to this queue, and the worker takes from it. */
+    private final Queue<Retry> retries =
+            new PriorityBlockingQueue<>(1, (one, other) -> Long.signum(one.dueNs - other.dueNs));
 
     /** The groups whose state machine may be open, including those that are being created or removed. */
     private final Map<Integer, HostedGroup> opened = new ConcurrentHashMap<>();
@@ -56,16 +65,20 @@ final class GroupStarts {
     private final Host host;
     private final IntFunction<? extends StateMachine> machines;
     private final SplitHost children;
+    private final BiConsumer<HostedGroup, BooleanSupplier> restart;
     private final SnapshotDisk snapshotDisk;
 
+    /** @param restart see {@link Groups#restartIf} */
     GroupStarts(
             final Host host,
             final StorageIdentity identity,
             final IntFunction<? extends StateMachine> machines,
-            final SplitHost children) {
+            final SplitHost children,
+            final BiConsumer<HostedGroup, BooleanSupplier> restart) {
         this.host = host;
         this.machines = machines;
         this.children = children;
+        this.restart = restart;
         final NodeConfig config = host.config();
         snapshotDisk = new SnapshotDisk(
                 host.environment().disk(), config.dataDirectory(), identity, PartSettings.snapshotConfig(config));
@@ -120,25 +133,35 @@ final class GroupStarts {
                         snapshots::newestIndex));
     }
 
-    /** Repeats {@link #openFolder} while the disk is full. The log already has the group, so a failure would last until a restart. On the worker. */
+    /** Repeats {@link #openFolder} while the disk is full, unless the replica has failed: its removal must not wait for room. On the worker. */
     CompletableFuture<OpenFolder> openWhenRoom(
             final HostedGroup group, final ReplicaStorage storage, final long baseIndex) {
         final CompletableFuture<OpenFolder> result = new CompletableFuture<>();
-        attempt(() -> openFolder(group, storage, baseIndex), result);
+        attempt(() -> openFolder(group, storage, baseIndex), group.failure() == null, result);
         return result;
     }
 
-    private void attempt(final Supplier<OpenFolder> opening, final CompletableFuture<OpenFolder> result) {
+    private void attempt(
+            final Supplier<OpenFolder> opening, final boolean waits, final CompletableFuture<OpenFolder> result) {
         try {
             result.complete(opening.get());
         } catch (final Throwable e) {
-            if (e.getCause() instanceof DiskFullException || e.getCause() instanceof NoRoomException) {
-                retries.add(
-                        new Retry(host.environment().clock().nanoTime() + RETRY_NS, () -> attempt(opening, result)));
+            if (waits && isLackOfRoom(e)) {
+                later(RETRY_NS, () -> attempt(opening, true, result));
             } else {
                 result.completeExceptionally(e);
             }
         }
+    }
+
+    private void later(final long pauseNs, final Runnable attempt) {
+        retries.add(new Retry(host.environment().clock().nanoTime() + pauseNs, attempt));
+    }
+
+    private static boolean isLackOfRoom(final @Nullable Throwable error) {
+        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .anyMatch(cause -> cause instanceof DiskFullException || cause instanceof NoRoomException);
     }
 
     /** On the worker. Returns the amount of work. */
@@ -177,15 +200,28 @@ final class GroupStarts {
         return group.loop.start(group, state, children, split);
     }
 
-    /** Records that a replica has failed, or cannot start. On the group's loop. */
+    /** Records that a replica has failed, or cannot start. If a full disk is the cause, it starts again later. On the group's loop. */
     void report(final HostedGroup group, final Throwable error) {
+        final boolean isRepeated = isLackOfRoom(group.failure()) && isLackOfRoom(error);
         group.onFailed(error);
+        if (isLackOfRoom(error)) {
+            later(RESTART_NS, () -> restart.accept(group, () -> group.failure() == error));
+        }
         group.loop.router().onAbsent(group.id);
         group.loop.events().enter(group.id);
         if (error instanceof ReplacedByRestore) {
             OriginEvents.replaced(host.config().nodeId(), error);
-        } else {
+        } else if (!isRepeated) {
             NodeEvents.replicaFailed(host.config().nodeId(), error);
+        }
+    }
+
+    /** Lets a new state machine delete what a removed group has kept outside its folder. May block. */
+    void deleteState(final int groupId) throws IOException {
+        try (StateMachine machine = newMachine(groupId)) {
+            if (machine instanceof DiskStateMachine state) {
+                state.delete();
+            }
         }
     }
 

@@ -1,10 +1,10 @@
 package io.balsa.node.host;
 
-import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.ReplicaStorage;
+import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
@@ -12,6 +12,7 @@ import io.balsa.monitoring.Callbacks;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.replica.GroupAdmin;
+import io.balsa.node.replica.MoveMark;
 import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.StartingState;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -103,7 +105,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         operations = new GroupOperations(nodeId);
         folders = new GroupFolders(host.environment().disk(), loops.get(0).log()::directoryOf, worker);
         children = new Children(this, folders, nodeId);
-        starts = new GroupStarts(host, loops.get(0).log().identity(), machines, children);
+        starts = new GroupStarts(host, loops.get(0).log().identity(), machines, children, this::restartIf);
         for (final GroupLoop loop : loops) {
             final int number = loops.indexOf(loop);
             loop.replicas().allowGroups(this::onFailure);
@@ -152,6 +154,19 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return new StoredGroups(stored, starts, loops, whenOpen);
     }
 
+    /** Completes the removals that a crash has interrupted after their tombstones. Called before the loops run, and may block. */
+    void finishRemovals() {
+        loops.forEach(loop -> loop.log().finishRemovals(this::deleteState));
+    }
+
+    private void deleteState(final int groupId) {
+        try {
+            starts.deleteState(groupId);
+        } catch (final Exception e) {
+            report("the state machine of a removed replica", groupId, e);
+        }
+    }
+
     @Override
     public CompletableFuture<Void> create(final int groupId, final int... memberIds) {
         final Membership members = membership(groupId, memberIds);
@@ -165,13 +180,26 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     @Override
     public CompletableFuture<Void> join(final int groupId, final int... firstMemberIds) {
-        return join(groupId, firstMemberIds, 0);
+        return join(groupId, firstMemberIds, 0, false);
     }
 
-    /** @param origin number of the origin of the group's log, 0 if unknown. It tells the group from a dissolved one with its id */
-    CompletableFuture<Void> join(final int groupId, final int[] firstMemberIds, final long origin) {
+    /**
+     * @param origin number of the origin of the group's log, 0 if unknown. It tells the group from a dissolved one with its id
+     * @param isForMove whether the replica gets a {@link MoveMark}, even if it exists
+     */
+    CompletableFuture<Void> join(
+            final int groupId, final int[] firstMemberIds, final long origin, final boolean isForMove) {
         final Membership members = membership(groupId, firstMemberIds);
-        return inTurn(groupId, () -> add(groupId, members, true, origin));
+        return inTurn(groupId, () -> {
+            final CompletableFuture<Void> added = add(groupId, members, true, origin);
+            return isForMove ? added.thenComposeAsync(none -> markMove(groupId), loopOf(groupId)) : added;
+        });
+    }
+
+    private CompletableFuture<Void> markMove(final int groupId) {
+        final HostedGroup group = Objects.requireNonNull(listed.get(groupId));
+        group.move.set();
+        return group.loop.whenDurable();
     }
 
     /** Runs an operation on the loop of a group, after all earlier ones for that group, and after the stored groups are open. */
@@ -234,8 +262,16 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return add(group, split, () -> group.loop.log().open(group.id));
     }
 
-    /** Starts a replica again from what its disk has, with a new state machine. Only inside an operation of the group. */
-    CompletableFuture<Void> restart(final HostedGroup group) {
+    /** Starts a replica again from what its disk has, with a new state machine. The condition is checked after earlier operations. */
+    void restartIf(final HostedGroup group, final BooleanSupplier isDue) {
+        final CompletableFuture<Void> unused = inTurn(
+                group.id,
+                () -> find(group.id) == group && isDue.getAsBoolean()
+                        ? restart(group)
+                        : CompletableFuture.completedFuture(null));
+    }
+
+    private CompletableFuture<Void> restart(final HostedGroup group) {
         final RecoveredEntries summary = new RecoveredEntries();
         return withdraw(group, group.loop.stop(group))
                 .thenRunAsync(
@@ -457,6 +493,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         final CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> unclosedRemovals++, worker)
                 .thenComposeAsync(
                         none -> {
+                            // A later replica would inherit the mark from the tombstone.
+                            group.move.clear();
                             group.loop.log().remove(group.id, () -> deleted.complete(null));
                             return group.loop.whenDurable();
                         },
@@ -502,10 +540,14 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         try {
             call.run();
         } catch (final Throwable e) {
-            Callbacks.report(
-                    System.getLogger("io.balsa.node"), callback, "nodeId=" + nodeId + ", groupId=" + group.id, e);
+            report(callback, group.id, e);
             throw e;
         }
+    }
+
+    private void report(final String callback, final int groupId, final Throwable error) {
+        Callbacks.report(
+                System.getLogger("io.balsa.node"), callback, "nodeId=" + nodeId + ", groupId=" + groupId, error);
     }
 
     /** Stops a replica after an error. Its state machine stays open, because a later removal must delete its state. */

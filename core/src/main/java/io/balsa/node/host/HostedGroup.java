@@ -1,11 +1,11 @@
 package io.balsa.node.host;
 
-import java.util.Set;
 import io.balsa.client.Impairment;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.node.NodeStatus;
+import io.balsa.node.replica.MoveMark;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.ReplicaSplits;
 import io.balsa.node.replica.StartingState;
@@ -16,6 +16,7 @@ import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class HostedGroup {
     final int id;
     final GroupLoop loop;
     final PublishedStatus published;
+    final MoveMark move = new MoveMark();
 
     /** The indexes of the refused splits that earlier replicas have met. Only for the group's loop. */
     Set<Long> refusedSplits = Set.of();
@@ -121,6 +123,7 @@ public final class HostedGroup {
 
     void onStored(final ReplicaStorage storage) {
         storedOrigin = storage.state().readOrigin().origin().number();
+        move.load(storage.state());
     }
 
     StateMachine machine() {
@@ -144,6 +147,8 @@ public final class HostedGroup {
         starting = null;
         splits = ofReplica;
         replica = started;
+        failure = null;
+        published.onFitness(null, 0);
         isRunning = true;
     }
 

@@ -84,6 +84,9 @@ final class RemoteAdmin implements HostDesk {
         if (call.operation() == HostCall.Operation.STANDING) {
             return obey(call, 0, () -> 0);
         }
+        if (placement != null && call.operation() == HostCall.Operation.LIST && call.groupId() == 0) {
+            groups.loops().forEach(GroupLoop::probeDisk);
+        }
         return placement == null ? new CompletableFuture<>() : placement.answer(callerId, call);
     }
 
@@ -144,7 +147,8 @@ final class RemoteAdmin implements HostDesk {
             case CREATE -> forEach(call, groupId -> groups.create(groupId, memberIds));
             case JOIN -> {
                 room.promise(call.groupId(), call.index(), (long) call.fromId() << 10);
-                yield forEach(call, groupId -> groups.join(groupId, memberIds, call.originOf(groupId)));
+                yield forEach(
+                        call, groupId -> groups.join(groupId, memberIds, call.originOf(groupId), call.isForMove()));
             }
             case REMOVE ->
                 forEach(
@@ -218,7 +222,8 @@ final class RemoteAdmin implements HostDesk {
                 replica == null ? 0 : replica.applier().queryCount(),
                 replica == null ? -1 : (int) status.get(Figure.COMMAND_VERSION),
                 replica == null ? -1 : replica.features().ownCommandVersion(),
-                replica == null ? 0 : room.heapBytesOf(replica));
+                replica == null ? 0 : room.heapBytesOf(replica),
+                group.move.isSet());
     }
 
     private static CompletableFuture<Answer> forEach(

@@ -107,7 +107,7 @@ public final class PastSplits {
         }
     }
 
-    private static void write(final ReplicaState state, final int id, final long index) {
+    static void write(final ReplicaState state, final int id, final long index) {
         write(state, id, index, true);
     }
 

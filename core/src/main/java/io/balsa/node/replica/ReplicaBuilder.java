@@ -242,6 +242,12 @@ public final class ReplicaBuilder {
                 Topic.FIRST_ELECTION, new LaterMembers(config, raft, host.addresses()::nodeIds, features::isConnected));
     }
 
+    /** Ends a mark when the replica has become a voter. */
+    public void watchMove(final MoveMark mark) {
+        mark.watch(raft.status());
+        agenda.add(Topic.MOVE, mark);
+    }
+
     /**
      * Lets the group split.
      *

@@ -1,9 +1,9 @@
 package io.balsa.node.replica;
 
-import java.util.Set;
-import io.balsa.node.replica.peers.SplitHandler.Stage;
 import io.balsa.node.replica.peers.Descent;
 import io.balsa.node.replica.peers.Invitation;
+import io.balsa.node.replica.peers.SplitHandler.Stage;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** What a replica that splits needs from its host. Threading: any loop. */

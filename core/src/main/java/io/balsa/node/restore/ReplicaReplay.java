@@ -1,18 +1,18 @@
 package io.balsa.node.restore;
 
-import io.balsa.codec.SplitVerdict;
-import io.balsa.codec.EntryType;
-import java.util.Set;
-import java.util.HashSet;
 import io.balsa.apply.ChildGroup;
 import io.balsa.apply.Split;
 import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.codec.SplitVerdict;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.balsa.tools.data;
 
-import io.balsa.codec.SplitVerdict;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.MembershipCodec;
 import io.balsa.codec.PrintableText;
 import io.balsa.codec.SessionOpenPayload;
+import io.balsa.codec.SplitVerdict;
 import io.balsa.codec.TermStart;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;

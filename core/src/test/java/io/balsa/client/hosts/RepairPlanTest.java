@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans for groups of 100 bytes that host 1 leads, with the voters 1, 2 and 3 unless a case says otherwise. */
 class RepairPlanTest {
@@ -28,6 +29,7 @@ class RepairPlanTest {
     private List<Integer> learners = List.of();
     private Map<Integer, Long> missedByFirst = Map.of();
     private List<Integer> zones = List.of(0, 0, 0, 0, 0, 0);
+    private boolean isMoving;
     private int groups = 1;
     private long spareDiskBytes = Long.MAX_VALUE;
     private long spareHeapBytes = Long.MAX_VALUE;
@@ -72,6 +74,31 @@ class RepairPlanTest {
         targets.onStep(steps.get(number), "no answer");
 
         assertThat(targets.onSurvey(Set.of(0)).avoidedIds().contains(4)).isEqualTo(isAvoided);
+    }
+
+    /** No plan here knows of an earlier failure. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRemoveAStoppedLearnerOnlyIfAMoveHasLeftIt(final boolean isLeft) {
+        hostIds.add(3);
+        learners = List.of(4);
+        isMoving = isLeft;
+        impairments.put(4, new Impairment(Cause.FAILED, 0));
+
+        assertThat(steps(true).contains("remove the learner on host 4")).isEqualTo(isLeft);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldSpreadToALearnerOnlyIfAMoveHasLeftIt(final boolean isLeft) {
+        hostIds.add(3);
+        groups = 12;
+        learners = List.of(4);
+        isMoving = isLeft;
+
+        assertThat(steps(true).stream().anyMatch(step -> step.contains("move the voter")))
+                .isEqualTo(isLeft);
+        assertThat(steps(false, 3)).as("a drain").contains("move the voter from host 3 to host 4");
     }
 
     @Test
@@ -168,7 +195,8 @@ class RepairPlanTest {
                         0,
                         0,
                         0,
-                        200))
+                        200,
+                        learners.contains(hostId) && isMoving))
                 .toList();
         final PlacementReport report = new PlacementReport(1, "", hostId == 1 ? missedByFirst : Map.of());
         return new HostStatus(

@@ -25,7 +25,11 @@ final class OneDiskChecker {
                     ? 1
                     : 0;
         }
-        if (copies < 2 && group.replicas().size() > 2 && !group.isRemoved() && !group.isRefused() && !group.isOrphan()) {
+        if (copies < 2
+                && group.replicas().size() > 2
+                && !group.isRemoved()
+                && !group.isRefused()
+                && !group.isOrphan()) {
             throw new SimViolation(
                     PROPERTY, "group=" + group.id() + " has one copy: index=" + index + ", " + group.replicas());
         }

@@ -2,11 +2,11 @@ package io.balsa.simulation.groups;
 
 import static io.balsa.simulation.SimViolation.require;
 
-import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.apply.JournaledMachine;
 import io.balsa.disk.Disk;
 import io.balsa.simulation.service.RegisterMachine;
 import io.balsa.snapshot.SnapshotSource;
+import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionEnd;

@@ -1,14 +1,14 @@
 package io.balsa.simulation.groups;
 
-import io.balsa.simulation.SimViolation;
-import java.util.Objects;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.replica.peers.Descent;
+import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.safety.Checkers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 

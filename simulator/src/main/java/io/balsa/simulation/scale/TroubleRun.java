@@ -279,9 +279,6 @@ public final class TroubleRun {
     /** Returns why a group should have lost its voter on the victim by now, or the empty text. */
     private String missingRepair(final int groupId) {
         final Membership members = groups.get(groupId).members();
-        // A stall shows only when the host has something to sync.
-        final CompletableFuture<?> unused =
-                fault == Fault.STALL && members.isVoter(victimId) && random.happens(0.1) ? write(groupId) : null;
         final int targetId = IntStream.rangeClosed(1, HOSTS)
                 .filter(id -> id != victimId
                         && !members.isVoter(id)

@@ -1,7 +1,5 @@
 package io.balsa.node.replica.peers;
 
-import org.agrona.collections.Int2IntHashMap;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.DissolvedDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
@@ -19,6 +17,7 @@ import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerAddress;
 import io.balsa.network.PeerMessage;
+import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -33,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjIntConsumer;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,5 @@
 package io.balsa.node.replica.requests;
 
-import io.balsa.codec.SplitVerdict;
-import org.agrona.MutableDirectBuffer;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.WitnessMachine;
@@ -12,6 +10,7 @@ import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.SessionOpenPayload;
+import io.balsa.codec.SplitVerdict;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryDecoder;
@@ -31,6 +30,7 @@ import io.balsa.statemachine.StateGuard.Denial;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 

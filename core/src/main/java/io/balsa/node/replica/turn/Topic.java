@@ -9,6 +9,7 @@ public enum Topic {
     VERSIONS,
     COMPARISON,
     FIRST_ELECTION,
+    MOVE,
     CHILD,
     SPLITS,
     SNAPSHOTS,
