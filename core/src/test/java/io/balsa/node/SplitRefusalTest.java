@@ -5,6 +5,7 @@ import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -130,6 +131,19 @@ class SplitRefusalTest extends SplittingHosts {
 
         assertThat(List.of(coins(0), coins(2))).containsOnly(50L);
         assertThat(hosts.host(1).groups()).containsExactly(0, 2);
+    }
+
+    @Test
+    void shouldTellAGroupListenerOfTheNewReplica() {
+        start(1, false);
+        useTheId(1, 1);
+        final List<Integer> addedIds = new CopyOnWriteArrayList<>();
+        hosts.host(1).addGroupListener(group -> addedIds.add(group.id()));
+        Spin.until(() -> addedIds.size() == 2);
+
+        assertRefused(hosts.host(1).group(0).submit(PurseMachine.command(Kind.SPLIT, 1)));
+
+        Spin.until(() -> addedIds.equals(List.of(0, 1, 0)));
     }
 
     @Test

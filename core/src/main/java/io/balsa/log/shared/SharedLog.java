@@ -361,13 +361,18 @@ public final class SharedLog implements LoopStorage {
 
     @Override
     public ReplicaStorage open(final int groupId) {
-        return new Group(get(groupId));
+        return new Group(get(groupId), true);
     }
 
-    /** Like {@link #open}, for a replica that starts again while the log is open. The summary must cover the group's entries of today. */
+    /**
+     * Like {@link #open}, for a replica that starts again while the loop serves other groups. Its recovery does not sync, so the caller must
+     * wait for {@link #whenDurable} before the replica runs.
+     *
+     * @param summary covers the entries that the group has now
+     */
     public ReplicaStorage reopen(final int groupId, final RecoveredEntries summary) {
         get(groupId).recovered = summary;
-        return open(groupId);
+        return new Group(get(groupId), false);
     }
 
     @Override
@@ -473,8 +478,10 @@ public final class SharedLog implements LoopStorage {
         private final StoredGroup group;
         private final GroupLog log;
         private final GroupMarks state;
+        private final boolean maySync;
 
-        Group(final StoredGroup group) {
+        Group(final StoredGroup group, final boolean maySync) {
+            this.maySync = maySync;
             group.requirePresent();
             this.group = group;
             log = new GroupLog(group, parts);
@@ -488,7 +495,9 @@ public final class SharedLog implements LoopStorage {
             snapshot.requireReaches(log, directory());
             if (!snapshot.isIn(this)) {
                 log.tryReset(snapshot.index(), snapshot.term());
-                syncNow();
+                if (maySync) {
+                    syncNow();
+                }
             }
         }
 

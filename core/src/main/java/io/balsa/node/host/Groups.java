@@ -273,6 +273,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     private CompletableFuture<Void> restart(final HostedGroup group) {
         final RecoveredEntries summary = new RecoveredEntries();
+        // The recovery may have replaced the log by a received snapshot.
+        final Executor loader = load -> group.loop.log().whenDurable(() -> worker.execute(load));
         return withdraw(group, group.loop.stop(group))
                 .thenRunAsync(
                         () -> {
@@ -282,7 +284,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                         worker)
                 .thenComposeAsync(none -> group.loop.summarize(group.id, 0, summary), group.loop)
                 .exceptionallyComposeAsync(error -> abandon(group, GroupOperations.causeOf(error)), group.loop)
-                .thenCompose(none -> add(group, null, () -> group.loop.log().reopen(group.id, summary), worker));
+                .thenCompose(none -> add(group, null, () -> group.loop.log().reopen(group.id, summary), loader));
     }
 
     boolean takesGroups() {
