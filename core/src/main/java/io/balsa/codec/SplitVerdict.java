@@ -43,6 +43,7 @@ public record SplitVerdict(long index, boolean isRefused) {
         return new SplitVerdict(entry.index(), entry.refused() != 0);
     }
 
+    /** Returns the {@link #LENGTH} bytes of the payload. */
     public DirectBuffer encode() {
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[LENGTH]);
         new SplitVerdictEntryEncoder()

@@ -5,12 +5,12 @@ import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
