@@ -148,7 +148,6 @@ public final class HostedGroup {
         splits = ofReplica;
         replica = started;
         failure = null;
-        published.onFitness(null, 0);
         isRunning = true;
     }
 
