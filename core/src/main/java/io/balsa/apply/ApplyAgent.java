@@ -309,6 +309,11 @@ public final class ApplyAgent implements Agent {
         return calls.exceptions();
     }
 
+    /** Returns whether the last applied command had the mark of a {@link io.balsa.codec.SplitVerdict}; false unless the state is at hand. */
+    public boolean wasLastCommandMarked() {
+        return isAtHand() && applier.entries.wasLastCommandMarked();
+    }
+
     /** Returns the splits of this replica. */
     public Splits splits() {
         return state.splits;

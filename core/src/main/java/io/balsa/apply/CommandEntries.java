@@ -21,6 +21,7 @@ final class CommandEntries {
     private final PendingReply reply;
     private final int maxResponseLength;
     private final Splits splits;
+    private boolean wasMarked;
 
     /** @param maxResponseLength maximum length of a response in bytes; used only as long as the log contains no limit */
     CommandEntries(
@@ -55,6 +56,7 @@ final class CommandEntries {
             case APPLY -> {
                 final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + scratch.header.blockLength();
                 scratch.command.wrap(cursor, headLength, sessionId, progress);
+                wasMarked = scratch.command.isMarked();
                 final ResponseStatus status = applyOnce(scratch.command);
                 reply.command(sessionId, sequence, status, response.sendLength());
                 return true;
@@ -70,6 +72,11 @@ final class CommandEntries {
             case WINDOW_EXCEEDED -> reply.command(sessionId, sequence, ResponseStatus.WINDOW_EXCEEDED, 0);
         }
         return false;
+    }
+
+    /** Returns whether the last applied command was {@linkplain EntryCommand#isMarked marked}. */
+    boolean wasMarked() {
+        return wasMarked;
     }
 
     private ResponseStatus applyOnce(final EntryCommand command) {

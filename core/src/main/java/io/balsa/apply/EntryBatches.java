@@ -86,6 +86,10 @@ final class EntryBatches {
         diskState = disk;
     }
 
+    boolean wasLastCommandMarked() {
+        return commandEntries.wasMarked();
+    }
+
     boolean isInEntry() {
         return isInEntry;
     }

@@ -43,6 +43,11 @@ final class EntryCommand implements CommittedCommand {
         view.wrap(buffer, entry.payloadOffset() + headLength, entry.payloadLength() - headLength);
     }
 
+    /** Returns whether a split of this command waits for a {@link SplitVerdict}. */
+    boolean isMarked() {
+        return isMarked;
+    }
+
     /** Gives the command access to its replica, for one callback. */
     void lend(final SessionTable ownSessions, final Splits ownSplits) {
         sessions = ownSessions;

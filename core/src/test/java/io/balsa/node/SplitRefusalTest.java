@@ -134,6 +134,18 @@ class SplitRefusalTest extends SplittingHosts {
     }
 
     @Test
+    void shouldRefuseInAChildThatHasNeverMetOneOfItsMembers() {
+        start(3, false);
+        useTheId(1, 2);
+        IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
+        IntStream.of(3, 2, 1).forEach(hosts::stop);
+        IntStream.of(1, 2).forEach(hosts::start);
+        await(send(0, Kind.SPLIT, 2));
+
+        assertRefused(send(2, Kind.SPLIT, 1));
+    }
+
+    @Test
     void shouldTellAGroupListenerOfTheNewReplica() {
         start(1, false);
         useTheId(1, 1);

@@ -94,6 +94,11 @@ public final class PastSplits {
         }
     }
 
+    /** Sets the flag of a replica that does not run. */
+    static void useVerdictsIn(final ReplicaState state) {
+        write(state, VERDICTS_ID, 1);
+    }
+
     /** Records that a stopped replica has lost nothing. */
     static void clear(final int nodeId, final ReplicaState state) {
         write(state, nodeId, 0);

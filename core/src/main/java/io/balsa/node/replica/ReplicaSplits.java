@@ -102,14 +102,15 @@ public final class ReplicaSplits implements SplitHandler, Part {
         requests = ofReplica;
     }
 
-    /** A member counts with its last connection, so that an id is also refused while that member is down. */
+    /** A member counts with its last connection, or with what was known before. So an id is also refused while it is down. */
     private void updateMarks(final ClientRequests marker) {
         final Membership members = replica.raft().membership();
+        final boolean wasKnown = past.usesVerdicts() || replica.apply().wasLastCommandMarked();
         boolean uses = true;
         for (int slot = 0; slot < members.memberCount(); slot++) {
             final int version = links.lastVersion(members.memberAt(slot));
             uses &= members.memberAt(slot) == nodeId
-                    || (version == ProtocolVersions.NONE ? past.usesVerdicts() : Feature.SPLIT_VERDICTS.isIn(version));
+                    || (version == ProtocolVersions.NONE ? wasKnown : Feature.SPLIT_VERDICTS.isIn(version));
         }
         past.useVerdicts(uses);
         marker.markCommands(uses);
@@ -340,6 +341,7 @@ public final class ReplicaSplits implements SplitHandler, Part {
                 new NewGroup.Start(
                         head.term(),
                         replica.raft().isLeader(),
+                        past.usesVerdicts(),
                         directory -> snapshots.writeChild(split, head, directory)));
     }
 
