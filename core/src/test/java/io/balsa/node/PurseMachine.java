@@ -32,6 +32,7 @@ final class PurseMachine implements TimedStateMachine, SessionStateMachine {
     volatile boolean failsParts;
     volatile boolean hasHash;
     volatile long commandNs;
+    volatile Runnable beforeSplit = () -> {};
     volatile Runnable beforeWrite = () -> {};
     private Timers timers;
 
@@ -51,6 +52,7 @@ final class PurseMachine implements TimedStateMachine, SessionStateMachine {
         if (kind == Kind.ADD) {
             coins += number;
         } else {
+            beforeSplit.run();
             command.split(number, new Coins(coins / 2, true), 2);
             coins -= coins / 2;
             hasOpenPart = true;

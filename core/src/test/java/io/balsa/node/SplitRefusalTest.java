@@ -168,6 +168,30 @@ class SplitRefusalTest extends SplittingHosts {
         assertWhole(1, 2, 3);
     }
 
+    @ParameterizedTest(name = "a follower is down: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldStopALeaderThatAloneThrowsBeforeItSplits(final boolean isFollowerDown) {
+        start(3, false);
+        IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
+        final int leaderId = hosts.leader(0).status().leaderId();
+        final int followerId = leaderId % 3 + 1;
+        if (isFollowerDown) {
+            hosts.stop(followerId);
+        }
+        purse(leaderId, 0).beforeSplit = () -> {
+            throw new IllegalStateException("only on the leader");
+        };
+
+        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
+
+        Spin.until(() -> split.isDone() || hosts.host(leaderId).group(0).failure() != null);
+        assertThat(hosts.host(leaderId).group(0).failure()).hasMessageContaining("that other nodes did not get");
+        if (isFollowerDown) {
+            hosts.start(followerId);
+        }
+        assertThat(List.of(countOf(split), coins(0), coins(1))).containsOnly(50L);
+    }
+
     @Test
     void shouldWriteNoVerdictWhileAMemberHasAnOlderRelease() {
         start(3, false);

@@ -16,6 +16,7 @@ import io.balsa.node.settings.PartSettings;
 import io.balsa.statemachine.ApplyException;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *       applies the entries again after a restart.
  *   <li>Otherwise the node continues, because witnesses and nodes of older releases never know the answer. A late answer can still stop it.
  * </ol>
+ *
+ * <p>A peer that waits for the verdict of a split cannot answer, and a leader whose exception has prevented that split never writes one. So
+ * a peer that reports a split which this node has missed counts as one with fewer exceptions.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -49,6 +53,8 @@ final class ExceptionComparison implements ExceptionCountHandler {
         private boolean isOverdue;
         /** Start of the first range in which the counts differed, 0 for none. */
         private long differentIndex;
+        /** Index of the last split at which the peer has waited, 0 for none. */
+        private long splitIndex;
 
         Peer(final int nodeId) {
             this.nodeId = nodeId;
@@ -66,6 +72,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
     private final ThrownExceptions own;
     private Peer[] peers = {};
     private @Nullable PeerPublisher publisher;
+    private LongPredicate hasMissedSplit = index -> false;
 
     /** The last question of this node. */
     private @Nullable Question question;
@@ -93,6 +100,19 @@ final class ExceptionComparison implements ExceptionCountHandler {
     /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */
     void connect(final PeerPublisher newPublisher) {
         publisher = newPublisher;
+    }
+
+    /** @param hasMissed returns whether the command at an applied index has not asked for a split on this node */
+    void watchSplits(final LongPredicate hasMissed) {
+        hasMissedSplit = hasMissed;
+    }
+
+    /** Records that the command at an index has split the state of a peer. */
+    void onPeerSplit(final int peerId, final long index) {
+        final Peer peer = peer(peerId);
+        if (peer != null && origins.isSame(peerId)) {
+            peer.splitIndex = index;
+        }
     }
 
     /**
@@ -217,6 +237,10 @@ final class ExceptionComparison implements ExceptionCountHandler {
         int fewer = 0;
         boolean isComplete = hasPeer();
         for (final Peer peer : peers) {
+            if (hasSplitInstead(peer, asked)) {
+                fewer++;
+                continue;
+            }
             if (peer.answer == asked.count) {
                 alike++;
                 alikeVoters += members.isVoter(peer.nodeId) ? 1 : 0;
@@ -241,6 +265,13 @@ final class ExceptionComparison implements ExceptionCountHandler {
                     cause);
         }
         return isComplete;
+    }
+
+    private boolean hasSplitInstead(final Peer peer, final Question asked) {
+        return peer.answer == NO_ANSWER
+                && asked.firstIndex <= peer.splitIndex
+                && peer.splitIndex <= asked.lastIndex
+                && hasMissedSplit.test(peer.splitIndex);
     }
 
     private boolean hasPeer() {

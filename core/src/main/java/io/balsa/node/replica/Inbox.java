@@ -103,7 +103,10 @@ final class Inbox implements Peers.Listener {
                 agenda.mark(Topic.REPORTS);
                 agenda.mark(Topic.CHILD);
             }
-            case SplitStatusDecoder.TEMPLATE_ID -> agenda.mark(Topic.SPLITS);
+            case SplitStatusDecoder.TEMPLATE_ID -> {
+                agenda.mark(Topic.SPLITS);
+                agenda.mark(Topic.COMPARISON);
+            }
             default -> agenda.onNews();
         }
     }

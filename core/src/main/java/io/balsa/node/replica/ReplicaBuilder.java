@@ -259,6 +259,7 @@ public final class ReplicaBuilder {
         final ReplicaSplits added =
                 new ReplicaSplits(local, starting.recovery.state(), snapshots, features, seat, links, output, children);
         splits = added;
+        added.reportTo(states.exceptions());
         if (PartSettings.uses(config, Feature.SPLIT_VERDICTS)) {
             added.markCommandsOf(requests);
         }

@@ -58,6 +58,7 @@ public final class ReplicaSplits implements SplitHandler, Part {
     /** Null if this host keeps verdicts off. */
     private @Nullable ClientRequests requests;
 
+    private @Nullable ExceptionComparison exceptions;
     private @Nullable TentativeSplit tentative;
     /** The ticks until a replica with a refused split restarts. */
     private int restartTicks;
@@ -100,6 +101,19 @@ public final class ReplicaSplits implements SplitHandler, Part {
     /** Lets the commands of this replica wait for verdicts, once all members can apply them. */
     void markCommandsOf(final ClientRequests ofReplica) {
         requests = ofReplica;
+    }
+
+    /** Tells a comparison of the splits at which the other members wait. */
+    void reportTo(final ExceptionComparison comparison) {
+        exceptions = comparison;
+        comparison.watchSplits(this::hasMissed);
+    }
+
+    /** Returns whether the command at an applied index has not asked for a split here. The state must be at hand. */
+    private boolean hasMissed(final long index) {
+        return !past.isComplete(index)
+                && !host.refusalsOf(groupId).contains(index)
+                && !(replica.apply().splits().isUnderWay() && replica.apply().appliedIndex() == index);
     }
 
     /** A member counts with its last connection, or with what was known before. So an id is also refused while it is down. */
@@ -348,6 +362,10 @@ public final class ReplicaSplits implements SplitHandler, Part {
     @Override
     public void onSplitStatus(
             final int from, final int childId, final long index, final Stage stage, final boolean isQuestion) {
+        // An older connection carries a claim as OPEN.
+        if (exceptions != null && (stage.isClaim() || stage == Stage.OPEN)) {
+            exceptions.onPeerSplit(from, index);
+        }
         Stage own = Stage.OPEN;
         if (tentative != null && tentative.index == index) {
             tentative.onReport(from, stage);
