@@ -193,6 +193,27 @@ class SplitRefusalTest extends SplittingHosts {
     }
 
     @Test
+    void shouldEndAMarkedSplitAfterThePeerVersionWasLowered() {
+        start(3, false);
+        IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
+        final int leaderId = hosts.leader(0).status().leaderId();
+        final List<Integer> followerIds = List.of(leaderId % 3 + 1, (leaderId + 1) % 3 + 1);
+        for (final int id : followerIds) {
+            purse(id, 0).beforeSplit = () -> {
+                throw new InternalError("fails before it claims the id");
+            };
+        }
+        final CompletableFuture<byte[]> unused = send(0, Kind.SPLIT, 1);
+        followerIds.forEach(id -> Spin.until(() -> hosts.host(id).group(0).failure() != null));
+        IntStream.of(1, 2, 3).forEach(hosts::stop);
+
+        peerVersion = 9;
+        IntStream.of(1, 2, 3).forEach(hosts::start);
+
+        assertThat(List.of(coins(0), coins(1))).containsOnly(50L);
+    }
+
+    @Test
     void shouldWriteNoVerdictWhileAMemberHasAnOlderRelease() {
         start(3, false);
         useTheId(1, 2);

@@ -240,6 +240,12 @@ public final class ReplicaSplits implements SplitHandler, Part {
             restart(Set.of());
             return 0;
         }
+        for (final int peerId : links.peerIds()) {
+            // An older connection carries no claim, so the id stays unchecked on that host.
+            if (features.isConnected(peerId) && features.isBlockedBy(peerId, Feature.SPLIT_VERDICTS)) {
+                current.onReport(peerId, Stage.CLAIMED);
+            }
+        }
         final boolean hasAppended = current.proceed();
         tell(split, descent, current.stage(), replica.raft().isLeader());
         // A leader that refuses a split stays for a moment, so that the followers learn of the commit.
