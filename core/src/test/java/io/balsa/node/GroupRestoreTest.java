@@ -16,6 +16,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Background;
@@ -62,6 +63,32 @@ class GroupRestoreTest extends SplittingHosts {
 
         assertThat(coins(0)).isEqualTo(102);
         assertThat(notes).singleElement().asString().contains("already comes from this backup");
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepARecoveredReplicaStoppedThatHasLackedRoom() {
+        start(3, false);
+        catchUp(1, 0);
+        hosts.create(IntStream.of(1), 1);
+        IntStream.of(1, 2, 3).forEach(hosts::stop);
+        final AtomicBoolean isFull = new AtomicBoolean(true);
+        beforeMachine = (hostId, groupId) -> {
+            if (isFull.get()) {
+                throw new IllegalStateException(new NoRoomException("full", new IOException()));
+            }
+        };
+        final RaftHost host = hosts.start(1);
+        assertThat(host.group(0).failure()).hasMessageContaining("full");
+        isFull.set(false);
+
+        backups().recover(0, directory.resolve("recovered"), lines -> true);
+
+        assertThat(host.group(0).failure()).hasMessageContaining("an administrator recovers");
+        // Both replicas were due to start again at about the same time.
+        Spin.until(() -> host.group(1).failure() == null);
+        await(send(1, Kind.ADD, 1));
+        assertThat(host.group(0).failure()).hasMessageContaining("an administrator recovers");
     }
 
     @Thorough

@@ -134,7 +134,8 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
                         + ": groupId=" + groupId + "; look at the group again");
             }
             final CompletableFuture<Void> released = groups.withdraw(group, group.loop.stop(group));
-            if (group.failure() == null) {
+            // A replica that has lacked room would start again by itself.
+            if (group.failure() == null || GroupStarts.isLackOfRoom(group.failure())) {
                 starts.report(group, new StoppedForRecovery(groupId));
             }
             return released.thenComposeAsync(

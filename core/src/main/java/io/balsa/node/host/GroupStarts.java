@@ -158,7 +158,7 @@ final class GroupStarts {
         retries.add(new Retry(host.environment().clock().nanoTime() + pauseNs, attempt));
     }
 
-    private static boolean isLackOfRoom(final @Nullable Throwable error) {
+    static boolean isLackOfRoom(final @Nullable Throwable error) {
         return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
                 .limit(MOST_CAUSES)
                 .anyMatch(cause -> cause instanceof DiskFullException || cause instanceof NoRoomException);
