@@ -214,6 +214,26 @@ class SplitRefusalTest extends SplittingHosts {
     }
 
     @Test
+    void shouldKeepTheIdFreeOnAHostThatStartsAfterTheVerdict() {
+        writesParts = false;
+        start(3, false);
+        IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
+        hosts.stop(3);
+        await(send(0, Kind.ADD, 0));
+        final long verdictIndex = hosts.leader(0).status().lastIndex() + 2;
+        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
+        Spin.until(() -> hosts.leader(0).status().commitIndex() >= verdictIndex);
+        failsParts = true;
+        hosts.start(3);
+        Spin.until(() -> !events.linesWith("failed by the test").isEmpty());
+
+        assertThatThrownBy(() -> await(hosts.host(3).create(1, 3))).hasMessageContaining("a split is creating");
+
+        IntStream.of(1, 2).forEach(id -> purse(id, 0).writesParts = true);
+        assertThat(List.of(countOf(split), coins(1))).containsOnly(50L);
+    }
+
+    @Test
     void shouldWriteNoVerdictWhileAMemberHasAnOlderRelease() {
         start(3, false);
         useTheId(1, 2);

@@ -40,6 +40,7 @@ abstract class SplittingHosts {
     int snapshotEntries = 100_000;
     int peerVersion;
     volatile boolean writesParts = true;
+    volatile boolean failsParts;
     volatile long commandNs;
     volatile BiConsumer<Integer, Integer> beforeMachine = (hostId, groupId) -> {};
 
@@ -75,6 +76,7 @@ abstract class SplittingHosts {
                     beforeMachine.accept(hostId, groupId);
                     final PurseMachine purse = new PurseMachine();
                     purse.writesParts = writesParts;
+                    purse.failsParts = failsParts;
                     purse.commandNs = commandNs;
                     purses.put(List.of(hostId, groupId), purse);
                     return isOnDisk ? new JournaledMachine<>(purse, new FileDisk()) : purse;

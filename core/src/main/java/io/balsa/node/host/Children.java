@@ -84,6 +84,12 @@ final class Children implements SplitHost {
         };
     }
 
+    @Override
+    public void renewClaim(final int childId, final Descent descent) {
+        claims.values().removeIf(split -> !isWaiting(split));
+        claims.putIfAbsent(childId, descent);
+    }
+
     boolean isClaimed(final int groupId) {
         final Descent split = claims.get(groupId);
         return split != null && isWaiting(split);

@@ -335,6 +335,9 @@ public final class ReplicaSplits implements SplitHandler, Part {
         final Raft raft = replica.raft();
         final boolean isFirst = raft.isLeader() && replica.apply().appliedTerm() == raft.term();
         announceCommit();
+        if (replica.apply().wasLastCommandMarked()) {
+            host.renewClaim(split.groupId(), descent);
+        }
         return new OpenSplit(
                 split,
                 descent.index(),

@@ -11,6 +11,9 @@ public interface SplitHost {
     /** Finds out whether the id of a child is free, and keeps it free while the parent waits. The result {@link Stage#isClaim is a claim}. */
     CompletableFuture<Stage> claim(NewGroup child);
 
+    /** Keeps the id of an accepted split free while the parent waits, unless another split has claimed it. A restart forgets a claim. */
+    void renewClaim(int childId, Descent descent);
+
     /** Starts a replica again from its disk, with a new state machine. It then knows that the splits at these indexes are refused. */
     void restart(int groupId, Set<Long> refusedIndexes);
 
