@@ -2,7 +2,7 @@ package io.balsa.node;
 
 import io.balsa.monitoring.Callbacks;
 import io.balsa.node.host.HostedGroup;
-import io.balsa.node.replica.Replica;
+import java.util.Objects;
 import java.util.function.IntConsumer;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -12,7 +12,9 @@ import org.agrona.collections.Int2ObjectHashMap;
  * <p>Threading: the worker of the host.
  */
 final class GroupWatch implements IntConsumer {
-    private final Int2ObjectHashMap<Replica> reported = new Int2ObjectHashMap<>();
+    /** The {@linkplain HostedGroup#replicaKey key} of each reported replica. */
+    private final Int2ObjectHashMap<Object> reported = new Int2ObjectHashMap<>();
+
     private final RaftHost host;
     private final GroupListener listener;
 
@@ -24,15 +26,15 @@ final class GroupWatch implements IntConsumer {
     @Override
     public void accept(final int groupId) {
         final HostedGroup group = host.find(groupId);
-        final Replica replica = group == null ? null : group.replica();
-        if (reported.get(groupId) == replica) {
+        final Object key = group == null ? null : group.replicaKey();
+        if (Objects.equals(reported.get(groupId), key)) {
             return;
         }
         if (reported.remove(groupId) != null) {
             call(groupId, () -> listener.onRemoved(groupId));
         }
-        if (group != null && replica != null) {
-            reported.put(groupId, replica);
+        if (group != null && key != null) {
+            reported.put(groupId, key);
             call(groupId, () -> listener.onAdded(new RaftGroup(host, groupId, group)));
         }
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -231,6 +232,28 @@ class SplitRefusalTest extends SplittingHosts {
 
         IntStream.of(1, 2).forEach(id -> purse(id, 0).writesParts = true);
         assertThat(List.of(countOf(split), coins(1))).containsOnly(50L);
+    }
+
+    @Test
+    void shouldReleaseTheOldStateBeforeTheNewOneLoads() {
+        start(1, false);
+        useTheId(1, 1);
+        hosts.host(1).addGroupListener(group -> {});
+        final WeakReference<PurseMachine> old = releasePurse(1, 0);
+        final CompletableFuture<Void> mayLoad = new CompletableFuture<>();
+        beforeMachine = (hostId, groupId) -> await(mayLoad);
+
+        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
+
+        try {
+            Spin.until(() -> {
+                System.gc();
+                return old.refersTo(null);
+            });
+        } finally {
+            mayLoad.complete(null);
+        }
+        assertRefused(split);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,11 @@ abstract class SplittingHosts {
 
     PurseMachine purse(final int hostId, final int groupId) {
         return purses.get(List.of(hostId, groupId));
+    }
+
+    /** Returns a state machine, and stops keeping it on the heap. */
+    WeakReference<PurseMachine> releasePurse(final int hostId, final int groupId) {
+        return new WeakReference<>(purses.remove(List.of(hostId, groupId)));
     }
 
     CompletableFuture<byte[]> send(final int groupId, final Kind kind, final int number) {

@@ -8,7 +8,6 @@ import io.balsa.node.events.NodeEvents;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.replica.MoveMark;
 import io.balsa.node.replica.NewGroup;
-import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.SplitHost;
 import io.balsa.node.replica.peers.Descent;
 import io.balsa.node.replica.peers.Invitation;
@@ -119,10 +118,10 @@ final class Children implements SplitHost {
     @Override
     public void restart(final int groupId, final Set<Long> refusedIndexes) {
         final HostedGroup group = Objects.requireNonNull(groups.find(groupId));
-        final Replica replica = group.replica();
+        final Object replicaKey = group.replicaKey();
         group.refusedSplits = Stream.concat(group.refusedSplits.stream(), refusedIndexes.stream())
                 .collect(Collectors.toUnmodifiableSet());
-        groups.restartIf(group, () -> group.isRunning() && group.replica() == replica);
+        groups.restartIf(group, () -> group.isRunning() && Objects.equals(group.replicaKey(), replicaKey));
     }
 
     @Override

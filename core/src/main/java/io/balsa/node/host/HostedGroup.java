@@ -40,6 +40,7 @@ public final class HostedGroup {
     private volatile @Nullable StateMachine machine;
     private volatile @Nullable StartingState starting;
     private volatile @Nullable Replica replica;
+    private volatile @Nullable Object replicaKey;
     private @Nullable ReplicaSplits splits;
     private volatile @Nullable Throwable failure;
     private volatile boolean isRunning;
@@ -111,6 +112,11 @@ public final class HostedGroup {
         return replica;
     }
 
+    /** Returns an object that identifies the {@link #replica}, but does not keep its state on the heap; null without a replica. */
+    public @Nullable Object replicaKey() {
+        return replicaKey;
+    }
+
     public boolean isRunning() {
         return isRunning;
     }
@@ -147,6 +153,7 @@ public final class HostedGroup {
         starting = null;
         splits = ofReplica;
         replica = started;
+        replicaKey = new Object();
         failure = null;
         isRunning = true;
     }
@@ -158,7 +165,9 @@ public final class HostedGroup {
     /** Releases a stopped replica, so that the heap need not hold its state beside that of the next one. */
     void forgetReplica() {
         replica = null;
+        replicaKey = null;
         splits = null;
+        published.useObstacles(() -> "");
     }
 
     void onFailed(final Throwable error) {
