@@ -50,9 +50,6 @@ final class GroupStarts {
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Longer, because a restart may load a whole state. */
-    private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(5);
-
     private static final int MOST_CAUSES = 16;
 
     /** The groups that wait for room on the disk. Any thread adds to this queue, and the worker takes from it. */
@@ -205,7 +202,8 @@ final class GroupStarts {
         final boolean isRepeated = isLackOfRoom(group.failure()) && isLackOfRoom(error);
         group.onFailed(error);
         if (isLackOfRoom(error)) {
-            later(RESTART_NS, () -> restart.accept(group, () -> group.failure() == error));
+            final long nowNs = host.environment().clock().nanoTime();
+            restartLater(group, error, group.restartPauses.nextNs(nowNs));
         }
         group.loop.router().onAbsent(group.id);
         group.loop.events().enter(group.id);
@@ -214,6 +212,19 @@ final class GroupStarts {
         } else if (!isRepeated) {
             NodeEvents.replicaFailed(host.config().nodeId(), error);
         }
+    }
+
+    private void restartLater(final HostedGroup group, final Throwable error, final long pauseNs) {
+        later(pauseNs, () -> restart.accept(group, () -> group.failure() == error && hasRoomElseWait(group, error)));
+    }
+
+    /** While the log has no room, the replica could only load its state and fail again. On the group's loop. */
+    private boolean hasRoomElseWait(final HostedGroup group, final Throwable error) {
+        final boolean hasRoom = group.loop.log().canCreate();
+        if (!hasRoom) {
+            restartLater(group, error, RestartPauses.SHORTEST_NS);
+        }
+        return hasRoom;
     }
 
     /** Lets a new state machine delete what a removed group has kept outside its folder. May block. */

@@ -31,6 +31,7 @@ public final class HostedGroup {
     final GroupLoop loop;
     final PublishedStatus published;
     final MoveMark move = new MoveMark();
+    final RestartPauses restartPauses = new RestartPauses();
 
     /** The indexes of the refused splits that earlier replicas have met. Only for the group's loop. */
     Set<Long> refusedSplits = Set.of();
