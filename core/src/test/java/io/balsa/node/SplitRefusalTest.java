@@ -12,6 +12,7 @@ import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -240,20 +241,18 @@ class SplitRefusalTest extends SplittingHosts {
         useTheId(1, 1);
         hosts.host(1).addGroupListener(group -> {});
         final WeakReference<PurseMachine> old = releasePurse(1, 0);
-        final CompletableFuture<Void> mayLoad = new CompletableFuture<>();
-        beforeMachine = (hostId, groupId) -> await(mayLoad);
-
-        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
-
-        try {
-            Spin.until(() -> {
+        final AtomicBoolean isReleased = new AtomicBoolean();
+        beforeMachine = (hostId, groupId) -> {
+            // The loop may still be in its last turn with the old replica.
+            for (int i = 0; i < 20 && !old.refersTo(null); i++) {
                 System.gc();
-                return old.refersTo(null);
-            });
-        } finally {
-            mayLoad.complete(null);
-        }
-        assertRefused(split);
+            }
+            isReleased.set(old.refersTo(null));
+        };
+
+        assertRefused(send(0, Kind.SPLIT, 1));
+
+        assertThat(isReleased).isTrue();
     }
 
     @Test

@@ -282,6 +282,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                             retire(group, group::forgetReplica);
                         },
                         worker)
+                // The log's listener would keep the old state on the heap.
+                .thenRunAsync(() -> group.loop.log().open(group.id).log().onUnwanted(index -> {}), group.loop)
                 .thenComposeAsync(none -> group.loop.summarize(group.id, 0, summary), group.loop)
                 .exceptionallyComposeAsync(error -> abandon(group, GroupOperations.causeOf(error)), group.loop)
                 .thenCompose(none -> add(group, null, () -> group.loop.log().reopen(group.id, summary), loader));
