@@ -222,9 +222,10 @@ class SplitRefusalTest extends SplittingHosts {
         IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
         hosts.stop(3);
         await(send(0, Kind.ADD, 0));
-        final long verdictIndex = hosts.leader(0).status().lastIndex() + 2;
+        final NodeStatus leader = hosts.leader(0).status();
+        final long verdictIndex = leader.lastIndex() + 2;
         final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
-        Spin.until(() -> hosts.leader(0).status().commitIndex() >= verdictIndex);
+        Spin.until(() -> leader.commitIndex() >= verdictIndex);
         failsParts = true;
         hosts.start(3);
         Spin.until(() -> !events.linesWith("failed by the test").isEmpty());
