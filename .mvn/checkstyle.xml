@@ -32,7 +32,7 @@
     <property name="files" value="[\\/]((bench|compare|examples|simulator)[\\/]src|io[\\/]balsa[\\/](kv|etcd[\\/]flags|ranges[\\/]tools)|src[\\/](test|fixtures))[\\/]"/>
   </module>
 
-  <!-- A test waits for a condition, never for a time; the one that counts sleeps has some, of no length. -->
+  <!-- A test waits for a condition, never for a time; the one that counts sleeps has some, of no length. Layout has them as the work of sample libraries. -->
   <module name="RegexpSingleline">
     <property name="id" value="sleep"/>
     <property name="format" value="\bThread\.sleep\(|TimeUnit\.\w+\.sleep\("/>
@@ -40,7 +40,7 @@
   </module>
   <module name="SuppressionSingleFilter">
     <property name="id" value="sleep"/>
-    <property name="files" value="[\\/]src[\\/]main[\\/]|[\\/]CountingLoaderTest\.java$"/>
+    <property name="files" value="[\\/]src[\\/]main[\\/]|[\\/](CountingLoaderTest|compare[\\/]Layout)\.java$"/>
   </module>
 
   <!-- The common pool may have one thread, which a task of another test can block. -->

@@ -22,6 +22,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
     private static final List<String> SCRIPT = List.of("--build=sh build.sh", "--jar=build/app.jar");
     private static final List<String> NONE = List.of();
     private static final String MAIN = "src/main/java";
+    private static final String OWN = "<dependencies>" + JMH + "</dependencies>";
     private static final String SHADE = """
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version><executions><execution><goals><goal>shade</goal></goals>
         <configuration><createDependencyReducedPom>false</createDependencyReducedPom>%s</configuration></execution></executions></plugin>""";
@@ -50,7 +51,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
         }
 
         void library(final String sources) throws IOException {
-            library(sources, "", ms -> "Thread.sleep(" + ms + ");");
+            library(sources, "", Layout::sleep);
         }
 
         void library(final String sources, final String members, final IntFunction<String> work) throws IOException {
@@ -122,15 +123,18 @@ record Layout(String name, String start, List<String> options, String plain, Str
         }
     }
 
+    static String sleep(final int ms) {
+        return "Thread.sleep(" + ms + ");";
+    }
+
     /** Returns the layouts that are known. */
     static List<Layout> all() {
-        return List.of(maven(), scripts(), others()).stream()
+        return List.of(modules(), plugins(), scripts(), others()).stream()
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private static List<Layout> maven() {
-        final String own = "<dependencies>" + JMH + "</dependencies>";
+    private static List<Layout> modules() {
         final String twoJars = "build package && jmh jmh/target/demo-jmh-1.jar:lib/target/demo-lib-1.jar";
         final String shaded = "build package && jmh jmh/target/demo-jmh-1.jar";
         final String withRelease = "build package && jmh jmh/target/demo-jmh-1.jar:$R/demo/demo-lib/0/demo-lib-0.jar";
@@ -143,7 +147,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
                         NONE,
                         "build package && jmh target/test-classes:target/classes",
                         "",
-                        one -> one.oneModule("src/test/java", own, "")),
+                        one -> one.oneModule("src/test/java", OWN, "")),
                 new Layout("a module", ".", NONE, twoJars, "", one -> one.twoModules(1, "")),
                 new Layout(
                         "a shaded project",
@@ -171,14 +175,18 @@ record Layout(String name, String start, List<String> options, String plain, Str
                     one.twoModules(0, "");
                     one.libraryWithResources("lib/" + MAIN);
                     one.resources("lib/src/main/resources");
-                }),
+                }));
+    }
+
+    private static List<Layout> plugins() {
+        return List.of(
                 new Layout(
                         "Spring Boot with tests",
                         ".",
                         NONE,
                         "build package && jmh target/test-classes:target/classes",
                         "",
-                        one -> one.oneModule("src/test/java", own, BOOT)),
+                        one -> one.oneModule("src/test/java", OWN, BOOT)),
                 new Layout(
                         "Spring Boot",
                         ".",
@@ -194,7 +202,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
                         "",
                         one -> one.oneModule(MAIN, PROFILE, "")),
                 new Layout("a deleted resource", ".", NONE, "build package && jmh target/classes", "", one -> {
-                    one.oneModule(MAIN, own, "");
+                    one.oneModule(MAIN, OWN, "");
                     one.libraryWithResources(MAIN);
                     one.resources("src/main/resources");
                 }),

@@ -59,8 +59,7 @@ class PlainJmhTest {
         SampleProject.installPlugin(plugins);
         final SampleProject project = new SampleProject(release, plugins);
         project.module("lib", "");
-        new Layout.Version(project, false)
-                .library("lib/src/main/java", "int released;", ms -> "Thread.sleep(" + ms + ");");
+        new Layout.Version(project, false).library("lib/src/main/java", "int released;", Layout::sleep);
         shell(
                 release,
                 "sed 's#<version>1<#<version>0<#' lib/pom.xml >lib/release.xml && build install -f lib/release.xml");

@@ -1,6 +1,7 @@
 package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.build.BenchmarkCode;
+import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.report.Format;
@@ -49,9 +50,11 @@ public record Summary(Standing standing, String answer, String counts, String wo
             case PASS ->
                 isFaster
                         ? "Faster"
-                        : "Not slower by more than "
-                                + Percent.unsigned(
-                                        record.verdicts().get(0).band().change());
+                        : record.remarks().contains(SameBytes.UNAFFECTED)
+                                ? "The same classes and resources"
+                                : "Not slower by more than "
+                                        + Percent.unsigned(
+                                                record.verdicts().get(0).band().change());
         };
     }
 

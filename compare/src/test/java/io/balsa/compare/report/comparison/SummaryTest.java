@@ -2,6 +2,7 @@ package io.balsa.compare.report.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
@@ -144,6 +145,16 @@ class SummaryTest {
 
         assertThat(summary.standing()).isEqualTo(Standing.PASS);
         assertThat(summary.answer()).isEqualTo("Not slower by more than 5%");
+    }
+
+    @Test
+    void shouldNameEqualBytesAsTheReasonOfAPass() {
+        final ComparisonRecord passed =
+                record(List.of(verdict("One.a", Outcome.EQUIVALENT, 0.001)), List.of(), List.of());
+
+        assertThat(summary(passed.remarking(List.of(SameBytes.UNAFFECTED)), Map.of())
+                        .answer())
+                .isEqualTo("The same classes and resources");
     }
 
     private static Summary summary(final List<Verdict> verdicts, final List<AllocationChange> allocations) {
