@@ -360,9 +360,9 @@ class ApplyAgentTest {
 
     @Test
     void shouldStopAndNameAnInvalidEntry() {
-        log.append(9, new byte[8]);
+        log.append(99, new byte[8]);
         commitAll();
-        assertThatThrownBy(agent::doWork).hasMessageContaining("index=1, term=1, type=UNKNOWN(9)");
+        assertThatThrownBy(agent::doWork).hasMessageContaining("index=1, term=1, type=UNKNOWN(99)");
 
         final TestLog shortLog = new TestLog();
         shortLog.append(EntryType.COMMAND, new byte[31]);
