@@ -2,9 +2,8 @@ package io.balsa.node;
 
 import io.balsa.monitoring.Callbacks;
 import io.balsa.node.host.HostedGroup;
-import java.util.Objects;
 import java.util.function.IntConsumer;
-import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Int2IntHashMap;
 
 /**
  * Tells one {@link GroupListener} how a group differs from what it was last told. So a repeated or late notice does no harm.
@@ -13,7 +12,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  */
 final class GroupWatch implements IntConsumer {
     /** The {@linkplain HostedGroup#replicaKey key} of each reported replica. */
-    private final Int2ObjectHashMap<Object> reported = new Int2ObjectHashMap<>();
+    private final Int2IntHashMap reported = new Int2IntHashMap(0);
 
     private final RaftHost host;
     private final GroupListener listener;
@@ -26,14 +25,14 @@ final class GroupWatch implements IntConsumer {
     @Override
     public void accept(final int groupId) {
         final HostedGroup group = host.find(groupId);
-        final Object key = group == null ? null : group.replicaKey();
-        if (Objects.equals(reported.get(groupId), key)) {
+        final int key = group == null ? 0 : group.replicaKey();
+        if (reported.get(groupId) == key) {
             return;
         }
-        if (reported.remove(groupId) != null) {
+        if (reported.remove(groupId) != 0) {
             call(groupId, () -> listener.onRemoved(groupId));
         }
-        if (group != null && key != null) {
+        if (group != null && key != 0) {
             reported.put(groupId, key);
             call(groupId, () -> listener.onAdded(new RaftGroup(host, groupId, group)));
         }

@@ -118,10 +118,10 @@ final class Children implements SplitHost {
     @Override
     public void restart(final int groupId, final Set<Long> refusedIndexes) {
         final HostedGroup group = Objects.requireNonNull(groups.find(groupId));
-        final Object replicaKey = group.replicaKey();
+        final int replicaKey = group.replicaKey();
         group.refusedSplits = Stream.concat(group.refusedSplits.stream(), refusedIndexes.stream())
                 .collect(Collectors.toUnmodifiableSet());
-        groups.restartIf(group, () -> group.isRunning() && Objects.equals(group.replicaKey(), replicaKey));
+        groups.restartIf(group, () -> group.isRunning() && group.replicaKey() == replicaKey);
     }
 
     @Override

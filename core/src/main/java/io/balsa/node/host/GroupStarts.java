@@ -203,7 +203,7 @@ final class GroupStarts {
         group.onFailed(error);
         if (isLackOfRoom(error)) {
             final long nowNs = host.environment().clock().nanoTime();
-            restartLater(group, error, group.restartPauses.nextNs(nowNs));
+            restartLater(group, error, group.restartPauses().nextNs(nowNs));
         }
         group.loop.router().onAbsent(group.id);
         group.loop.events().enter(group.id);

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +28,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread may call the public methods. {@link Groups} passes the object from thread to thread for the other ones.
  */
 public final class HostedGroup {
+    private static final AtomicInteger LAST_KEY = new AtomicInteger();
+
     final int id;
     final GroupLoop loop;
     final PublishedStatus published;
     final MoveMark move = new MoveMark();
-    final RestartPauses restartPauses = new RestartPauses();
 
     /** The indexes of the refused splits that earlier replicas have met. Only for the group's loop. */
     Set<Long> refusedSplits = Set.of();
@@ -41,7 +43,8 @@ public final class HostedGroup {
     private volatile @Nullable StateMachine machine;
     private volatile @Nullable StartingState starting;
     private volatile @Nullable Replica replica;
-    private volatile @Nullable Object replicaKey;
+    private volatile int replicaKey;
+    private @Nullable RestartPauses restartPauses;
     private @Nullable ReplicaSplits splits;
     private volatile @Nullable Throwable failure;
     private volatile boolean isRunning;
@@ -113,9 +116,17 @@ public final class HostedGroup {
         return replica;
     }
 
-    /** Returns an object that identifies the {@link #replica}, but does not keep its state on the heap; null without a replica. */
-    public @Nullable Object replicaKey() {
+    /** Returns a number that identifies the {@link #replica}, but does not keep its state on the heap; 0 without a replica. */
+    public int replicaKey() {
         return replicaKey;
+    }
+
+    /** On the group's loop. */
+    RestartPauses restartPauses() {
+        if (restartPauses == null) {
+            restartPauses = new RestartPauses();
+        }
+        return restartPauses;
     }
 
     public boolean isRunning() {
@@ -154,7 +165,7 @@ public final class HostedGroup {
         starting = null;
         splits = ofReplica;
         replica = started;
-        replicaKey = new Object();
+        replicaKey = LAST_KEY.updateAndGet(last -> last % Integer.MAX_VALUE + 1);
         failure = null;
         isRunning = true;
     }
@@ -166,7 +177,7 @@ public final class HostedGroup {
     /** Releases a stopped replica, so that the heap need not hold its state beside that of the next one. */
     void forgetReplica() {
         replica = null;
-        replicaKey = null;
+        replicaKey = 0;
         splits = null;
         published.useObstacles(() -> "");
     }

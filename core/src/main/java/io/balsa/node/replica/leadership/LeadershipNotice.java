@@ -14,7 +14,7 @@ import io.balsa.node.replica.turn.Part;
 import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.settings.PartSettings;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * Notifies listeners when this node becomes leader, and when it may lose leadership. The second notification comes before another node can
@@ -43,7 +43,8 @@ public final class LeadershipNotice implements Part {
     /** Longest time between two calls of {@link #beforeDrain} while a lease is about to end. */
     private final long gapNs;
 
-    private final List<Told> listeners = new CopyOnWriteArrayList<>();
+    /** Only grows. Most replicas have no listener, and share the empty list. */
+    private volatile List<Told> listeners = List.of();
 
     public LeadershipNotice(
             final NodeConfig config,
@@ -75,7 +76,10 @@ public final class LeadershipNotice implements Part {
                             + config.get(NodeSetting.HEARTBEAT_TICKS)
                             + "; set election.ticks to several times heartbeat.ticks");
         }
-        listeners.add(new Told(listener));
+        synchronized (this) {
+            listeners = Stream.concat(listeners.stream(), Stream.of(new Told(listener)))
+                    .toList();
+        }
         schedule.wakeUp();
     }
 
