@@ -41,8 +41,10 @@ public final class Judge {
         final Metric other = metric.twin();
         final Estimate twin = other.isIn(armA) && other.isIn(armB) ? other.paired(pairs, question.confidence()) : null;
         final boolean hadTwoSpeeds = SharedSpeed.madeGroups(pairs, metric);
-        final Verdict typical = decide(pairs.key(), metric, estimate, twin, question)
-                .doubted(metric == Metric.TOTAL_TIME ? List.of() : Stability.defects(pairs, question.margin()));
+        final Verdict decided = decide(pairs.key(), metric, estimate, twin, question);
+        final boolean ignoresTrend = metric == Metric.TOTAL_TIME
+                || (decided.outcome() == Outcome.REGRESSED && Stability.isFallingBehind(pairs));
+        final Verdict typical = decided.doubted(ignoresTrend ? List.of() : Stability.defects(pairs, question.margin()));
         final Optional<Estimate> total = Bursts.objection(pairs, metric, typical.outcome(), question);
         final Verdict verdict =
                 total.map(found -> byTotal(typical, found, question)).orElse(typical);

@@ -29,11 +29,20 @@ final class Stability {
      * change is significant and larger than the margin.
      */
     static List<String> defects(final ForkPairs pairs, final double margin) {
+        return defects(trend(pairs), margin);
+    }
+
+    /** Returns whether B loses ground during the measurement, as when a queue fills. A longer warm-up would not end such a slowdown. */
+    static boolean isFallingBehind(final ForkPairs pairs) {
+        return trend(pairs).low() > 0;
+    }
+
+    private static Estimate trend(final ForkPairs pairs) {
         final double[] trends = IntStream.range(0, pairs.armA().size())
                 .mapToDouble(pair ->
                         trend(pairs.armB().get(pair)) - trend(pairs.armA().get(pair)))
                 .toArray();
-        return defects(SignedRank.of(trends, Question.CONFIDENCE), margin);
+        return SignedRank.of(trends, Question.CONFIDENCE);
     }
 
     /**

@@ -91,6 +91,14 @@ class JudgeTest {
     }
 
     @Test
+    void shouldBeRegressedWhenASlowdownOnlyGrows() {
+        final List<ForkRecord> forks = changed(
+                forks(20, 2, NOISY, 10), fork -> fork.arm().equals("A") ? withIterations(fork, slowFirst(fork)) : fork);
+
+        assertThat(paired(forks).outcome()).isEqualTo(REGRESSED);
+    }
+
+    @Test
     void shouldReportTwoGroupsOfForks() {
         final Verdict verdict = paired(forks(20, 1, new Habits(0.002, 0, 0.5, 0.4, 0, 0), 1));
 

@@ -129,8 +129,8 @@ final class SampleComparison {
         warmup.set(0, block == 3 ? 0 : warmup.get(0));
         final List<Iteration> iterations = new ArrayList<>();
         for (int i = 0; i < ITERATIONS; i++) {
-            // The benchmark that fails sometimes also changes its speed during the measurement.
-            final double within = 0.004 * random.nextGaussian() + (isB && habit.failing() > 0 && i > 1 ? 0.2 : 0);
+            // The benchmark that fails sometimes is also still warming up during the measurement.
+            final double within = 0.004 * random.nextGaussian() + (isB && habit.failing() > 0 && i < 3 ? 0.2 : 0);
             iterations.add(new Iteration(
                     Math.exp(own + held + within),
                     habit.processorShare() * Math.exp(own + held / 4 + within),
