@@ -43,6 +43,13 @@
       <artifactId>balsa-simulator</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Judges the encoding of tuples. The tests use none of its native code. -->
+    <dependency>
+      <groupId>org.foundationdb</groupId>
+      <artifactId>fdb-java</artifactId>
+      <version>7.4.1</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -109,7 +109,7 @@ tests:
           - exp_labels: {severity: warning, job: balsa}
             exp_annotations:
               summary: "balsa has more old versions than data"
-              description: "An open snapshot or a long backup keeps them. Find the client, and close its snapshot."
+              description: "An open snapshot or a long backup keeps them. 'ranges status' names its client, and 'ranges end-snapshot' ends it."
 
   - name: clients keep dying
     interval: 1m

@@ -45,7 +45,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.job }} has more old versions than data"
-          description: "An open snapshot or a long backup keeps them. Find the client, and close its snapshot."
+          description: "An open snapshot or a long backup keeps them. 'ranges status' names its client, and 'ranges end-snapshot' ends it."
 
       - alert: BalsaRangesSilentClients
         expr: sum by (job) (rate(balsa_ranges_settled_total[5m])) > 1

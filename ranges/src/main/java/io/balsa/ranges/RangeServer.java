@@ -7,6 +7,7 @@ import io.balsa.node.RaftHost;
 import io.balsa.ranges.client.ConnectedGroups;
 import io.balsa.ranges.keeper.Keeper;
 import io.balsa.ranges.keeper.KeeperRules;
+import io.balsa.ranges.server.Copies;
 import io.balsa.ranges.server.Founding;
 import io.balsa.ranges.server.HostSettings;
 import io.balsa.ranges.server.Machines;
@@ -32,11 +33,13 @@ public final class RangeServer implements AutoCloseable {
     private final Keeper keeper;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = new Thread(this::keep, "balsa-ranges-keeper");
+    private final Thread copies;
 
     private RangeServer(final SharedDatabase database, final NodeConfig config, final RangeSettings settings) {
         this.database = database;
-        final Machines machines = new Machines(database);
+        final Machines machines = new Machines(database, settings.memoryBytes());
         host = RaftHost.launch(config, machines::create);
+        copies = new Thread(new Copies(host), "balsa-ranges-copies");
         groups = new ConnectedGroups(ClientConfig.of(host));
         keeper = new Keeper(
                 groups,
@@ -63,6 +66,7 @@ public final class RangeServer implements AutoCloseable {
         try {
             final RangeServer server = new RangeServer(database, adapted, settings);
             server.thread.start();
+            server.copies.start();
             return server;
         } catch (final RuntimeException | Error e) {
             database.close();
@@ -95,8 +99,10 @@ public final class RangeServer implements AutoCloseable {
     @Override
     public void close() {
         closing.countDown();
+        copies.interrupt();
         try {
             thread.join();
+            copies.join();
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }

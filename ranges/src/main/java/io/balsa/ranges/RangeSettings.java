@@ -7,8 +7,8 @@ import java.util.Properties;
  * The settings of a {@link RangeServer} beyond those of its host.
  *
  * @param memoryBytes native memory for the cache and the write buffers of RocksDB, at least 1 MiB
- * @param splitBytes a range splits above this size, from 1 KiB to 1 GiB
- * @param splitRate a range splits above this many requests a second, at least 1
+ * @param splitBytes a range splits when its keys and current values exceed this size, from 1 KiB to 1 GiB
+ * @param splitRate a range splits above this many requests a second, if a host without it can take a half; at least 1
  * @param quietMs a nearly empty range merges when it has been quiet for this long, at least 1,000. A busy one splits after a third of this time
  */
 public record RangeSettings(long memoryBytes, long splitBytes, long splitRate, long quietMs) {
@@ -36,16 +36,27 @@ public record RangeSettings(long memoryBytes, long splitBytes, long splitRate, l
         for (final String key : properties.stringPropertyNames()) {
             if (KEYS.contains(key)) {
                 final String text = properties.remove(key).toString().strip();
-                if (!text.matches("\\d{1,18}")) {
-                    throw new IllegalArgumentException(
-                            "not a number: " + key + "=" + text + "; write only digits, without a unit");
-                }
-                values[KEYS.indexOf(key)] = Long.parseLong(text);
+                values[KEYS.indexOf(key)] = parse(key, text);
             } else if (key.startsWith("ranges.")) {
                 throw new IllegalArgumentException("unknown setting: " + key + "; use one of " + KEYS);
             }
         }
         return new RangeSettings(values[0], values[1], values[2], values[3]);
+    }
+
+    /** As in the settings of a host, k, m and g stand for powers of 1024. A time takes none, because m could mean minutes. */
+    private static long parse(final String key, final String text) {
+        final boolean isTime = key.endsWith(".ms");
+        if (text.matches("\\d{1,18}")) {
+            return Long.parseLong(text);
+        }
+        if (isTime || !text.matches("\\d{1,9}[kmgKMG]")) {
+            throw new IllegalArgumentException("not a number: " + key + "=" + text + "; write digits"
+                    + (isTime ? ", without a unit" : ", with k, m or g for powers of 1024"));
+        }
+        final int last = text.length() - 1;
+        return Long.parseLong(text.substring(0, last))
+                << (10 * (1 + "kmg".indexOf(Character.toLowerCase(text.charAt(last)))));
     }
 
     /** Returns the settings in the form that {@link #takeFrom} reads. */

@@ -7,6 +7,7 @@ import io.balsa.ranges.backup.BackupReader;
 import io.balsa.ranges.backup.BackupWriter;
 import io.balsa.ranges.backup.RestoreMark;
 import io.balsa.ranges.client.ConnectedGroups;
+import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Key;
 import java.io.IOException;
@@ -40,8 +41,11 @@ public final class RangeStore implements AutoCloseable {
     /** Length of the longest value. */
     public static final int MAX_VALUE_BYTES = 256 << 10;
 
-    /** Most bytes of a transaction that writes: its keys and values, the keys of its gets, the bounds of its scans, and up to 8 for each. */
+    /** Most bytes of a transaction that writes: its keys and values, the keys of its gets, the bounds of its scans and clears, and up to 8 for each. */
     public static final int MAX_TRANSACTION_BYTES = 1_000_000;
+
+    /** Most separate ranges of keys that one transaction clears. */
+    public static final int MAX_CLEARS = 1_000;
 
     /** Longest time of one run of a function, in milliseconds. */
     public static final int MAX_TRANSACTION_MS = 5_000;
@@ -79,26 +83,39 @@ public final class RangeStore implements AutoCloseable {
      * <p>If the function throws an exception, nothing is written, and this method throws it. Even a run that does not commit reads a
      * consistent state. Other calls of this store inside the function are no part of the transaction, and are repeated with it.
      *
+     * <p>The commit waits for the reads that the function has left open, for all futures that are derived from them, and for its result, if
+     * that is a future. If such a future fails meanwhile, and no further step handles that, the call fails.
+     *
      * @return the result of the run that has committed
      * @throws IndeterminateOutcomeException if the transaction may or may not be committed. This happens only if the client closes, or cannot
      *     reach a majority of the register for four request timeouts
      * @throws ClientException for any other failure, such as a {@link LimitExceededException}; nothing was written
      */
     public <T extends @Nullable Object> T run(final Function<Transaction, T> function) {
-        checkNoRestore();
-        return client.run(function);
+        return run(CallLimits.NONE, function);
+    }
+
+    /** Like {@link #run(Function)}, with limits. If the timeout passes during the commit, the outcome is indeterminate. */
+    public <T extends @Nullable Object> T run(final CallLimits limits, final Function<Transaction, T> function) {
+        return client.run(limits, noRestore(), function);
     }
 
     /**
      * Like {@link #run}, but does not wait. The function runs on a thread of the client, so it may only use the reads that do not wait. A few
-     * hundred transactions run at a time, and further ones wait for their turn. Cancelling the future does not stop the transaction.
+     * hundred transactions, or a few megabytes, run at a time. Further ones wait for their turn.
+     *
+     * <p>If {@link CompletableFuture#cancel} returns true, nothing is written. It returns false once the commit has begun, and the future then
+     * gets the outcome of that attempt. Cancelling a future that is derived from this one has no effect.
      */
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
             final Function<Transaction, CompletableFuture<T>> function) {
-        return client.guarded(
-                restoreMark.isAbsent()
-                        ? client.runAsync(function)
-                        : restoreMark.look().thenCompose(none -> client.runAsync(function)));
+        return runAsync(CallLimits.NONE, function);
+    }
+
+    /** Like {@link #runAsync(Function)}, with limits. */
+    public <T extends @Nullable Object> CompletableFuture<T> runAsync(
+            final CallLimits limits, final Function<Transaction, CompletableFuture<T>> function) {
+        return client.runAsync(limits, noRestore(), function);
     }
 
     /** Returns the current value of a key, or null. This is a transaction of one read, and usually needs only one request. */
@@ -118,14 +135,12 @@ public final class RangeStore implements AutoCloseable {
 
     /** Returns the store as it is now, for as long as the caller needs. */
     public Snapshot snapshot() {
-        checkNoRestore();
+        client.await(this::noRestore);
         return client.await(client::snapshotAsync);
     }
 
-    private void checkNoRestore() {
-        if (!restoreMark.isAbsent()) {
-            client.await(restoreMark::look);
-        }
+    private CompletableFuture<Void> noRestore() {
+        return restoreMark.isAbsent() ? Futures.done() : restoreMark.look();
     }
 
     /**

@@ -8,6 +8,7 @@
  *   <li><b>Begin.</b> The client gets the register's version.
  *   <li><b>Read</b> at that version. The client keeps the writes. A transaction that only reads ends here.
  *   <li><b>Prepare</b>, in all its ranges at once. Each checks that nothing read has changed, and locks what was read and written.
+ *       Transactions that are ready together share this step and the next two.
  *   <li><b>Commit.</b> The register gives the transaction the next version. The caller gets its answer now.
  *   <li><b>Finish.</b> The ranges turn the locks into versions. If the client fails to ask for that, a keeper does.
  * </ol>

@@ -81,6 +81,32 @@ class BackupTest {
     }
 
     @Test
+    void shouldSaveSumsButNoClearedKeys() throws IOException {
+        final Path backup = folder.resolve("backup");
+        try (LocalStore hosts = new LocalStore(folder.resolve("first"), 1, SMALL);
+                RangeStore store = hosts.open()) {
+            store.run(tx -> {
+                IntStream.range(0, 30_000).forEach(i -> tx.add(Keys.of(i), i));
+                return null;
+            });
+            store.run(tx -> {
+                tx.clear(Keys.of(1), Keys.of(29_999));
+                tx.add(Keys.of(29_999), 1);
+                return null;
+            });
+            assertThat(store.backup(backup, QUIET).keys()).isEqualTo(2);
+        }
+        try (LocalStore hosts = new LocalStore(folder.resolve("second"), 1, SMALL);
+                RangeStore store = hosts.open()) {
+            store.restore(backup, QUIET);
+
+            assertThat(all(store))
+                    .extracting(entry -> Transaction.numberOf(entry.getValue()))
+                    .containsExactly(0L, 30_000L);
+        }
+    }
+
+    @Test
     void shouldNoticeEachChangedByteAndEachOtherLength() throws IOException {
         List.of("a", "b", "x").forEach(key -> content.put(bytes(key), bytes("value")));
         final Path backup = save("backup", "m");

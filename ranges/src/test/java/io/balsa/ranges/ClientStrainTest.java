@@ -14,6 +14,7 @@ import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Route;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -163,7 +164,7 @@ class ClientStrainTest {
     }
 
     @Test
-    void shouldRefuseAScanThatIsTooLongForATransactionAtOnce() {
+    void shouldRefuseAScanThatIsTooLongForATransactionInEachRun() {
         IntStream.range(0, 30).forEach(i -> put("c" + i, 128 << 10));
         groups.queryNs = TimeUnit.MILLISECONDS.toNanos(200);
         final AtomicInteger runs = new AtomicInteger();
@@ -177,7 +178,67 @@ class ClientStrainTest {
                 }))
                 .isInstanceOf(LimitExceededException.class)
                 .hasMessageContaining("takes too long");
-        assertThat(runs).hasValue(1);
+        assertThat(runs).hasValue(3);
+    }
+
+    @Test
+    void shouldRunAShortFunctionAgainAfterAPause() {
+        final AtomicInteger runs = new AtomicInteger();
+
+        client.run(tx -> {
+            groups.nowNs.addAndGet(runs.incrementAndGet() <= 2 ? TimeUnit.SECONDS.toNanos(6) : 0);
+            tx.put(bytes("paused"), bytes("x"));
+            return null;
+        });
+
+        assertThat(runs).hasValue(3);
+    }
+
+    @Test
+    void shouldFailAFunctionWhoseWorkNeverEnds() {
+        final CompletableFuture<Object> call = client.runAsync(tx -> {
+            tx.put(bytes("half"), bytes("x"));
+            Futures.ignore(tx.getAsync(bytes("first")).thenCompose(value -> new CompletableFuture<>()));
+            return CompletableFuture.completedFuture(null);
+        });
+
+        Patience.until(() -> groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(2)) > 0 && call.isDone());
+
+        assertThatThrownBy(call::join)
+                .hasCauseInstanceOf(LimitExceededException.class)
+                .hasMessageContaining("A future that the function has returned or started is not complete");
+        assertThat(other.get(bytes("half"))).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLimitTheBytesOfABulkLoadAndRunEachFunctionOnce(final boolean reads) {
+        final int length = 200_000;
+        final AtomicInteger runs = new AtomicInteger();
+        final List<CompletableFuture<Object>> calls = startCalls(150, tx -> {
+            final byte[] key = bytes("z" + reads + runs.incrementAndGet());
+            return (reads ? tx.getAsync(key) : Futures.done()).thenApply(value -> {
+                tx.put(key, new byte[length]);
+                return null;
+            });
+        });
+
+        calls.forEach(CompletableFuture::join);
+
+        assertThat(runs).hasValue(150);
+        assertThat(groups.mostCommandBytes.get()).isBetween(length, 3 << 20);
+    }
+
+    @Test
+    void shouldEndACallAtItsTimeoutWhileARangeIsLost() {
+        groups.lostGroupId = Route.FIRST_GROUP;
+        final CompletableFuture<Object> call = CompletableFuture.supplyAsync(() ->
+                client.run(CallLimits.within(Duration.ofSeconds(1)), Futures.done(), tx -> tx.get(bytes("first"))));
+        Patience.until(() -> !groups.lost.isEmpty());
+
+        groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
+
+        assertThatThrownBy(call::join).hasMessageContaining("timeoutMs=1000; nothing was written");
     }
 
     @Test
@@ -234,6 +295,8 @@ class ClientStrainTest {
         volatile int lostGroupId = -1;
         volatile long queryNs;
 
+        final AtomicInteger mostCommandBytes = new AtomicInteger();
+        private final AtomicInteger commandBytes = new AtomicInteger();
         private final AtomicLong nowNs = new AtomicLong();
 
         void endPauses() {
@@ -264,7 +327,9 @@ class ClientStrainTest {
 
         @Override
         public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
-            return send(groupId, id -> real.command(id, command));
+            mostCommandBytes.accumulateAndGet(commandBytes.addAndGet(command.length), Math::max);
+            return send(groupId, id -> real.command(id, command)
+                    .whenComplete((answer, error) -> commandBytes.addAndGet(-command.length)));
         }
 
         @Override

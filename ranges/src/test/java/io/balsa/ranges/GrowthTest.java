@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -76,16 +78,22 @@ class GrowthTest {
     }
 
     @Test
-    void shouldSplitUnderLoadAndMergeAfterIt() throws IOException {
+    void shouldSplitUnderLoadOnlyForAnotherHostAndMergeAfterIt() throws IOException {
         try (LocalStore hosts = new LocalStore(folder, 1, new RangeSettings(16 << 20, 8 << 20, 100, 3_000));
                 RangeStore store = hosts.open()) {
-            until(() -> {
+            final IntSupplier rangesUnderLoad = () -> {
                 IntStream.range(0, KEYS)
                         .mapToObj(i -> store.getAsync(bytes(i)))
                         .toList()
                         .forEach(CompletableFuture::join);
-                return store.ranges().size() > 1;
-            });
+                return store.ranges().size();
+            };
+            final AtomicInteger rounds = new AtomicInteger();
+            until(() -> rangesUnderLoad.getAsInt() > 1 || rounds.incrementAndGet() == 50);
+            assertThat(store.ranges()).hasSize(1);
+
+            hosts.start(2);
+            until(() -> rangesUnderLoad.getAsInt() > 1);
 
             until(() -> store.ranges().size() == 1);
         }

@@ -87,6 +87,14 @@ final class LocalStore implements AutoCloseable {
         return RangeStore.open(addresses());
     }
 
+    /** A new store takes adds, and lets writes share a key, only when its keeper has given the first range format 2. */
+    static void awaitFormatTwo(final RangeStore store) {
+        store.run(tx -> {
+            tx.clear(new byte[0], new byte[1]);
+            return null;
+        });
+    }
+
     @Override
     public void close() {
         CloseHelper.closeAll(servers.values());

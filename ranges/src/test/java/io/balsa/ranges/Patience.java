@@ -7,10 +7,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Waits for real hosts. The timeout of the test ends the wait. */
-final class Patience {
+public final class Patience {
     private Patience() {}
 
-    static void until(final BooleanSupplier condition) {
+    public static void until(final BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             assertThat(Thread.interrupted()).as("interrupted by the timeout").isFalse();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));

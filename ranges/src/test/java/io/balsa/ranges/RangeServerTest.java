@@ -18,13 +18,17 @@ import io.balsa.ranges.server.HostSettings;
 import io.balsa.ranges.server.Machines;
 import io.balsa.rocksdb.SharedDatabase;
 import io.balsa.testing.Ports;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -104,8 +108,8 @@ class RangeServerTest {
     void shouldCompleteAFoundingThatWasInterrupted() throws IOException {
         try (LocalStore hosts = LocalStore.unstarted(folder, 3, SMALL)) {
             try (SharedDatabase database = SharedDatabase.open(folder.resolve("unused"), 1 << 20);
-                    RaftHost first =
-                            RaftHost.launch(HostSettings.adapt(hosts.configOf(1)), new Machines(database)::create)) {
+                    RaftHost first = RaftHost.launch(
+                            HostSettings.adapt(hosts.configOf(1)), new Machines(database, 1 << 20)::create)) {
                 first.create(0, 1, 2, 3).join();
             }
             hosts.start(1);
@@ -182,6 +186,79 @@ class RangeServerTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldGiveThreeCopiesToAStoreThatBeganWithFewerHosts(final int first) throws IOException {
+        try (LocalStore hosts = new LocalStore(folder, first, SMALL)) {
+            try (RangeStore store = hosts.open()) {
+                fill(store, 3);
+            }
+            for (int id = first + 1; id <= 3; id++) {
+                hosts.start(id);
+            }
+
+            until(() -> survey(hosts).groups().values().stream()
+                    .allMatch(replicas ->
+                            replicas.size() == 3 && replicas.get(0).voters().size() == 3));
+
+            hosts.stop(1);
+            assertThat(keyCount(hosts)).isEqualTo(KEYS);
+        }
+    }
+
+    @Test
+    void shouldFailAClientAndItsSnapshotWhenAnotherStoreTakesTheAddress() throws IOException {
+        try (LocalStore hosts = new LocalStore(folder, 1, SMALL);
+                RangeStore forgotten = hosts.open()) {
+            fill(forgotten, 0);
+            final Snapshot moment = forgotten.snapshot();
+            hosts.stop(1);
+            IoUtil.delete(hosts.folderOf(1).toFile(), false);
+            hosts.start(1);
+
+            try (RangeStore fresh = hosts.open()) {
+                // First the new range may not know its store yet.
+                for (int round = 0; round < 2; round++) {
+                    fill(fresh, 0);
+                    assertThatThrownBy(() -> moment.get(bytes(1))).hasMessageContaining("another store has replaced");
+                    assertThatThrownBy(() -> forgotten.get(bytes(1))).hasMessageContaining("open a new RangeStore");
+                    assertThatThrownBy(() -> fill(forgotten, 0)).hasMessageContaining("open a new RangeStore");
+                    LocalStore.awaitFormatTwo(fresh);
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldServeAProgramWithoutRocksDb() throws Exception {
+        final List<URL> path = new ArrayList<>();
+        for (final String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            if (!entry.contains("rocksdb")) {
+                path.add(Path.of(entry).toUri().toURL());
+            }
+        }
+        try (LocalStore hosts = new LocalStore(folder, 1, SMALL);
+                URLClassLoader small =
+                        new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            assertThatThrownBy(() -> small.loadClass("org.rocksdb.RocksDB")).isInstanceOf(ClassNotFoundException.class);
+
+            final Object shipped = small.loadClass(Shop.class.getName())
+                    .getMethod("tour", String.class)
+                    .invoke(null, hosts.addresses());
+
+            assertThat(shipped).isEqualTo(List.of("[pen, ink]", "2", "ink", "pen", "null"));
+        }
+    }
+
+    @Test
+    void shouldShowTheShopOnThePage() throws IOException {
+        final String source = Files.readString(Path.of("src/test/java/io/balsa/ranges/Shop.java"));
+        final String shown = source.substring(source.indexOf("record Shop"), source.indexOf("    /** Uses each"));
+
+        assertThat(Files.readString(Path.of("../docs/build/ranges.md"))).contains(shown.strip() + "\n}");
+    }
+
     @Test
     void shouldRefuseAdministrationAndShowItsMetricsByDefault() throws IOException {
         final int port = Ports.free();
@@ -198,6 +275,11 @@ class RangeServerTest {
             assertThatThrownBy(() -> SnapshotRequest.send(config)).hasMessageContaining("admin.users");
 
             until(() -> MetricsText.of(1, host.metrics()).contains("balsa_ranges_version{node_id=\"1\"} 1\n"));
+            try (Snapshot open = store.snapshot()) {
+                assertThat(open.version()).isOne();
+                until(() -> MetricsText.of(1, host.metrics()).matches("(?s).*_oldest_snapshot_seconds\\S* [1-9].*"));
+                assertThat(MetricsText.of(1, host.metrics())).contains("balsa_ranges_snapshots{node_id=\"1\"} 1\n");
+            }
             try (InputStream page =
                     URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
                 assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))

@@ -9,13 +9,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.GroupClient;
 import io.balsa.client.RequestRejectedException;
+import io.balsa.ranges.client.Futures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -37,6 +42,7 @@ class RangeStoreTest {
         hosts = new LocalStore(folder, 1, new RangeSettings(16 << 20, 32 << 20, 1_000_000, 30_000));
         store = hosts.open();
         other = hosts.open();
+        LocalStore.awaitFormatTwo(store);
     }
 
     @AfterAll
@@ -136,6 +142,144 @@ class RangeStoreTest {
         calls.forEach(CompletableFuture::join);
 
         assertThat(text(store.get(bytes("hot")))).isEqualTo("200");
+    }
+
+    @Test
+    void shouldCheckAReadThatTheFunctionReturnsOpen() {
+        final List<CompletableFuture<CompletableFuture<byte[]>>> swaps = IntStream.range(0, 60)
+                .mapToObj(i -> (i % 2 == 0 ? store : other).runAsync(tx -> {
+                    final CompletableFuture<byte[]> old = tx.getAsync(bytes("swap"));
+                    tx.put(bytes("swap"), bytes(i));
+                    return CompletableFuture.completedFuture(old);
+                }))
+                .toList();
+
+        assertThat(swaps.stream().map(swap -> text(swap.join().join())).toList())
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldCommitAllOfTheWorkThatAFunctionLeavesOpenOrNone() {
+        final Executor late = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+        final List<BiFunction<Transaction, Runnable, CompletableFuture<?>>> ways = List.of(
+                (tx, rest) -> tx.getAsync(bytes("j")).thenRun(rest),
+                (tx, rest) -> tx.getAsync(bytes("j")).thenRunAsync(rest, late),
+                (tx, rest) -> tx.withoutConflicts()
+                        .getAsync(bytes("j"))
+                        .thenCompose(any -> tx.getAsync(bytes("k")))
+                        .thenRun(rest),
+                (tx, rest) -> CompletableFuture.allOf(tx.getAsync(bytes("j")), tx.getAsync(bytes("k")))
+                        .thenRun(rest));
+        for (int i = 0; i < ways.size(); i++) {
+            final int way = i;
+            store.run(tx -> {
+                tx.put(bytes("j1" + way), bytes("x"));
+                Futures.ignore(ways.get(way).apply(tx, () -> tx.put(bytes("j2" + way), bytes("x"))));
+                return null;
+            });
+            assertThat(other.get(bytes("j2" + way))).as("way " + way).isNotNull();
+        }
+        assertThatThrownBy(() -> store.run(tx -> {
+                    tx.put(bytes("j3"), bytes("x"));
+                    Futures.ignore(ways.get(1).apply(tx, () -> {
+                        throw new IllegalStateException("the second half fails");
+                    }));
+                    return null;
+                }))
+                .hasMessage("the second half fails");
+        assertThat(other.get(bytes("j3"))).isNull();
+    }
+
+    @Test
+    void shouldAddWithoutConflictsAndGiveEachCommitItsOwnVersion() {
+        final AtomicInteger runs = new AtomicInteger();
+        final List<CompletableFuture<Transaction>> calls = IntStream.rangeClosed(1, 400)
+                .mapToObj(i -> (i % 2 == 0 ? store : other).runAsync(tx -> {
+                    runs.incrementAndGet();
+                    tx.add(bytes("sum"), i);
+                    tx.put(bytes("sum of"), bytes(i));
+                    return CompletableFuture.completedFuture(tx);
+                }))
+                .toList();
+
+        final List<Long> versions =
+                calls.stream().map(call -> call.join().commitVersion()).toList();
+
+        assertThat(runs).hasValue(400);
+        assertThat(versions).doesNotHaveDuplicates();
+        assertThat(Transaction.numberOf(store.get(bytes("sum")))).isEqualTo(400 * 401 / 2);
+        assertThat(number(store.get(bytes("sum of")))).isEqualTo(versions.indexOf(Collections.max(versions)) + 1);
+        assertThatThrownBy(store.run(tx -> tx)::commitVersion).hasMessageContaining("has committed no write");
+    }
+
+    @Test
+    void shouldClearARangeAtomicallyBesideASnapshot() {
+        final int count = 10_000;
+        store.run(tx -> {
+            IntStream.range(0, count).forEach(i -> tx.put(Keys.of("m", i), bytes(i)));
+            return null;
+        });
+        try (Snapshot before = store.snapshot()) {
+            store.run(tx -> {
+                tx.put(Keys.of("m", -1), bytes("gone"));
+                tx.clear(Keys.of("m"), Keys.endOf("m"));
+                tx.add(Keys.of("m", count - 1), 7);
+                assertThat(tx.scan(Keys.of("m"), Keys.endOf("m"), 9)).hasSize(1);
+                return null;
+            });
+
+            try (Snapshot after = other.snapshot()) {
+                assertThat(after.stream(Keys.of("m"), Keys.endOf("m"))
+                                .map(entry -> Transaction.numberOf(entry.getValue())))
+                        .containsExactly(7L);
+            }
+            assertThat(before.stream(Keys.of("m"), Keys.endOf("m")).map(entry -> (int) number(entry.getValue())))
+                    .containsExactlyElementsOf(IntStream.range(0, count).boxed().toList());
+            assertThat(before.streamBackward(Keys.of("m"), Keys.endOf("m"))
+                            .skip(200)
+                            .findFirst())
+                    .hasValueSatisfying(
+                            entry -> assertThat(Keys.parts(entry.getKey())).containsExactly("m", count - 201L));
+        }
+    }
+
+    @Test
+    void shouldCommitAlthoughAReadWithoutConflictsHasChanged() {
+        assertThat(runsWhenOvertaken(tx -> tx.withoutConflicts().get(bytes("n")), "n"))
+                .isOne();
+    }
+
+    @Test
+    void shouldGiveUpAtTheLimitOfAttempts() {
+        final AtomicInteger runs = new AtomicInteger();
+
+        assertThatThrownBy(() -> store.run(new CallLimits(null, 2), tx -> {
+                    tx.get(bytes("o"));
+                    put(other, "o", runs.incrementAndGet());
+                    tx.put(bytes("o"), bytes("lost"));
+                    return null;
+                }))
+                .hasMessageContaining("other transactions use the key: key=\"o\", attempts=2");
+        assertThat(runs).hasValue(2);
+    }
+
+    @Test
+    void shouldWriteNothingAfterACancellation() {
+        final CompletableFuture<Object> gate = new CompletableFuture<>();
+        final CompletableFuture<Object> hasRun = new CompletableFuture<>();
+        final CompletableFuture<Object> call = store.runAsync(tx -> {
+            tx.put(bytes("p"), bytes("x"));
+            hasRun.complete("");
+            return gate;
+        });
+        hasRun.join();
+
+        assertThat(call.cancel(false)).isTrue();
+        gate.complete("late");
+
+        put(store, "p2", "later");
+        assertThat(call).isCancelled();
+        assertThat(store.get(bytes("p"))).isNull();
     }
 
     @Test

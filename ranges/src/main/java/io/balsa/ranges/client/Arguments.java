@@ -19,21 +19,25 @@ final class Arguments {
         return copy("value", value, RangeStore.MAX_VALUE_BYTES);
     }
 
-    /** A bound may be the longest key with a zero byte appended. */
-    static Span span(final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
+    static int limit(final int limit) {
         if (limit < 1) {
             throw new IllegalArgumentException("bad limit of a scan: limit=" + limit + "; use 1 or more");
         }
+        return limit;
+    }
+
+    /** A bound may be the longest key with a zero byte appended. */
+    static Span span(final byte[] from, final byte @Nullable [] untilExclusive) {
         final Span span = new Span(bound(from), untilExclusive == null ? Key.END : bound(untilExclusive));
         if (span.until().isBelow(span.from())) {
-            throw new IllegalArgumentException("the scan ends before its start: from=" + span.from() + ", until="
-                    + span.until() + "; pass the lower key first, also for a backward scan");
+            throw new IllegalArgumentException("the range of keys ends before its start: from=" + span.from()
+                    + ", until=" + span.until() + "; pass the lower key first, also for a backward scan");
         }
         return span;
     }
 
     private static Key bound(final byte[] bound) {
-        return Key.of(copy("bound of a scan", bound, RangeStore.MAX_KEY_BYTES + 1));
+        return Key.of(copy("bound of a range of keys", bound, RangeStore.MAX_KEY_BYTES + 1));
     }
 
     private static byte[] copy(final String name, final byte[] bytes, final int maxLength) {

@@ -1,22 +1,26 @@
 package io.balsa.ranges.client;
 
+import io.balsa.ranges.KeyReader;
 import io.balsa.ranges.LimitExceededException;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Transaction;
+import io.balsa.ranges.protocol.Commit;
 import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.protocol.Spans;
 import java.util.Collections;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a caller's function. It reads at one version, and collects what it has read and written. Threading: any thread. */
+/** One run of a caller's function. It reads at one version, and collects what it has read and changed. Threading: any thread. */
 final class Attempt extends SpanReader implements Transaction {
     /** More than the lengths and flags of an entry in a prepare. */
     private static final int ENTRY_BYTES = 8;
@@ -24,20 +28,36 @@ final class Attempt extends SpanReader implements Transaction {
     /** A page of a read that takes this long has waited for the store, for example for an election. */
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final Footprint UNCHANGED = Footprint.empty();
+
     private final Id id;
+    private final @Nullable Id pin;
     private final long startNs;
+    private final OpenWork work;
     private final Footprint footprint = Footprint.empty();
-    private long writtenBytes;
+
+    /** The attempt has cleared or deleted all stored keys of these spans, so it need not read them. */
+    private final Spans hidden = new Spans();
+
+    /** Completes when the function and all its work have ended, or the attempt is given up. */
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    private long changedBytes;
+    private int openReads;
     private boolean hasStalled;
     private boolean hasEnded;
+    private volatile long commitVersion = Commit.NONE;
 
     /** Why the attempt must not commit, even if the function has caught the exception. */
     private @Nullable Throwable failure;
 
-    Attempt(final StoreClient client, final long version) {
+    /** @param pin a pin at the version, or null */
+    Attempt(final StoreClient client, final long version, final @Nullable Id pin) {
         super(client);
+        this.pin = pin;
         id = new Id(version, client.groups.random());
         startNs = client.groups.nanoTime();
+        work = new OpenWork(client);
     }
 
     Id id() {
@@ -48,130 +68,278 @@ final class Attempt extends SpanReader implements Transaction {
         return client.groups.nanoTime() - startNs;
     }
 
+    /** Runs the function, and waits for all work that it has started. The function cannot use this object afterwards. */
+    <T extends @Nullable Object> CompletableFuture<T> run(final Function<Transaction, CompletableFuture<T>> function) {
+        final CompletableFuture<T> returned = Futures.call(() -> function.apply(this));
+        // A callback on the future itself would count as work of the function.
+        Futures.ignore(CompletableFuture.allOf(returned)
+                .thenCompose(none -> work.await(returned.join()))
+                .handle((none, error) -> error == null ? ended.complete(null) : ended.completeExceptionally(error)));
+        final Alarms.Alarm alarm = ended.isDone() ? null : client.alarms.every(STALL_NS / 2, this::checkOpenWork);
+        return Futures.then(
+                ended, none -> end(alarm, returned), error -> end(alarm, CompletableFuture.failedFuture(error)));
+    }
+
+    private synchronized <T extends @Nullable Object> CompletableFuture<T> end(
+            final Alarms.@Nullable Alarm alarm, final CompletableFuture<T> outcome) {
+        hasEnded = true;
+        if (alarm != null) {
+            alarm.cancel();
+        }
+        return failure != null
+                ? CompletableFuture.failedFuture(failure)
+                : outcome.isCompletedExceptionally() ? outcome : CompletableFuture.completedFuture(outcome.join());
+    }
+
+    /** A read ends by its own timeout. Other work may never end. */
+    private void checkOpenWork() {
+        final Hindrance late;
+        synchronized (this) {
+            late = openReads > 0
+                    ? null
+                    : lateness("A future that the function has returned or started is not complete");
+        }
+        if (late != null) {
+            giveUp(late);
+        }
+    }
+
+    /** Ends the attempt at once. It has no effect if the function and its work have already ended. */
+    void giveUp(final Throwable cause) {
+        synchronized (this) {
+            if (hasEnded) {
+                return;
+            }
+            fail(cause);
+        }
+        work.fail(cause);
+        ended.completeExceptionally(cause);
+    }
+
+    /** Returns whether an error of {@link #run} comes from the attempt, and not from the function. */
+    synchronized boolean hasFailedWith(final Throwable error) {
+        return error.equals(failure);
+    }
+
     @Override
     public long version() {
         return id.version();
     }
 
     @Override
+    public long commitVersion() {
+        if (commitVersion == Commit.NONE) {
+            throw new IllegalStateException("this run of the function has committed no write;"
+                    + " return the transaction from the function, and ask after the call has ended");
+        }
+        return commitVersion;
+    }
+
+    void onCommitted(final long version) {
+        commitVersion = version;
+    }
+
+    @Override
     public void put(final byte[] key, final byte[] value) {
-        write(Arguments.key(key), Arguments.value(value));
+        final Key checked = Arguments.key(key);
+        final byte[] copy = Arguments.value(value);
+        change(checked, () -> footprint.put(checked, copy));
     }
 
     @Override
     public void delete(final byte[] key) {
-        write(Arguments.key(key), null);
+        final Key checked = Arguments.key(key);
+        change(checked, () -> footprint.put(checked, null));
     }
 
-    private synchronized void write(final Key key, final byte @Nullable [] value) {
+    @Override
+    public void add(final byte[] key, final long delta) {
+        final Key checked = Arguments.key(key);
+        change(checked, () -> footprint.add(checked, delta));
+    }
+
+    private synchronized void change(final Key key, final Runnable change) {
         checkRunning();
-        final byte[] before = footprint.writes().get(key);
-        writtenBytes += footprint.writes().containsKey(key) ? -lengthOf(before) : key.bytes().length + ENTRY_BYTES;
-        writtenBytes += lengthOf(value);
-        footprint.writes().put(key, value);
-        checkSize(writtenBytes);
+        changedBytes -= lengthOf(key);
+        change.run();
+        changedBytes += lengthOf(key);
+        checkSize(changedBytes);
     }
 
-    private static int lengthOf(final byte @Nullable [] value) {
-        return value == null ? 0 : value.length;
+    private int lengthOf(final Key key) {
+        final byte[] value = footprint.writes().get(key);
+        if (value != null || footprint.writes().containsKey(key)) {
+            return ENTRY_BYTES + key.bytes().length + (value == null ? 0 : value.length);
+        }
+        return footprint.adds().containsKey(key) ? ENTRY_BYTES + key.bytes().length + Long.BYTES : 0;
+    }
+
+    @Override
+    public synchronized void clear(final byte[] from, final byte @Nullable [] untilExclusive) {
+        final Span span = Arguments.span(from, untilExclusive);
+        checkRunning();
+        for (final NavigableMap<Key, ?> changed : List.of(footprint.writes(), footprint.adds())) {
+            span.of(changed).keySet().forEach(key -> changedBytes -= lengthOf(key));
+        }
+        footprint.clear(span);
+        hidden.add(span);
+        if (footprint.clears().size() > RangeStore.MAX_CLEARS) {
+            throw fail(new LimitExceededException("the transaction clears too many separate ranges of keys: max="
+                    + RangeStore.MAX_CLEARS + "; nothing was written. Divide it into several"));
+        }
+    }
+
+    @Override
+    public KeyReader withoutConflicts() {
+        return new SpanReader(client) {
+            @Override
+            public long version() {
+                return id.version();
+            }
+
+            @Override
+            CompletableFuture<NavigableMap<Key, byte @Nullable []>> read(
+                    final Span span, final boolean isBackward, final int limit) {
+                return Attempt.this.read(span, isBackward, limit, false);
+            }
+
+            @Override
+            <T extends @Nullable Object> CompletableFuture<T> deliver(final CompletableFuture<T> read) {
+                return work.deliver(read);
+            }
+        };
+    }
+
+    @Override
+    <T extends @Nullable Object> CompletableFuture<T> deliver(final CompletableFuture<T> read) {
+        return work.deliver(read);
     }
 
     @Override
     CompletableFuture<NavigableMap<Key, byte @Nullable []>> read(
             final Span span, final boolean isBackward, final int limit) {
-        final NavigableMap<Key, byte @Nullable []> own;
+        return read(span, isBackward, limit, true);
+    }
+
+    private CompletableFuture<NavigableMap<Key, byte @Nullable []>> read(
+            final Span span, final boolean isBackward, final int limit, final boolean isChecked) {
+        final Footprint own;
+        final List<Span> parts;
         synchronized (this) {
             checkRunning();
             checkAge();
-            own = new TreeMap<>(span.of(footprint.writes()));
-        }
-        own.replaceAll((key, value) -> value == null ? null : value.clone());
-        if (span.isPoint() && !own.isEmpty()) {
-            return CompletableFuture.completedFuture(first(limit, isBackward, new TreeMap<>(), own));
+            own = footprint.firstChangeFrom(span.from()).isBelow(span.until()) ? footprint.within(span) : UNCHANGED;
+            parts = span.isPoint() && !own.writes().isEmpty() ? List.of() : hidden.outside(span);
+            openReads++;
         }
         // Each of the attempt's own deletes may hide a stored key.
-        final int storedLimit =
-                (int) Math.min(Integer.MAX_VALUE, (long) limit + Collections.frequency(own.values(), null));
+        final long storedLimit = limit
+                + (own.writes().isEmpty()
+                        ? 0
+                        : parts.stream()
+                                .mapToLong(part -> Collections.frequency(
+                                        part.of(own.writes()).values(), null))
+                                .sum());
         final long[] sentNs = {client.groups.nanoTime()};
         return client.reader
-                .read(span, isBackward, storedLimit, id.version(), () -> sentNs[0] = beforeNextPage(sentNs[0]))
+                .read(
+                        parts,
+                        isBackward,
+                        (int) Math.min(Integer.MAX_VALUE, storedLimit),
+                        new VersionReader.Moment(id.version(), pin),
+                        () -> sentNs[0] = beforeNextPage(sentNs[0]))
                 .whenComplete((stored, error) -> onAnswer(sentNs[0], error))
-                .thenApply(stored -> {
-                    final NavigableMap<Key, byte @Nullable []> found = first(limit, isBackward, stored, own);
-                    onRead(
-                            found.size() < limit
-                                    ? span
-                                    : span.through(isBackward ? found.firstKey() : found.lastKey(), isBackward));
+                .thenApply(found -> {
+                    own.applyTo(found, span);
+                    found.values().removeIf(Objects::isNull);
+                    while (found.size() > limit) {
+                        found.remove(isBackward ? found.firstKey() : found.lastKey());
+                    }
+                    found.replaceAll(
+                            (key, value) -> value != null && own.writes().containsKey(key) ? value.clone() : value);
+                    onRead(span, isBackward, isBackward ? found.descendingMap() : found, own, limit, isChecked);
                     return found;
                 });
     }
 
-    private static NavigableMap<Key, byte @Nullable []> first(
-            final int limit,
-            final boolean isBackward,
-            final NavigableMap<Key, byte @Nullable []> stored,
-            final NavigableMap<Key, byte @Nullable []> own) {
-        stored.putAll(own);
-        stored.values().removeIf(Objects::isNull);
-        while (stored.size() > limit) {
-            stored.remove(isBackward ? stored.firstKey() : stored.lastKey());
-        }
-        return stored;
-    }
-
     /** Returns the time. */
     private synchronized long beforeNextPage(final long sentNs) {
-        onAnswer(sentNs, null);
+        hasStalled |= client.groups.nanoTime() - sentNs >= STALL_NS;
+        checkRunning();
         checkAge();
         return client.groups.nanoTime();
     }
 
     private synchronized void onAnswer(final long sentNs, final @Nullable Throwable error) {
+        openReads--;
         hasStalled |= client.groups.nanoTime() - sentNs >= STALL_NS;
-        if (error != null && failure == null) {
-            failure = Futures.causeOf(error);
+        if (error != null && !hasEnded) {
+            fail(Futures.causeOf(error));
         }
     }
 
-    private synchronized void onRead(final Span span) {
-        // The function cannot have used a read that ends after it.
-        if (!hasEnded) {
-            footprint.addRead(span);
+    /** @param found in the direction of the read */
+    private synchronized void onRead(
+            final Span span,
+            final boolean isBackward,
+            final NavigableMap<Key, ?> found,
+            final Footprint own,
+            final int limit,
+            final boolean isChecked) {
+        // A thread that the attempt does not know has started this read. Its value must not reach the caller.
+        checkRunning();
+        if (span.isPoint() && !own.writes().isEmpty()) {
+            return;
+        }
+        if (isChecked) {
+            own.clears()
+                    .outside(found.size() < limit ? span : span.through(found.lastKey(), isBackward))
+                    .forEach(footprint.reads()::add);
+        }
+        if (!own.writes().isEmpty()) {
+            hidden.add(found.isEmpty() ? span : span.after(Span.of(found.firstKey()), !isBackward));
         }
     }
 
-    /** Ends the function's use of this object. Returns why the attempt has failed, or null. */
-    synchronized @Nullable Throwable end() {
-        hasEnded = true;
-        return failure;
-    }
-
-    /** Returns what the attempt has read and written, after its {@link #end}. Checks the limits, unless it has only read. */
-    synchronized Footprint footprint() {
-        if (!footprint.writes().isEmpty()) {
-            checkAge();
-            checkSize(writtenBytes
-                    + new Out().list(footprint.readSpans(), Out::span).length());
-        }
+    /** Returns what the attempt has read and changed, after its end. */
+    Footprint footprint() {
         return footprint;
+    }
+
+    /** Returns the length of the footprint, or 0 if the attempt has only read. Checks the limits of a commit. */
+    synchronized long bytesToCommit() {
+        if (!footprint.hasChanges()) {
+            return 0;
+        }
+        checkAge();
+        final Out spans = new Out().list(footprint.reads().list(), Out::span);
+        footprint.clears().list().forEach(spans::span);
+        checkSize(changedBytes + spans.length());
+        return changedBytes + spans.length();
     }
 
     private void checkRunning() {
         if (hasEnded) {
-            throw new IllegalStateException("the transaction is used after its function has ended; do not keep it");
+            throw new IllegalStateException("the transaction is used after its function has ended; do not keep it,"
+                    + " and let the function wait for each thread that uses it");
         }
     }
 
     private void checkAge() {
-        final long ageMs = TimeUnit.NANOSECONDS.toMillis(ageNs());
-        if (ageMs > RangeStore.MAX_TRANSACTION_MS) {
-            throw fail(
-                    hasStalled
-                            ? new TooOld(id.version())
-                            : new LimitExceededException("the transaction takes too long: elapsedMs=" + ageMs + ", max="
-                                    + RangeStore.MAX_TRANSACTION_MS
-                                    + "; nothing was written. Do less in it, or read from a snapshot"));
+        final Hindrance late = lateness("Do less in it, or read from a snapshot");
+        if (late != null) {
+            throw fail(late);
         }
+    }
+
+    private @Nullable Hindrance lateness(final String advice) {
+        final long ageMs = TimeUnit.NANOSECONDS.toMillis(ageNs());
+        return ageMs <= RangeStore.MAX_TRANSACTION_MS
+                ? null
+                : new Hindrance(
+                        hasStalled ? Hindrance.Kind.STALLED : Hindrance.Kind.SLOW,
+                        "the transaction takes too long: elapsedMs=" + ageMs + ", max=" + RangeStore.MAX_TRANSACTION_MS
+                                + "; nothing was written. " + advice);
     }
 
     private void checkSize(final long bytes) {
@@ -181,7 +349,7 @@ final class Attempt extends SpanReader implements Transaction {
         }
     }
 
-    private RuntimeException fail(final RuntimeException cause) {
+    private <E extends Throwable> E fail(final E cause) {
         failure = failure == null ? cause : failure;
         return cause;
     }

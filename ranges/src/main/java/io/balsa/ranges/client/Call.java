@@ -1,18 +1,25 @@
 package io.balsa.ranges.client;
 
 import io.balsa.client.ClientException;
+import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.client.NoLeaderException;
+import io.balsa.ranges.CallLimits;
+import io.balsa.ranges.LimitExceededException;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Transaction;
-import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +40,16 @@ final class Call<T extends @Nullable Object> {
     /** A call gives up after this many request timeouts. */
     private static final int PATIENCE_TIMEOUTS = 6;
 
+    private static final long RESEND_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** One slow run may be due to a pause of the process. After this many in a row, the function itself is too slow. */
+    private static final int MOST_SLOW_RUNS = 3;
+
     private final StoreClient client;
+    private final CallLimits limits;
+    private final Executor executor;
     private final Function<Transaction, CompletableFuture<T>> function;
+    private final CompletableFuture<T> future;
 
     /** The last attempt that has left a claim in each group. */
     private final Map<Integer, Id> claims = new TreeMap<>();
@@ -48,19 +63,108 @@ final class Call<T extends @Nullable Object> {
     private int claimsAhead = -1;
     private int attempts;
     private int conflicts;
+    private int slowRuns;
+    private boolean needsPin;
 
-    private Call(final StoreClient client, final Function<Transaction, CompletableFuture<T>> function) {
+    /** Why no further attempt may commit. Guarded by this, as are the fields below. */
+    private @Nullable RuntimeException stop;
+
+    /** Ends the wait for the executor or for the function. */
+    private Consumer<RuntimeException> onStop = cause -> {};
+
+    /** Whether the register may have got a commit whose outcome is not known yet. */
+    private boolean isCommitting;
+
+    private Call(
+            final StoreClient client,
+            final CallLimits limits,
+            final Executor executor,
+            final Function<Transaction, CompletableFuture<T>> function) {
         this.client = client;
+        this.limits = limits;
+        this.executor = executor;
         this.function = function;
+        future = new GuardedFuture<>(client) {
+            @Override
+            public boolean cancel(final boolean mayInterrupt) {
+                return stop(new CancellationException("the call was cancelled; nothing was written")) || isCancelled();
+            }
+        };
     }
 
+    /**
+     * @param gate the call begins when this has completed
+     * @param executor runs the function
+     */
     static <T extends @Nullable Object> CompletableFuture<T> run(
-            final StoreClient client, final Function<Transaction, CompletableFuture<T>> function) {
-        final Call<T> call = new Call<>(client, function);
-        return call.queueUp(client.entrance, Key.FIRST)
+            final StoreClient client,
+            final CallLimits limits,
+            final CompletableFuture<?> gate,
+            final Executor executor,
+            final Function<Transaction, CompletableFuture<T>> function) {
+        final Call<T> call = new Call<>(client, limits, executor, function);
+        final Duration timeout = limits.timeout();
+        final Alarms.Alarm deadline = timeout == null ? null : client.alarms.every(timeout.toNanos(), call::onDeadline);
+        Futures.ignore(gate.thenCompose(none -> call.queueUp(client.entrance, Key.FIRST))
                 .thenCompose(none -> Futures.repeat(call::attempt))
-                .whenComplete((none, error) -> call.end(error))
-                .thenApply(none -> call.result);
+                .whenComplete((none, error) -> {
+                    if (deadline != null) {
+                        deadline.cancel();
+                    }
+                    call.end(error);
+                }));
+        return call.future;
+    }
+
+    private void onDeadline() {
+        final String facts =
+                "timeoutMs=" + Objects.requireNonNull(limits.timeout()).toMillis();
+        if (!stop(new ClientException("the call has passed its timeout: " + facts + "; nothing was written"))) {
+            future.completeExceptionally(new IndeterminateOutcomeException("the call has passed its timeout, and may or"
+                    + " may not be committed: " + facts + "; read its keys before you run it again"));
+        }
+    }
+
+    /** Prevents further commits. Returns whether the call has ended with the cause, and has written nothing. */
+    private boolean stop(final RuntimeException cause) {
+        final Consumer<RuntimeException> action;
+        synchronized (this) {
+            stop = stop == null ? cause : stop;
+            if (isCommitting) {
+                return false;
+            }
+            action = onStop;
+        }
+        final boolean hasEnded = future.completeExceptionally(cause);
+        action.accept(cause);
+        return hasEnded;
+    }
+
+    /** A caller may also complete the future itself, as with {@link CompletableFuture#orTimeout}. */
+    synchronized boolean isStopped() {
+        return stop != null || future.isDone();
+    }
+
+    private synchronized void checkNotStopped(final Consumer<RuntimeException> newOnStop) {
+        if (isStopped()) {
+            throw stop != null ? stop : new CancellationException("the call has ended");
+        }
+        onStop = newOnStop;
+    }
+
+    synchronized boolean tryBeginCommit() {
+        isCommitting = !isStopped();
+        return isCommitting;
+    }
+
+    synchronized void onCommitFailed() {
+        isCommitting = false;
+    }
+
+    void onPrepare(final int groupId, final Lock lock) {
+        if (lock.claimMs() > 0) {
+            claims.put(groupId, lock.id());
+        }
     }
 
     /** The time in a queue does not count against the patience of the call. */
@@ -79,68 +183,138 @@ final class Call<T extends @Nullable Object> {
         claims.forEach((groupId, attempt) ->
                 client.inBackground(client.router.dropClaim(groupId, Objects.requireNonNull(name), attempt)));
         leaveQueue.run();
+        if (error == null) {
+            future.complete(result);
+        } else {
+            future.completeExceptionally(error);
+        }
     }
 
-    /** Returns whether another attempt follows. */
+    /** Returns whether another attempt follows. A stopped call asks for a version, too, so that a queue of them does not end on one stack. */
     private CompletableFuture<Boolean> attempt() {
-        attempts++;
-        return begin().thenCompose(version -> {
-            final Attempt attempt = new Attempt(client, version);
-            final CompletableFuture<Committer.@Nullable Setback> ended = Futures.then(
-                    Futures.call(() -> function.apply(attempt)),
-                    value -> onReturned(attempt, value),
-                    thrown -> CompletableFuture.failedFuture(Objects.requireNonNullElse(attempt.end(), thrown)));
-            return Futures.then(
-                    ended,
-                    setback -> setback == null ? CompletableFuture.completedFuture(false) : retry(attempt, setback),
-                    error -> error instanceof TooOld && error.equals(attempt.end())
-                            ? retry(attempt, Committer.Setback.of("it was too old"))
-                            : CompletableFuture.failedFuture(error));
+        final long waitingNs = client.groups.nanoTime();
+        return client.admission.enter().thenCompose(none -> {
+            startNs += client.groups.nanoTime() - waitingNs;
+            return Futures.then(begin(), this::runAt, this::onNoVersion);
         });
     }
 
-    /** Without the register, no call can run. */
-    private CompletableFuture<Long> begin() {
-        return client.register.version().whenComplete((version, error) -> {
-            if (error != null) {
-                client.entrance.failAll(error);
-                client.losers.failAll(error);
-            }
-        });
+    /** A transaction whose values were dropped while it ran keeps them with a pin, if the store has one left. */
+    private CompletableFuture<VersionReader.Moment> begin() {
+        return (needsPin ? client.register.pin(null) : CompletableFuture.completedFuture(Optional.<Id>empty()))
+                .thenCompose(pin -> pin.isPresent()
+                        ? CompletableFuture.completedFuture(
+                                new VersionReader.Moment(pin.get().version(), pin.get()))
+                        : client.register.version().thenApply(version -> new VersionReader.Moment(version, null)));
     }
 
-    private CompletableFuture<Committer.@Nullable Setback> onReturned(final Attempt attempt, final T value) {
-        final Throwable failure = attempt.end();
-        if (failure != null) {
-            return CompletableFuture.failedFuture(failure);
+    private CompletableFuture<Boolean> onNoVersion(final Throwable error) {
+        final boolean isLostPin = needsPin && !(error instanceof NoLeaderException);
+        if (!isLostPin && !(error instanceof Hindrance)) {
+            // Without the register, no call can run.
+            client.entrance.failAll(error);
+            client.losers.failAll(error);
+            client.admission.withdraw();
+            return CompletableFuture.failedFuture(error);
         }
-        result = value;
-        final Footprint footprint = attempt.footprint();
-        if (footprint.writes().isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+        needsPin = false;
+        client.admission.withdraw();
+        return retry(0, Committer.Setback.of(Hindrance.Kind.OVERLOADED.reason));
+    }
+
+    private CompletableFuture<Boolean> runAt(final VersionReader.Moment moment) {
+        if (moment.pin() == null && client.admission.isOverfull()) {
+            client.admission.withdraw();
+            return CompletableFuture.completedFuture(true);
         }
+        final Attempt attempt = new Attempt(client, moment.version(), moment.pin());
+        final CompletableFuture<Void> turn = new CompletableFuture<>();
+        // The function is chained first. Otherwise this thread would run it, if the executor were quicker.
+        final CompletableFuture<Long> ran = turn.thenCompose(none -> {
+                    checkNotStopped(attempt::giveUp);
+                    return attempt.run(function);
+                })
+                .thenApply(value -> {
+                    result = value;
+                    return attempt.bytesToCommit();
+                });
+        final CompletableFuture<Boolean> again =
+                Futures.then(ran, bytes -> onRan(attempt, moment, bytes), error -> onFailed(attempt, moment, error));
+        try {
+            checkNotStopped(turn::completeExceptionally);
+            attempts++;
+            executor.execute(() -> turn.complete(null));
+        } catch (final RuntimeException stopped) {
+            turn.completeExceptionally(stopped);
+        }
+        return again;
+    }
+
+    private void unpin(final VersionReader.Moment moment) {
+        if (moment.pin() != null) {
+            client.inBackground(client.register.unpin(moment.pin()));
+        }
+    }
+
+    private CompletableFuture<Boolean> onFailed(
+            final Attempt attempt, final VersionReader.Moment moment, final Throwable error) {
+        unpin(moment);
+        client.admission.withdraw();
+        if (!(error instanceof Hindrance hindrance) || !attempt.hasFailedWith(error)) {
+            return CompletableFuture.failedFuture(error);
+        }
+        needsPin |= hindrance.kind == Hindrance.Kind.TOO_OLD;
+        slowRuns = hindrance.kind == Hindrance.Kind.SLOW ? slowRuns + 1 : 0;
+        if (slowRuns == MOST_SLOW_RUNS) {
+            throw new LimitExceededException(String.valueOf(error.getMessage()));
+        }
+        return retry(attempt.ageNs(), Committer.Setback.of(hindrance.kind.reason));
+    }
+
+    private CompletableFuture<Boolean> onRan(
+            final Attempt attempt, final VersionReader.Moment moment, final long bytes) {
+        unpin(moment);
+        client.admission.leave(bytes);
+        if (bytes == 0) {
+            return CompletableFuture.completedFuture(false);
+        }
+        slowRuns = 0;
         name = name == null ? attempt.id() : name;
         // The claim must last until the prepare of the next attempt.
         final long claimMs = conflicts < CONFLICTS_BEFORE_CLAIM
                 ? 0
                 : LEAST_CLAIM_MS
                         + Math.min(RangeStore.MAX_TRANSACTION_MS, 2 * TimeUnit.NANOSECONDS.toMillis(attempt.ageNs()));
-        final Lock lock = new Lock(attempt.id(), name, (int) claimMs, footprint);
-        if (claimMs == 0) {
-            return Committer.commit(client, lock, groupId -> {});
-        }
-        return Committer.commit(client, lock, groupId -> claims.put(groupId, lock.id()))
-                .thenApply(setback -> {
+        final Lock lock = new Lock(attempt.id(), name, (int) claimMs, attempt.footprint());
+        return commit(attempt, lock, bytes, client.groups.nanoTime())
+                .whenComplete((setback, error) -> client.admission.release(bytes))
+                .thenCompose(setback -> {
                     // The finish of a commit removes the claims beside its locks.
-                    claims.values().removeIf(id -> setback == null && id.equals(lock.id()));
-                    return setback;
+                    claims.values().removeIf(id -> setback == null && id.equals(attempt.id()));
+                    return setback == null ? CompletableFuture.completedFuture(false) : retry(attempt.ageNs(), setback);
                 });
     }
 
-    private CompletableFuture<Boolean> retry(final Attempt attempt, final Committer.Setback setback) {
+    /** The function need not run again because a range splits. A lock with a claim keeps its id, so it is sent only once. */
+    private CompletableFuture<Committer.@Nullable Setback> commit(
+            final Attempt attempt, final Lock lock, final long bytes, final long sinceNs) {
+        final Ready ready = new Ready(this, attempt, lock, bytes);
+        client.convoys.commit(ready, conflicts > 0);
+        return ready.outcome.thenCompose(setback -> {
+            final long waitedNs = client.groups.nanoTime() - sinceNs;
+            return setback != null && setback.isPassing() && lock.claimMs() == 0 && waitedNs < RESEND_NS && !isStopped()
+                    ? client.groups.pause(waitedNs / 2).thenCompose(none -> commit(attempt, lock, bytes, sinceNs))
+                    : CompletableFuture.completedFuture(setback);
+        });
+    }
+
+    /** @param attemptNs how long the last attempt has taken */
+    private CompletableFuture<Boolean> retry(final long attemptNs, final Committer.Setback setback) {
+        checkNotStopped(cause -> {});
         final long elapsedNs = client.groups.nanoTime() - startNs;
         final Key key = setback.key();
-        if (elapsedNs > PATIENCE_TIMEOUTS * client.groups.timeoutNs()) {
+        if (attempts >= limits.maxAttempts()
+                || (limits.timeout() == null && elapsedNs > PATIENCE_TIMEOUTS * client.groups.timeoutNs())) {
             throw new ClientException("the transaction was not committed, because " + setback.reason() + ": "
                     + (key == null ? "" : "key=" + key + ", ") + "attempts=" + attempts + ", elapsedMs="
                     + TimeUnit.NANOSECONDS.toMillis(elapsedNs) + "; see the status of the store, and run it again");
@@ -154,7 +328,7 @@ final class Call<T extends @Nullable Object> {
             progressNs = client.groups.nanoTime();
         }
         // Each claim ahead needs about as long as this attempt took. While nothing changes, the pauses grow.
-        final long unitNs = Math.min(attempt.ageNs(), LONGEST_PAUSE_NS / 8) + 1;
+        final long unitNs = Math.min(attemptNs, LONGEST_PAUSE_NS / 8) + 1;
         final long spreadNs = unitNs + (client.groups.nanoTime() - progressNs) / 2;
         return client.groups
                 .pause(Math.min(LONGEST_PAUSE_NS, unitNs * setback.claimsAhead() + client.groups.random() % spreadNs))

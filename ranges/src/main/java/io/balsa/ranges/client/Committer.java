@@ -6,7 +6,9 @@ import io.balsa.client.NoLeaderException;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.client.ResponseLostException;
 import io.balsa.ranges.protocol.Commit;
+import io.balsa.ranges.protocol.Decision;
 import io.balsa.ranges.protocol.Footprint;
+import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.Out;
@@ -17,10 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Commits one attempt: prepares it in its ranges, lets the register decide, and finishes the locks. */
+/** Commits one attempt, or one convoy of attempts: prepares it in its ranges, lets the register decide, and finishes the locks. */
 final class Committer {
     private static final long SETTLE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -34,21 +39,43 @@ final class Committer {
      * @param claimsAhead number of older calls that wait for the attempt's keys
      */
     record Setback(String reason, @Nullable Key key, int claimsAhead) {
+        static final Setback MOVED = of("its keys were moving");
+        static final Setback FORMAT_ONE = of("add and clear need this release on all hosts");
+
+        /** Returns whether the same reads and changes may commit a moment later, under another id. */
+        boolean isPassing() {
+            return equals(MOVED) || equals(FORMAT_ONE);
+        }
+
         static Setback of(final String reason) {
             return new Setback(reason, null, 0);
         }
+
+        static Setback on(final Key key, final int claimsAhead) {
+            return new Setback("other transactions use the key", key, claimsAhead);
+        }
     }
 
-    private record Part(Span hull, CompletableFuture<Router.Reply> reply) {}
+    private record Part(Footprint footprint, Span hull, CompletableFuture<Router.Reply> reply) {}
 
     private final StoreClient client;
     private final Lock lock;
+    private final int count;
     private final List<Part> parts = new ArrayList<>();
-    private Key nextKey;
 
-    private Committer(final StoreClient client, final Lock lock) {
+    /** Completes with null when all ranges have locked and checked their parts. */
+    private final CompletableFuture<@Nullable Setback> vote = new CompletableFuture<>();
+
+    private Key nextKey;
+    private volatile boolean isSent;
+    private boolean hasAskedRegister;
+    private long version = Commit.NONE;
+
+    /** @param count number of transactions in the lock */
+    Committer(final StoreClient client, final Lock lock, final int count) {
         this.client = client;
         this.lock = lock;
+        this.count = count;
         nextKey = lock.footprint().firstFrom(Key.FIRST);
     }
 
@@ -56,58 +83,120 @@ final class Committer {
      * Returns null if the attempt is committed. Only an {@link IndeterminateOutcomeException} leaves the outcome open.
      *
      * @param onPrepare gets the id of each group that is sent a part
+     * @param mayCommit is asked at the last moment at which the attempt can be given up
      */
-    static CompletableFuture<@Nullable Setback> commit(
-            final StoreClient client, final Lock lock, final IntConsumer onPrepare) {
-        final Committer committer = new Committer(client, lock);
+    CompletableFuture<@Nullable Setback> commit(final IntConsumer onPrepare, final BooleanSupplier mayCommit) {
+        Futures.ignore(Futures.repeat(() -> prepareNext(onPrepare))
+                .thenCompose(none -> awaitPrepares())
+                .handle((setback, error) ->
+                        error == null ? vote.complete(setback) : vote.completeExceptionally(error)));
         return Futures.then(
-                Futures.repeat(() -> committer.prepareNext(onPrepare)),
-                none -> committer.awaitPrepares(),
-                committer::fail);
+                vote,
+                setback -> setback != null
+                        ? abort(setback)
+                        : mayCommit.getAsBoolean() ? decide() : abort(Setback.of("a call was stopped")),
+                error -> isUnanswered(error) ? abort(Setback.of("a range did not answer")) : fail(error));
+    }
+
+    /** Returns the version of the last transaction, after the commit. */
+    long version() {
+        return version;
+    }
+
+    /** Returns whether an error of {@link #commit} comes from the register, and not from a range. */
+    boolean hasAskedRegister() {
+        return hasAskedRegister;
+    }
+
+    /** Passes the keys of each prepare that has no answer yet, with the future of that answer. */
+    void forSilentParts(final BiConsumer<Span, CompletableFuture<?>> action) {
+        if (isSent) {
+            parts.stream().filter(part -> !part.reply.isDone()).forEach(part -> action.accept(part.hull, part.reply));
+        }
+    }
+
+    /** Ends the attempt with a setback, if it still waits for its ranges. */
+    void giveUp() {
+        if (isSent) {
+            vote.complete(Setback.of("a range did not answer"));
+        }
     }
 
     private CompletableFuture<Boolean> prepareNext(final IntConsumer onPrepare) {
         return client.router.find(nextKey, false).thenApply(route -> {
             final Footprint part =
                     lock.footprint().within(new Span(nextKey, route.span().until()));
-            final Out request = lock.with(part).writeTo(Out.of(RangeOperation.PREPARE));
+            final Out request = Out.of(part.needsFormatTwo() ? RangeOperation.PREPARE_MORE : RangeOperation.PREPARE);
+            part.writeMoreTo(lock.with(part).writeTo(request));
             onPrepare.accept(route.groupId());
-            parts.add(new Part(part.hull(), client.router.command(route, request)));
+            parts.add(new Part(part, part.hull(), client.router.command(route, request)));
             nextKey = lock.footprint().firstFrom(route.span().until());
             return !nextKey.isEnd();
         });
     }
 
     private CompletableFuture<@Nullable Setback> awaitPrepares() {
-        return Futures.then(
-                Futures.all(parts.stream().map(Part::reply).toList()),
-                none -> {
-                    final Setback setback = worstSetback();
-                    return setback == null ? decide() : abort(setback);
-                },
-                error -> isUnanswered(error) ? abort(Setback.of("a range did not answer")) : fail(error));
+        isSent = true;
+        return Futures.all(parts.stream().map(Part::reply).toList()).thenCompose(none -> {
+            Setback worst = null;
+            for (final Part part : parts) {
+                worst = worse(worst, setbackOf(part.reply.join()));
+            }
+            return worst == null ? checkScans() : CompletableFuture.completedFuture(worst);
+        });
     }
 
-    private @Nullable Setback worstSetback() {
-        Setback worst = null;
+    private static @Nullable Setback setbackOf(final Router.Reply reply) {
+        return switch (reply.status()) {
+            case OK -> null;
+            case CONFLICT -> Setback.on(reply.body().key(), reply.body().integer());
+            case MOVED -> Setback.MOVED;
+            case REFUSED -> Setback.FORMAT_ONE;
+            default -> Setback.of(Hindrance.Kind.TOO_OLD.reason);
+        };
+    }
+
+    private static @Nullable Setback worse(final @Nullable Setback one, final @Nullable Setback other) {
+        return one == null
+                        || (other != null
+                                && other.key != null
+                                && (one.key == null || one.claimsAhead < other.claimsAhead))
+                ? other
+                : one;
+    }
+
+    /** A range of format 2 leaves the scans to queries, which may take any number of steps. The locks keep the keys from changing. */
+    private CompletableFuture<@Nullable Setback> checkScans() {
+        final List<CompletableFuture<Void>> checks = new ArrayList<>();
+        final AtomicReference<@Nullable Setback> found = new AtomicReference<>();
+        final Router.Step check = (route, span) -> client.router
+                .query(
+                        route,
+                        Out.of(RangeOperation.CHECK).span(span).number(lock.id().version()))
+                .thenApply(reply -> {
+                    if (reply.status() == Status.OK || reply.status() == Status.MOVED) {
+                        return reply.status() == Status.OK ? reply.body().span() : null;
+                    }
+                    found.set(setbackOf(reply));
+                    return span;
+                });
         for (final Part part : parts) {
-            final Router.Reply reply = part.reply.join();
-            if (reply.status() == Status.CONFLICT) {
-                final Key key = reply.body().key();
-                final int claimsAhead = reply.body().integer();
-                if (worst == null || worst.key == null || worst.claimsAhead < claimsAhead) {
-                    worst = new Setback("other transactions use the key", key, claimsAhead);
+            final In answer = part.reply.join().body();
+            if (answer.hasMore() && answer.flag()) {
+                for (final Span span : part.footprint.reads().list()) {
+                    if (!span.isPoint()) {
+                        checks.add(client.router.walk(span, false, check, () -> found.get() != null));
+                    }
                 }
-            } else if (reply.status() != Status.OK && worst == null) {
-                worst = Setback.of(reply.status() == Status.MOVED ? "its keys were moving" : "it was too old");
             }
         }
-        return worst;
+        return Futures.all(checks).thenApply(none -> found.get());
     }
 
     private CompletableFuture<@Nullable Setback> decide() {
+        hasAskedRegister = true;
         return Futures.then(
-                client.register.commit(lock.id(), parts.stream().map(Part::hull).toList()),
+                client.register.commit(lock.id(), parts.stream().map(Part::hull).toList(), count),
                 this::onDecided,
                 error -> isNotApplied(error)
                         ? fail(error)
@@ -118,8 +207,10 @@ final class Committer {
     private CompletableFuture<@Nullable Setback> settle(final long deadlineNs) {
         return Futures.then(
                 client.register.settle(lock.id()),
-                version -> version == Commit.FORGOTTEN ? unknown("the register has forgotten it") : onDecided(version),
-                error -> client.groups.nanoTime() - deadlineNs > 0
+                settled -> settled == Commit.FORGOTTEN
+                        ? unknown("the register has forgotten it")
+                        : onDecided(Decision.keepingAll(settled)),
+                error -> client.groups.nanoTime() - deadlineNs > 0 || error instanceof RegisterClient.Replaced
                         ? unknown(error.getMessage())
                         : Futures.then(
                                 client.groups.pause(SETTLE_PAUSE_NS),
@@ -133,12 +224,13 @@ final class Committer {
                         + ", reason=" + reason + "; read its keys before you run it again"));
     }
 
-    private CompletableFuture<@Nullable Setback> onDecided(final long version) {
-        if (version == Commit.NONE) {
+    private CompletableFuture<@Nullable Setback> onDecided(final Decision decision) {
+        if (!decision.isCommit()) {
             return abort(Setback.of("its commit came too late"));
         }
+        version = decision.version();
         client.inBackground(Futures.all(parts.stream()
-                        .map(part -> client.router.finish(lock.id(), version, part.hull))
+                        .map(part -> client.router.finish(lock.id(), decision, part.hull))
                         .toList())
                 .thenRun(() -> client.register.release(lock.id())));
         return CompletableFuture.completedFuture(null);
@@ -151,7 +243,9 @@ final class Committer {
 
     private CompletableFuture<@Nullable Setback> fail(final Throwable error) {
         unlock();
-        return CompletableFuture.failedFuture(error);
+        return error instanceof Hindrance hindrance
+                ? CompletableFuture.completedFuture(Setback.of(hindrance.kind.reason))
+                : CompletableFuture.failedFuture(error);
     }
 
     /** A keeper removes the locks that this misses. */
@@ -160,7 +254,7 @@ final class Committer {
             client.inBackground(part.reply
                     .handle((reply, error) -> error != null || reply.status() == Status.OK)
                     .thenCompose(mayBeLocked ->
-                            mayBeLocked ? client.router.finish(lock.id(), Commit.NONE, part.hull) : Futures.done()));
+                            mayBeLocked ? client.router.finish(lock.id(), Decision.ABORT, part.hull) : Futures.done()));
         }
     }
 
@@ -170,6 +264,8 @@ final class Committer {
 
     private static boolean isNotApplied(final Throwable error) {
         return error instanceof NoLeaderException
+                || error instanceof Hindrance
+                || error instanceof RegisterClient.Replaced
                 || error instanceof LeaderDiskFullException
                 || error instanceof RequestRejectedException;
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectedGroups implements Groups, AutoCloseable {
     private final GroupClient client;
     private final long timeoutNs;
+    private final Overload overload;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(this::newTimerThread);
     private final Set<CompletableFuture<Void>> pauses = ConcurrentHashMap.newKeySet();
 
@@ -30,6 +31,7 @@ public final class ConnectedGroups implements Groups, AutoCloseable {
     public ConnectedGroups(final ClientConfig config) {
         client = GroupClient.open(config);
         timeoutNs = config.requestTimeoutNs();
+        overload = new Overload(System::nanoTime, timeoutNs);
     }
 
     private Thread newTimerThread(final Runnable work) {
@@ -46,26 +48,27 @@ public final class ConnectedGroups implements Groups, AutoCloseable {
 
     @Override
     public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
-        return send(() -> client.group(groupId).commandAsync(command));
+        return send(groupId, () -> client.group(groupId).commandAsync(command));
     }
 
     @Override
     public CompletableFuture<byte[]> query(final int groupId, final byte[] query) {
-        return send(() -> client.group(groupId).queryAsync(query));
+        return send(groupId, () -> client.group(groupId).queryAsync(query));
     }
 
     /** A caller's thread also sends the requests of other calls, and those that clean up. Its interrupt must not fail them. */
-    private static CompletableFuture<byte[]> send(final Supplier<CompletableFuture<byte[]>> request) {
+    private CompletableFuture<byte[]> send(final int groupId, final Supplier<CompletableFuture<byte[]>> request) {
         final boolean isInterrupted = Thread.interrupted();
         final CompletableFuture<byte[]> response = Futures.call(request);
         if (isInterrupted) {
             Thread.currentThread().interrupt();
         }
-        return response;
+        return overload.watch(groupId, response);
     }
 
     @Override
     public void forget(final int groupId) {
+        overload.forget(groupId);
         client.release(groupId);
     }
 

@@ -5,7 +5,7 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** A future for callers. It refuses an endless wait on a thread that delivers the answers, which would stop all calls and timeouts for good. */
-final class GuardedFuture<T extends @Nullable Object> extends CompletableFuture<T> {
+class GuardedFuture<T extends @Nullable Object> extends CompletableFuture<T> {
     private final StoreClient client;
 
     GuardedFuture(final StoreClient client) {

@@ -4,11 +4,10 @@ import io.balsa.ranges.LimitExceededException;
 import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
-import io.balsa.ranges.protocol.Out;
-import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Span;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +18,11 @@ final class PinnedSnapshot extends SpanReader implements Snapshot {
     /** A sixth of the time for which the register keeps a pin. */
     private static final long RENEWAL_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Id pin;
+    final Id pin;
     private volatile boolean isClosed;
+
+    /** Whether the register has refused a renewal. */
+    private volatile boolean hasEnded;
 
     private PinnedSnapshot(final StoreClient client, final Id pin) {
         super(client);
@@ -28,18 +30,14 @@ final class PinnedSnapshot extends SpanReader implements Snapshot {
     }
 
     static CompletableFuture<Snapshot> open(final StoreClient client) {
-        final long nonce = client.groups.random();
-        return client.register
-                .command(Out.of(RegisterOperation.PIN).number(nonce).flag(false))
-                .thenApply(in -> {
-                    if (!in.flag()) {
-                        throw new LimitExceededException(
-                                "the store has too many open snapshots; close each snapshot after its use");
-                    }
-                    final PinnedSnapshot snapshot = new PinnedSnapshot(client, new Id(in.number(), nonce));
-                    keepRenewing(client.groups, new WeakReference<>(snapshot));
-                    return snapshot;
-                });
+        return client.register.pin(null).thenApply(pin -> {
+            final PinnedSnapshot snapshot = new PinnedSnapshot(
+                    client,
+                    pin.orElseThrow(() -> new LimitExceededException("the store has too many open snapshots;"
+                            + " close each snapshot after its use. The command 'ranges status' shows their clients")));
+            keepRenewing(client.groups, new WeakReference<>(snapshot));
+            return snapshot;
+        });
     }
 
     /** A snapshot that its caller has dropped without a close would keep all later versions on all hosts. */
@@ -53,12 +51,10 @@ final class PinnedSnapshot extends SpanReader implements Snapshot {
     private CompletableFuture<Boolean> renew() {
         return isClosed
                 ? CompletableFuture.completedFuture(false)
-                : client.register
-                        .command(Out.of(RegisterOperation.PIN)
-                                .number(pin.nonce())
-                                .flag(true)
-                                .number(pin.version()))
-                        .handle((in, error) -> error != null || in.flag());
+                : client.register.pin(pin).handle((renewed, error) -> {
+                    hasEnded = error == null && renewed.isEmpty();
+                    return !hasEnded;
+                });
     }
 
     @Override
@@ -72,17 +68,24 @@ final class PinnedSnapshot extends SpanReader implements Snapshot {
         if (isClosed) {
             throw new IllegalStateException("the snapshot is closed");
         }
+        if (hasEnded) {
+            return CompletableFuture.failedFuture(Hindrance.tooOld(pin.version()));
+        }
         return client.reader
-                .read(span, isBackward, limit, pin.version())
+                .read(List.of(span), isBackward, limit, new VersionReader.Moment(pin.version(), pin), () -> {})
                 .whenComplete((found, error) -> Reference.reachabilityFence(this));
+    }
+
+    @Override
+    <T extends @Nullable Object> CompletableFuture<T> deliver(final CompletableFuture<T> read) {
+        return client.guarded(read);
     }
 
     @Override
     public void close() {
         if (!isClosed) {
             isClosed = true;
-            client.inBackground(
-                    client.register.command(Out.of(RegisterOperation.UNPIN).id(pin)));
+            client.inBackground(client.register.unpin(pin));
         }
     }
 }

@@ -3,18 +3,27 @@ package io.balsa.ranges.client;
 import io.balsa.client.ClientException;
 import io.balsa.client.NoLeaderException;
 import io.balsa.client.UnknownGroupException;
+import io.balsa.ranges.protocol.Decision;
+import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.Pin;
+import io.balsa.ranges.protocol.Read;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.statemachine.CommandRejectedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +40,8 @@ public final class RegisterClient {
 
     private final Groups groups;
     private final List<Id> releases = new ArrayList<>();
+    private final AtomicLong storeId = new AtomicLong(Format.NO_STORE);
+    private final AtomicLong newestVersion = new AtomicLong();
     private boolean isReleaseDue;
     private boolean isAskingVersion;
     private @Nullable CompletableFuture<Long> nextVersion;
@@ -62,8 +73,55 @@ public final class RegisterClient {
         });
     }
 
+    /** Returns the id of the store, or {@link Format#NO_STORE} until an answer of format 2 has come. */
+    public long storeId() {
+        return storeId.get();
+    }
+
+    /** Returns the highest version that this client has heard of. */
+    long newestVersion() {
+        return newestVersion.get();
+    }
+
+    private long onVersion(final long version) {
+        newestVersion.accumulateAndGet(version, Math::max);
+        return version;
+    }
+
+    /** Reads the fields of format 1 and the id of the store, and then passes them on with the rest of the answer. */
+    private <F, T> CompletableFuture<T> ask(
+            final Supplier<CompletableFuture<In>> request,
+            final Function<In, F> first,
+            final BiFunction<F, In, T> rest) {
+        final long expected = storeId();
+        return request.get().thenApply(in -> {
+            final F fields = first.apply(in);
+            final long found = in.numberOr(Format.NO_STORE);
+            if (found != Format.NO_STORE || expected != Format.NO_STORE) {
+                checkStore(found);
+            }
+            return rest.apply(fields, in);
+        });
+    }
+
+    /** A client keeps to the first store that it has seen. Its versions, pins and routes mean nothing in another one. */
+    private void checkStore(final long found) {
+        if (storeId() != found && !storeId.compareAndSet(Format.NO_STORE, found) && storeId() != found) {
+            throw new Replaced("another store has replaced the one that this client has used: expected=" + storeId()
+                    + ", found=" + found + "; open a new RangeStore");
+        }
+    }
+
+    /** Fails if the answer of a range comes from another store. A range of format 1 does not know its store, so the register is asked. */
+    CompletableFuture<?> confirmStore(final long found) {
+        if (found != Format.NO_STORE) {
+            checkStore(found);
+        }
+        return found == storeId() ? Futures.done() : version();
+    }
+
     /** Returns a version that includes all commits before this call. Callers share a query, but never one that was sent before their call. */
-    CompletableFuture<Long> version() {
+    public CompletableFuture<Long> version() {
         synchronized (this) {
             if (isAskingVersion) {
                 if (nextVersion == null) {
@@ -78,61 +136,115 @@ public final class RegisterClient {
 
     private CompletableFuture<Long> askVersion(final CompletableFuture<Long> version) {
         Futures.ignore(
-                query(Out.of(RegisterOperation.VERSION)).thenApply(In::number).whenComplete((number, error) -> {
-                    final CompletableFuture<Long> waiting;
-                    synchronized (this) {
-                        waiting = nextVersion;
-                        nextVersion = null;
-                        isAskingVersion = waiting != null && error == null;
-                    }
-                    if (error == null) {
-                        if (waiting != null) {
-                            Futures.ignore(askVersion(waiting));
-                        }
-                        version.complete(number);
-                    } else {
-                        version.completeExceptionally(error);
-                        if (waiting != null) {
-                            waiting.completeExceptionally(error);
-                        }
-                    }
-                }));
+                ask(() -> query(Out.of(RegisterOperation.VERSION)), In::number, (number, in) -> onVersion(number))
+                        .whenComplete((number, error) -> {
+                            final CompletableFuture<Long> waiting;
+                            synchronized (this) {
+                                waiting = nextVersion;
+                                nextVersion = null;
+                                isAskingVersion = waiting != null && error == null;
+                            }
+                            if (error == null) {
+                                if (waiting != null) {
+                                    Futures.ignore(askVersion(waiting));
+                                }
+                                version.complete(number);
+                            } else {
+                                version.completeExceptionally(error);
+                                if (waiting != null) {
+                                    waiting.completeExceptionally(error);
+                                }
+                            }
+                        }));
         return version;
     }
 
-    CompletableFuture<List<Id>> committed(final long version, final List<Id> ids) {
-        return query(Out.of(RegisterOperation.COMMITTED).number(version).list(ids, Out::id))
-                .thenApply(in -> in.list(In::id));
+    CompletableFuture<Map<Id, Long>> committed(final long version, final List<Id> ids) {
+        return ask(
+                () -> query(Out.of(RegisterOperation.COMMITTED).number(version).list(ids, Out::id)),
+                in -> in.list(In::id),
+                Read::withVersions);
     }
 
-    /** This is the first request of a client, so it also finds out if the cluster runs another service. */
     CompletableFuture<List<Route>> routesAround(final Key key) {
-        return query(Out.of(RegisterOperation.ROUTES).key(key)).thenApply(in -> {
-            try {
-                final List<Route> routes = in.list(Route::read);
-                in.require(
-                        routes.stream().anyMatch(route -> !route.span().until().isBelow(key)));
-                return routes;
-            } catch (final CommandRejectedException e) {
-                throw new ClientException(
-                        "the cluster is no range store: its answer is no list of ranges; check the addresses", e);
-            }
-        });
+        return ask(
+                () -> query(Out.of(RegisterOperation.ROUTES).key(key)),
+                in -> routesOf(in, key),
+                (routes, in) -> routes);
     }
 
-    CompletableFuture<Long> commit(final Id id, final List<Span> spans) {
+    /** This is the first answer that a client gets, so it also shows if the cluster runs another service. */
+    private static List<Route> routesOf(final In in, final Key key) {
+        try {
+            final List<Route> routes = in.list(Route::read);
+            in.require(routes.stream().anyMatch(route -> !route.span().until().isBelow(key)));
+            return routes;
+        } catch (final CommandRejectedException e) {
+            throw new ClientException(
+                    "the cluster is no range store: its answer is no list of ranges; check the addresses", e);
+        }
+    }
+
+    /** @param count number of transactions in the attempt; more than one only in format 2 */
+    CompletableFuture<Decision> commit(final Id id, final List<Span> spans, final int count) {
         final List<Span> recorded = new Out().list(spans, Out::span).length() <= MAX_SPAN_BYTES
                 ? spans
                 : List.of(spans.stream().reduce(Span.NONE, Span::hull));
-        return command(Out.of(RegisterOperation.COMMIT)
+        return ask(
+                () -> command(Out.of(RegisterOperation.COMMIT)
                         .id(id)
                         .list(recorded, Out::span)
-                        .list(takeReleases(), Out::id))
-                .thenApply(In::number);
+                        .list(takeReleases(), Out::id)
+                        .number(storeId())
+                        .number(count)),
+                In::number,
+                (version, in) -> new Decision(onVersion(version), in.numberOr(Decision.KEEP_ALL)));
     }
 
     public CompletableFuture<Long> settle(final Id id) {
-        return command(Out.of(RegisterOperation.SETTLE).id(id)).thenApply(In::number);
+        return ask(() -> command(Out.of(RegisterOperation.SETTLE).id(id)), In::number, (version, in) -> version);
+    }
+
+    /** Returns the version below which no read needs a value. */
+    public CompletableFuture<Long> horizon() {
+        return ask(() -> command(Out.of(RegisterOperation.HORIZON)), In::number, (horizon, in) -> horizon);
+    }
+
+    /** Pins the current version, or renews a pin. Returns nothing if there are too many pins, or if that one has ended. */
+    CompletableFuture<Optional<Id>> pin(final @Nullable Id renewed) {
+        final long nonce = renewed == null ? groups.random() : renewed.nonce();
+        final Out request = Out.of(RegisterOperation.PIN).number(nonce).flag(renewed != null);
+        if (renewed != null) {
+            request.number(renewed.version());
+        }
+        return ask(
+                () -> command(request.key(ClientName.OF_PROCESS)),
+                in -> {
+                    final boolean isPinned = in.flag();
+                    return Optional.of(new Id(in.number(), nonce)).filter(any -> isPinned);
+                },
+                (pin, in) -> pin);
+    }
+
+    public CompletableFuture<?> unpin(final Id pin) {
+        return command(Out.of(RegisterOperation.UNPIN).id(pin));
+    }
+
+    /** Returns those of the given pins that exist, or all pins for an empty list. */
+    public CompletableFuture<List<Pin>> pins(final List<Id> ids) {
+        return ask(
+                () -> query(Out.of(RegisterOperation.PINS).list(ids, Out::id)),
+                in -> in.list(Pin::read),
+                (pins, in) -> pins);
+    }
+
+    /** The answer comes from another store, which has changed nothing. */
+    static final class Replaced extends ClientException {
+        private static final long serialVersionUID = 1;
+
+        Replaced(final String message) {
+            super(message);
+        }
     }
 
     /** Deletes the record of a commit soon. If that fails, a keeper cleans up. */

@@ -2,6 +2,7 @@ package io.balsa.ranges.client;
 
 import io.balsa.client.NoLeaderException;
 import io.balsa.client.UnknownGroupException;
+import io.balsa.ranges.protocol.Decision;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Router {
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** After each such time without an answer, the directory is asked whether the range still exists. */
+    private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** The answer of a range, and what follows its status. */
     public record Reply(Status status, In body) {
@@ -46,9 +51,14 @@ public final class Router {
 
     private final Groups groups;
     private final RegisterClient register;
+    private final Alarms alarms;
     private final NavigableMap<Key, Route> routes = new ConcurrentSkipListMap<>();
 
-    public Router(final Groups groups, final RegisterClient register) {
+    /** The open questions whether a silent group is still in the directory. */
+    private final Map<Integer, CompletableFuture<Boolean>> doubts = new ConcurrentHashMap<>();
+
+    public Router(final Groups groups, final RegisterClient register, final Alarms alarms) {
+        this.alarms = alarms;
         this.groups = groups;
         this.register = register;
     }
@@ -99,30 +109,48 @@ public final class Router {
         return replyOf(route, groups.command(route.groupId(), request.toBytes()));
     }
 
+    /** A range that was merged away answers nothing, and a host that had it may be silent. */
     private CompletableFuture<Reply> replyOf(final Route route, final CompletableFuture<byte[]> response) {
-        return Futures.then(
-                response,
-                bytes -> {
-                    final Reply reply = Reply.of(bytes);
-                    if (reply.status == Status.MOVED) {
-                        // The entry stays without keys, so that the next lookup notices if the group has ended.
-                        final Key start = route.span().from();
-                        routes.replace(start, route, new Route(route.groupId(), new Span(start, start)));
-                    }
-                    return CompletableFuture.completedFuture(reply);
-                },
-                error -> error instanceof UnknownGroupException || error instanceof NoLeaderException
-                        ? movedOrFailed(route, error)
-                        : CompletableFuture.failedFuture(error));
+        final CompletableFuture<Reply> reply = new CompletableFuture<>();
+        final Alarms.Alarm alarm = alarms.every(
+                SILENCE_NS,
+                () -> Futures.ignore(exists(route).thenApply(exists -> exists || reply.complete(Reply.MOVED))));
+        Futures.ignore(Futures.then(
+                        response,
+                        bytes -> CompletableFuture.completedFuture(onReply(route, Reply.of(bytes))),
+                        error -> error instanceof UnknownGroupException || error instanceof NoLeaderException
+                                ? exists(route)
+                                        .thenCompose(exists -> exists && error instanceof NoLeaderException
+                                                ? CompletableFuture.failedFuture(error)
+                                                : CompletableFuture.completedFuture(Reply.MOVED))
+                                : CompletableFuture.failedFuture(error))
+                .handle((answer, error) ->
+                        error == null ? reply.complete(answer) : reply.completeExceptionally(error)));
+        return reply.whenComplete((answer, error) -> alarm.cancel());
     }
 
-    /** A range that was merged away answers nothing. */
-    private CompletableFuture<Reply> movedOrFailed(final Route route, final Throwable error) {
-        return lookUp(route.span().from())
-                .thenCompose(found -> error instanceof NoLeaderException
-                                && found.stream().anyMatch(now -> now.groupId() == route.groupId())
-                        ? CompletableFuture.failedFuture(error)
-                        : CompletableFuture.completedFuture(Reply.MOVED));
+    private Reply onReply(final Route route, final Reply reply) {
+        if (reply.status == Status.MOVED) {
+            // The entry stays without keys, so that the next lookup notices if the group has ended.
+            final Key start = route.span().from();
+            routes.replace(start, route, new Route(route.groupId(), new Span(start, start)));
+        }
+        return reply;
+    }
+
+    private CompletableFuture<Boolean> exists(final Route route) {
+        final CompletableFuture<Boolean> asked = new CompletableFuture<>();
+        final CompletableFuture<Boolean> earlier = doubts.putIfAbsent(route.groupId(), asked);
+        if (earlier != null) {
+            return earlier;
+        }
+        Futures.ignore(lookUp(route.span().from()).handle((found, error) -> {
+            doubts.remove(route.groupId(), asked);
+            return error != null
+                    ? asked.completeExceptionally(error)
+                    : asked.complete(found.stream().anyMatch(now -> now.groupId() == route.groupId()));
+        }));
+        return asked;
     }
 
     /** Takes steps until a span is dealt with, or {@code isDone} says so. It waits while the next keys split or merge. */
@@ -135,7 +163,7 @@ public final class Router {
     }
 
     /** Commits or discards the locks of an attempt in a span, wherever they are by now. */
-    public CompletableFuture<Void> finish(final Id id, final long version, final Span span) {
+    public CompletableFuture<Void> finish(final Id id, final Decision decision, final Span span) {
         return walk(
                 span,
                 false,
@@ -143,8 +171,9 @@ public final class Router {
                                 route,
                                 Out.of(RangeOperation.FINISH)
                                         .id(id)
-                                        .number(version)
-                                        .span(part))
+                                        .number(decision.version())
+                                        .span(part)
+                                        .number(decision.keepBelow()))
                         .thenApply(reply -> reply.status == Status.OK ? part : null),
                 () -> false);
     }

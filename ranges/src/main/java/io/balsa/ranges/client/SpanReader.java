@@ -22,24 +22,27 @@ abstract class SpanReader implements KeyReader {
     /** Returns at most {@code limit} entries, whose values belong to the caller. */
     abstract CompletableFuture<NavigableMap<Key, byte @Nullable []>> read(Span span, boolean isBackward, int limit);
 
+    /** Returns the same result as a future that the caller may get. */
+    abstract <T extends @Nullable Object> CompletableFuture<T> deliver(CompletableFuture<T> read);
+
     @Override
     public final CompletableFuture<byte @Nullable []> getAsync(final byte[] key) {
         final Key checked = Arguments.key(key);
-        return client.guarded(read(Span.of(checked), false, 1)).thenApply(found -> found.get(checked));
+        return deliver(read(Span.of(checked), false, 1).thenApply(found -> found.get(checked)));
     }
 
     @Override
     public final CompletableFuture<List<Map.Entry<byte[], byte[]>>> scanAsync(
             final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
-        return client.guarded(read(Arguments.span(from, untilExclusive, limit), false, limit))
-                .thenApply(SpanReader::listOf);
+        return deliver(read(Arguments.span(from, untilExclusive), false, Arguments.limit(limit))
+                .thenApply(SpanReader::listOf));
     }
 
     @Override
     public final CompletableFuture<List<Map.Entry<byte[], byte[]>>> scanBackwardAsync(
             final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
-        return client.guarded(read(Arguments.span(from, untilExclusive, limit), true, limit))
-                .thenApply(found -> listOf(found.descendingMap()));
+        return deliver(read(Arguments.span(from, untilExclusive), true, Arguments.limit(limit))
+                .thenApply(found -> listOf(found.descendingMap())));
     }
 
     private static List<Map.Entry<byte[], byte[]>> listOf(final Map<Key, byte @Nullable []> found) {

@@ -1,6 +1,7 @@
 package io.balsa.ranges.client;
 
 import io.balsa.client.ClientException;
+import io.balsa.ranges.CallLimits;
 import io.balsa.ranges.RangeStatus;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
@@ -8,7 +9,6 @@ import io.balsa.ranges.Transaction;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
-import io.balsa.ranges.protocol.Read;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import java.util.ArrayList;
@@ -33,6 +33,9 @@ public final class StoreClient {
     final RegisterClient register;
     final Router router;
     final VersionReader reader;
+    final Alarms alarms;
+    final Admission admission;
+    final Convoys convoys = new Convoys(this);
 
     /** All calls, under one key. */
     final KeyQueues entrance;
@@ -48,7 +51,9 @@ public final class StoreClient {
         this.groups = groups;
         this.mayBlock = mayBlock;
         register = new RegisterClient(groups);
-        router = new Router(groups, register);
+        alarms = new Alarms(groups);
+        admission = new Admission(alarms);
+        router = new Router(groups, register, alarms);
         reader = new VersionReader(router, register);
         entrance = new KeyQueues(groups, RUNNING_CALLS);
         losers = new KeyQueues(groups, 1);
@@ -56,21 +61,32 @@ public final class StoreClient {
 
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
             final Function<Transaction, CompletableFuture<T>> function) {
-        return Call.run(this, function);
+        return runAsync(CallLimits.NONE, Futures.done(), function);
+    }
+
+    /** @param gate the call begins when this has completed */
+    public <T extends @Nullable Object> CompletableFuture<T> runAsync(
+            final CallLimits limits,
+            final CompletableFuture<?> gate,
+            final Function<Transaction, CompletableFuture<T>> function) {
+        return Call.run(this, limits, gate, Runnable::run, function);
+    }
+
+    public <T extends @Nullable Object> T run(final Function<Transaction, T> function) {
+        return run(CallLimits.NONE, Futures.done(), function);
     }
 
     /** Runs the function on the calling thread. An interrupt prevents further attempts, but the caller still learns the outcome. */
-    public <T extends @Nullable Object> T run(final Function<Transaction, T> function) {
+    public <T extends @Nullable Object> T run(
+            final CallLimits limits, final CompletableFuture<?> gate, final Function<Transaction, T> function) {
         checkMayBlock();
         final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-        final CompletableFuture<T> result = runAsync(transaction -> CompletableFuture.supplyAsync(
-                () -> {
-                    checkNotInterrupted();
-                    final T value = function.apply(transaction);
-                    checkNotInterrupted();
-                    return value;
-                },
-                tasks::add));
+        final CompletableFuture<T> result = Call.run(this, limits, gate, tasks::add, transaction -> {
+            checkNotInterrupted();
+            final T value = function.apply(transaction);
+            checkNotInterrupted();
+            return CompletableFuture.completedFuture(value);
+        });
         Futures.ignore(result.whenComplete((value, error) -> tasks.add(() -> {})));
         while (!result.isDone()) {
             take(tasks).run();
@@ -94,9 +110,11 @@ public final class StoreClient {
     public CompletableFuture<byte @Nullable []> getAsync(final byte[] key) {
         final Key checked = Arguments.key(key);
         return Futures.then(
-                reader.read(Span.of(checked), false, 1, Read.NEWEST),
+                reader.read(List.of(Span.of(checked)), false, 1, VersionReader.Moment.NEWEST, () -> {}),
                 found -> CompletableFuture.completedFuture(found.get(checked)),
-                error -> error instanceof TooOld ? getAsync(checked.bytes()) : CompletableFuture.failedFuture(error));
+                error -> Hindrance.is(error, Hindrance.Kind.TOO_OLD)
+                        ? getAsync(checked.bytes())
+                        : CompletableFuture.failedFuture(error));
     }
 
     public CompletableFuture<Snapshot> snapshotAsync() {

@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the keys as they were at a version. It never waits for a writer. Threading: any thread. */
 final class VersionReader {
+    /** A version, and the reader's pin at it, if it has one. */
+    record Moment(long version, @Nullable Id pin) {
+        static final Moment NEWEST = new Moment(Read.NEWEST, null);
+    }
+
     private final Router router;
     private final RegisterClient register;
 
@@ -23,59 +28,76 @@ final class VersionReader {
         this.register = register;
     }
 
-    /** Returns the first entries of a span in the given direction, fewer than the limit only at the end of the span. */
+    /**
+     * Returns the first entries of some spans in the given direction, fewer than the limit only at their end.
+     *
+     * @param spans in ascending order
+     * @param betweenPages may end the read with an exception
+     */
     CompletableFuture<NavigableMap<Key, byte @Nullable []>> read(
-            final Span span, final boolean isBackward, final int limit, final long version) {
-        return read(span, isBackward, limit, version, () -> {});
-    }
-
-    /** @param betweenPages may end the read with an exception */
-    CompletableFuture<NavigableMap<Key, byte @Nullable []>> read(
-            final Span span,
+            final List<Span> spans,
             final boolean isBackward,
             final int limit,
-            final long version,
+            final Moment moment,
             final Runnable betweenPages) {
         final NavigableMap<Key, byte @Nullable []> found = new TreeMap<>();
-        return router.walk(
-                        span,
-                        isBackward,
-                        (route, part) -> page(route, new Read(part, isBackward, limit - found.size(), version, null))
-                                .thenApply(page -> {
-                                    if (page == null) {
-                                        return null;
-                                    }
-                                    found.putAll(page.entries());
-                                    if (found.size() < limit
-                                            && !span.after(page.covered(), isBackward)
-                                                    .isEmpty()) {
-                                        betweenPages.run();
-                                    }
-                                    return page.covered();
-                                }),
-                        () -> found.size() >= limit)
-                .thenApply(none -> found);
+        final boolean[] isFirstPage = {true};
+        final Router.Step step = (route, part) -> {
+            if (!isFirstPage[0]) {
+                betweenPages.run();
+            }
+            final Read read =
+                    new Read(part, isBackward, limit - found.size(), moment.version, null, moment.pin != null);
+            return page(route, read, moment.pin).thenApply(page -> {
+                isFirstPage[0] = page == null;
+                if (page == null) {
+                    return null;
+                }
+                found.putAll(page.entries());
+                return page.covered();
+            });
+        };
+        CompletableFuture<Void> walked = Futures.done();
+        for (int i = 0; i < spans.size(); i++) {
+            final Span span = spans.get(isBackward ? spans.size() - 1 - i : i);
+            walked = walked.thenCompose(none -> found.size() < limit
+                    ? router.walk(span, isBackward, step, () -> found.size() >= limit)
+                    : Futures.done());
+        }
+        return walked.thenApply(none -> found);
     }
 
-    private CompletableFuture<@Nullable Page> page(final Route route, final Read read) {
+    private CompletableFuture<@Nullable Page> page(final Route route, final Read read, final @Nullable Id pin) {
         return router.query(route, read.request()).thenCompose(reply -> switch (reply.status()) {
-            case OK -> CompletableFuture.completedFuture(Page.read(reply.body()));
+            case OK -> confirm(Page.read(reply.body()), pin);
             case MOVED -> CompletableFuture.completedFuture(null);
-            case LOCKED -> pageWithLocks(route, read, reply.body().list(In::id));
-            default -> throw new TooOld(read.version());
+            case LOCKED -> pageWithLocks(route, read, pin, reply.body().list(In::id));
+            default -> throw Hindrance.tooOld(read.version());
         });
+    }
+
+    /** A pin that has ended never comes back. So one that exists after the read has kept its values until then. */
+    private CompletableFuture<@Nullable Page> confirm(final Page page, final @Nullable Id pin) {
+        if (page.needsPin() && pin != null) {
+            return register.pins(List.of(pin)).thenApply(pins -> {
+                if (pins.isEmpty()) {
+                    throw Hindrance.tooOld(pin.version());
+                }
+                return page;
+            });
+        }
+        return register.confirmStore(page.storeId()).thenApply(none -> page);
     }
 
     /**
      * The range is read again even if no attempt has a record. Its commit may have been finished and released since the first read. If the lock
-     * is still there, its record would be, too.
+     * is still open, its record would be there, too.
      */
-    private CompletableFuture<@Nullable Page> pageWithLocks(final Route route, final Read read, final List<Id> ids) {
-        if (read.version() == Read.NEWEST) {
-            return register.version()
-                    .thenCompose(version ->
-                            page(route, new Read(read.span(), read.isBackward(), read.limit(), version, null)));
-        }
-        return register.committed(read.version(), ids).thenCompose(committed -> page(route, read.knowing(committed)));
+    private CompletableFuture<@Nullable Page> pageWithLocks(
+            final Route route, final Read read, final @Nullable Id pin, final List<Id> ids) {
+        return read.version() == Read.NEWEST
+                ? register.version().thenCompose(version -> page(route, read.at(version, null), pin))
+                : register.committed(read.version(), ids)
+                        .thenCompose(committed -> page(route, read.at(read.version(), committed), pin));
     }
 }

@@ -1,18 +1,22 @@
 package io.balsa.ranges.keeper;
 
+import io.balsa.client.RequestRejectedException;
+import io.balsa.ranges.client.Alarms;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.client.RegisterClient;
 import io.balsa.ranges.client.Router;
 import io.balsa.ranges.protocol.Change;
 import io.balsa.ranges.protocol.Commit;
-import io.balsa.ranges.protocol.In;
+import io.balsa.ranges.protocol.Decision;
+import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Status;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -32,7 +36,7 @@ final class Chores {
         this.groups = groups;
         this.onDone = onDone;
         register = new RegisterClient(groups);
-        router = new Router(groups, register);
+        router = new Router(groups, register, new Alarms(groups));
     }
 
     RegisterClient register() {
@@ -55,8 +59,7 @@ final class Chores {
     CompletableFuture<Void> merge(final int groupId, final Key start, final long maxLeftBytes) {
         return router.findAfresh(start, true)
                 .thenCompose(left -> router.query(left, Out.of(RangeOperation.SIZE)))
-                .thenCompose(size -> size.status() == Status.OK
-                                && size.body().number() + size.body().number() <= maxLeftBytes
+                .thenCompose(size -> size.status() == Status.OK && size.body().number() <= maxLeftBytes
                         ? begin(Out.of(RegisterOperation.BEGIN_MERGE)
                                 .number(groupId)
                                 .key(start))
@@ -74,7 +77,10 @@ final class Chores {
             return send(change.leftGroupId(), change.writeTo(Out.of(RangeOperation.SPLIT)))
                     .thenCompose(reply -> end(change, true));
         }
-        return send(change.rightGroupId(), change.writeTo(Out.of(RangeOperation.FREEZE)))
+        return identify(List.of(change.leftGroupId()))
+                .thenCompose(hasFormatTwo -> send(
+                        change.rightGroupId(),
+                        change.writeTo(Out.of(RangeOperation.FREEZE)).flag(hasFormatTwo)))
                 .thenCompose(frozen -> frozen.status() != Status.OK
                         ? end(change, false)
                         : send(
@@ -97,17 +103,40 @@ final class Chores {
                 });
     }
 
+    /** Changes ranges to format 2. Returns false if the register or one of them still has a replica of an older release. */
+    CompletableFuture<Boolean> identify(final List<Integer> groupIds) {
+        return (register.storeId() == Format.NO_STORE ? register.horizon() : Futures.done()).thenCompose(none -> {
+            if (register.storeId() == Format.NO_STORE) {
+                return CompletableFuture.completedFuture(false);
+            }
+            final Out command = Out.of(RangeOperation.IDENTIFY).number(register.storeId());
+            return Futures.then(
+                    Futures.all(groupIds.stream()
+                            .map(groupId -> send(groupId, command))
+                            .toList()),
+                    all -> CompletableFuture.completedFuture(true),
+                    error -> error instanceof RequestRejectedException
+                            ? CompletableFuture.completedFuture(false)
+                            : CompletableFuture.failedFuture(error));
+        });
+    }
+
+    /** Deletes the rows of cleared keys. */
+    CompletableFuture<Void> deleteCleared(final int groupId) {
+        return inSteps(groupId, Out.of(RangeOperation.CLEAR_STEP));
+    }
+
+    private CompletableFuture<Void> inSteps(final int groupId, final Out command) {
+        return Futures.repeat(() -> send(groupId, command)
+                .thenApply(reply -> reply.status() == Status.OK && reply.body().flag()));
+    }
+
     /** Deletes old versions, unless the horizon is still at {@code sweptHorizon}. Returns the horizon. */
     CompletableFuture<Long> sweep(final int groupId, final long sweptHorizon) {
-        return register.command(Out.of(RegisterOperation.HORIZON))
-                .thenApply(In::number)
+        return register.horizon()
                 .thenCompose(horizon -> horizon <= sweptHorizon
                         ? CompletableFuture.completedFuture(horizon)
-                        : Futures.repeat(() -> send(
-                                                groupId,
-                                                Out.of(RangeOperation.SWEEP).number(horizon))
-                                        .thenApply(reply -> reply.status() == Status.OK
-                                                && reply.body().flag()))
+                        : inSteps(groupId, Out.of(RangeOperation.SWEEP).number(horizon))
                                 .thenApply(none -> {
                                     onDone.accept(Chore.SWEEP);
                                     return horizon;
@@ -119,7 +148,7 @@ final class Chores {
         return register.settle(lock.id())
                 .thenCompose(version -> router.finish(
                         lock.id(),
-                        version == Commit.FORGOTTEN ? Commit.NONE : version,
+                        version == Commit.FORGOTTEN ? Decision.ABORT : Decision.keepingAll(version),
                         lock.footprint().hull()))
                 .thenRun(() -> onDone.accept(Chore.SETTLE));
     }
@@ -130,7 +159,7 @@ final class Chores {
 
     CompletableFuture<Void> finish(final Commit commit) {
         return Futures.all(commit.spans().stream()
-                        .map(span -> router.finish(commit.id(), commit.version(), span))
+                        .map(span -> router.finish(commit.id(), Decision.keepingAll(commit.version()), span))
                         .toList())
                 .thenCompose(none ->
                         register.command(Out.of(RegisterOperation.FINISHED).id(commit.id())))

@@ -6,6 +6,7 @@ import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.protocol.Change;
 import io.balsa.ranges.protocol.Commit;
+import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RegisterOperation;
@@ -40,8 +41,10 @@ public final class Keeper {
     private static final long OFFSET_STRIDE = 1_000_003;
     private static final int MAX_ASKED_GROUPS = 50_000;
 
-    /** Splits, merges and sweeps read whole ranges, so only a few run at a time. */
-    private static final int MAX_RUNNING = 4;
+    /** Splits, merges and sweeps read whole ranges, so only a few run at a time. Each kind has its own places, so none starves. */
+    private static final int MAX_RUNNING = 3;
+
+    private static final int MAX_IDENTIFIED = 256;
 
     private static final System.Logger LOG = System.getLogger("io.balsa.ranges");
 
@@ -51,6 +54,12 @@ public final class Keeper {
         int[] groups();
 
         boolean leads(int groupId);
+
+        /** Returns the command version that is active in a group. */
+        int commandVersion(int groupId);
+
+        /** Returns whether the cluster has a host that is no voter of a group. */
+        boolean hasHostOutside(int groupId);
 
         /** Returns the state machine of a range, or null if the host has none. */
         @Nullable
@@ -68,9 +77,13 @@ public final class Keeper {
     private final AtomicLongArray counts = new AtomicLongArray(Chore.values().length);
     private final Overdue<Commit> commits = new Overdue<>();
     private final Overdue<Change> changes = new Overdue<>();
+    private final List<CompletableFuture<?>> clearings = new ArrayList<>();
+    private final List<CompletableFuture<?>> sweeps = new ArrayList<>();
+    private final List<CompletableFuture<?>> reshapings = new ArrayList<>();
     private Map<Integer, RangeWatch> watches = Map.of();
     private CompletableFuture<RegisterWork> asking = CompletableFuture.failedFuture(new IllegalStateException());
     private volatile @Nullable RegisterWork registerWork;
+    private CompletableFuture<?> identifying = Futures.done();
     private CompletableFuture<?> removal = Futures.done();
     private long removalNs;
 
@@ -102,8 +115,15 @@ public final class Keeper {
             watch.clearLocks(chores, Keeper::reported, nowNs);
             watch.measureLoad(nowNs);
         }
-        start(watch -> watch.reshape(chores, nowNs));
-        start(watch -> watch.sweep(chores, budget, nowNs));
+        if (identifying.isDone()) {
+            identifyRanges();
+        }
+        start(clearings, watch -> watch.deleteCleared(chores));
+        start(sweeps, watch -> watch.sweep(chores, budget, nowNs));
+        // If the host leads other busy ranges, placement can move one of them whole.
+        final boolean hasOneBusy =
+                watches.values().stream().filter(RangeWatch::isBusy).count() == 1;
+        start(reshapings, watch -> watch.reshape(chores, id -> hasOneBusy && host.hasHostOutside(id), nowNs));
         if (asking.isDone() && host.leads(Route.REGISTER_GROUP)) {
             watchRegister(nowNs);
         }
@@ -127,17 +147,29 @@ public final class Keeper {
         watches = led;
     }
 
+    private void identifyRanges() {
+        final List<Integer> groupIds = watches.entrySet().stream()
+                .filter(watch -> watch.getValue().needsFormatTwo())
+                .map(Map.Entry::getKey)
+                .filter(groupId -> host.commandVersion(groupId) >= Format.COMMAND_VERSION)
+                .limit(MAX_IDENTIFIED)
+                .toList();
+        if (!groupIds.isEmpty()) {
+            identifying = reported(chores.identify(groupIds));
+        }
+    }
+
     /** Begins at a random range, so that none waits for ever. */
-    private void start(final Function<RangeWatch, @Nullable CompletableFuture<?>> chore) {
-        final List<RangeWatch> idle = new ArrayList<>(watches.values());
-        idle.removeIf(RangeWatch::isWorking);
-        int running = watches.size() - idle.size();
-        Collections.rotate(idle, (int) groups.random());
-        for (int i = 0; i < idle.size() && running < MAX_RUNNING; i++) {
-            final CompletableFuture<?> work = chore.apply(idle.get(i));
+    private void start(
+            final List<CompletableFuture<?>> running,
+            final Function<RangeWatch, @Nullable CompletableFuture<?>> chore) {
+        final List<RangeWatch> all = new ArrayList<>(watches.values());
+        running.removeIf(CompletableFuture::isDone);
+        Collections.rotate(all, (int) groups.random());
+        for (int i = 0; i < all.size() && running.size() < MAX_RUNNING; i++) {
+            final CompletableFuture<?> work = chore.apply(all.get(i));
             if (work != null) {
-                Futures.ignore(reported(work));
-                running++;
+                running.add(reported(work));
             }
         }
     }

@@ -7,10 +7,11 @@ import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.range.Head;
-import io.balsa.ranges.range.Locks;
+import io.balsa.ranges.range.Held;
 import io.balsa.ranges.range.Range;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ final class RangeWatch {
     /** A sweep reads the whole range. So it is due when the old rows are a quarter of the live ones. Before that, it needs the budget. */
     private static final int OLD_SHARE = 4;
 
+    /** Old versions do not count as size, unless a snapshot keeps this many times the size of a range. A split or a move copies them all. */
+    private static final int MOST_OLD_SIZES = 8;
+
     private static final int SWEEPS_PER_REPEAT = 10;
     private static final int QUICK_MERGE_TRIES = 10;
     private static final int QUIET_RATE_SHARE = 20;
@@ -41,6 +45,8 @@ final class RangeWatch {
     private final Overdue<Id> locks = new Overdue<>();
     private final Overdue<Id> claims = new Overdue<>();
     private CompletableFuture<?> work = Futures.done();
+    private CompletableFuture<?> clearing = Futures.done();
+    private boolean isSweeping;
     private Span triedSpan = Span.NONE;
     private long triedNs;
     private long sweptNs;
@@ -68,16 +74,24 @@ final class RangeWatch {
         return range.equals(other);
     }
 
-    boolean isWorking() {
+    private boolean isWorking() {
         return !work.isDone();
     }
 
+    boolean needsFormatTwo() {
+        return !range.head().hasFormatTwo() && !range.head().isFrozen();
+    }
+
+    boolean isBusy() {
+        return countedNs != busySinceNs;
+    }
+
     void clearLocks(final Chores chores, final UnaryOperator<CompletableFuture<?>> reported, final long nowNs) {
-        for (final Locks.Held held : range.locks().locks()) {
+        for (final Held held : range.locks().locks()) {
             final long patienceNs = held.isInTheWay() ? BLOCKING_NS : ABANDONED_NS;
             locks.see(held.lock().id(), nowNs, patienceNs, () -> reported.apply(chores.settle(held.lock())));
         }
-        for (final Locks.Held held : range.locks().claims()) {
+        for (final Held held : range.locks().claims()) {
             final Lock claim = held.lock();
             final long patienceNs = TimeUnit.MILLISECONDS.toNanos(claim.claimMs());
             claims.see(claim.id(), nowNs, patienceNs, () -> reported.apply(chores.dropClaim(groupId, claim)));
@@ -87,6 +101,13 @@ final class RangeWatch {
     }
 
     void measureLoad(final long nowNs) {
+        // The pause before the next chore of a kind counts from the end of the last one, so the other kind gets its
+        // turn.
+        if (isWorking() && isSweeping) {
+            sweptNs = nowNs;
+        } else if (isWorking()) {
+            triedNs = nowNs;
+        }
         if (nowNs - countedNs < TimeUnit.SECONDS.toNanos(1)) {
             return;
         }
@@ -98,16 +119,21 @@ final class RangeWatch {
         countedRequests = requests;
     }
 
-    /** Starts a split or a merge if one is due, and returns it. */
+    /**
+     * Starts a split or a merge if one is due, and returns it.
+     *
+     * @param isWanted says whether another host would take a half of a busy range. Otherwise more ranges only cost more
+     */
     @Nullable
-    CompletableFuture<?> reshape(final Chores chores, final long nowNs) {
+    CompletableFuture<?> reshape(final Chores chores, final IntPredicate isWanted, final long nowNs) {
         final Head head = range.head();
-        if (head.isFrozen() || (head.span().equals(triedSpan) && nowNs - triedNs < AGAIN_NS)) {
+        if (isWorking() || head.isFrozen() || (head.span().equals(triedSpan) && nowNs - triedNs < AGAIN_NS)) {
             return null;
         }
-        final Key busyMiddle =
-                countedNs - busySinceNs >= rules.quietNs() / 3 ? range.load().middle(head.span()) : null;
-        if (head.bytes() > rules.splitBytes()) {
+        final Key busyMiddle = countedNs - busySinceNs >= rules.quietNs() / 3 && isWanted.test(groupId)
+                ? range.load().middle(head.span())
+                : null;
+        if (head.liveBytes() > rules.splitBytes() || head.bytes() > MOST_OLD_SIZES * rules.splitBytes()) {
             work = chores.splitInHalf(groupId);
         } else if (busyMiddle != null) {
             busySinceNs = countedNs;
@@ -127,21 +153,34 @@ final class RangeWatch {
         } else {
             return null;
         }
+        isSweeping = false;
         triedSpan = head.span();
         triedNs = nowNs;
         return work;
+    }
+
+    /** Starts to delete cleared keys, unless that already runs. It runs beside the other chores, which steady clears would otherwise starve. */
+    @Nullable
+    CompletableFuture<?> deleteCleared(final Chores chores) {
+        if (!range.hasClears() || !clearing.isDone()) {
+            return null;
+        }
+        clearing = chores.deleteCleared(groupId);
+        return clearing;
     }
 
     /** Starts a sweep if one is due, and returns it. */
     @Nullable
     CompletableFuture<?> sweep(final Chores chores, final SweepBudget budget, final long nowNs) {
         final Head head = range.head();
-        if (head.oldBytes() == 0
+        if (isWorking()
+                || head.oldBytes() == 0
                 || head.isFrozen()
                 || nowNs - sweptNs < SWEEP_AGAIN_NS
                 || (head.oldBytes() * OLD_SHARE < head.liveBytes() && !budget.tryTake(head.bytes(), nowNs))) {
             return null;
         }
+        isSweeping = true;
         sweptNs = nowNs;
         // A late finish, a merge or an interrupted sweep can leave rows below the horizon. So it repeats at times.
         final long skipped = ++sweeps % SWEEPS_PER_REPEAT == 0 ? -1 : sweptHorizon;

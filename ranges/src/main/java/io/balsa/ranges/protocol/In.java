@@ -86,8 +86,22 @@ public final class In {
         return new Span(from, Key.of(end));
     }
 
+    public long signed() {
+        return ByteBuffer.wrap(buffer).getLong(skip(Long.BYTES));
+    }
+
     public Id id() {
-        return new Id(number(), ByteBuffer.wrap(buffer).getLong(skip(Long.BYTES)));
+        return new Id(number(), signed());
+    }
+
+    /** Returns whether the later fields of format 2 follow; see {@link Format}. */
+    public boolean hasMore() {
+        return position < buffer.length;
+    }
+
+    /** Reads a number of format 2, which an older sender leaves out. */
+    public long numberOr(final long absent) {
+        return hasMore() ? number() : absent;
     }
 
     public <T> List<T> list(final Function<In, T> reader) {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *   bytes    number (length + 1, or 0 for null), bytes
  *   key      bytes; null for the end of all keys
  *   span     key, number (bytes that its end shares with that key), bytes (the rest of the end)
- *   id       number, 8 bytes
+ *   signed   8 bytes, highest first
+ *   id       number, signed
  *   list     number, items
  * </pre>
  */
@@ -72,12 +73,15 @@ public final class Out {
         return span.until().isEnd() ? bytes(null) : tail(end, shared);
     }
 
-    public Out id(final Id id) {
-        number(id.version());
+    public Out signed(final long value) {
         reserve(Long.BYTES);
-        ByteBuffer.wrap(buffer).putLong(length, id.nonce());
+        ByteBuffer.wrap(buffer).putLong(length, value);
         length += Long.BYTES;
         return this;
+    }
+
+    public Out id(final Id id) {
+        return number(id.version()).signed(id.nonce());
     }
 
     public <T> Out list(final Collection<T> items, final BiFunction<Out, T, Out> writer) {

@@ -1,6 +1,9 @@
 package io.balsa.ranges.protocol;
 
-/** Begins each request to a range. The position of a constant is its code. An arrow leads to what follows {@link Status#OK} in the answer. */
+/**
+ * Begins each request to a range. The position of a constant is its code. An arrow leads to what follows {@link Status#OK} in the answer.
+ * Brackets enclose the fields of {@linkplain Format format 2}.
+ */
 public enum RangeOperation {
     /** Query: {@link Read} &rarr; {@link Page}. */
     READ,
@@ -11,10 +14,13 @@ public enum RangeOperation {
     /** Query &rarr; the key that halves the range by bytes. */
     MIDDLE,
 
-    /** {@link Lock}. Checks the reads, and stores the lock. */
+    /**
+     * {@link Lock}, [no clears, no adds] &rarr; [whether its scans still need a {@link #CHECK}]. Checks the reads, and stores the lock. Scans
+     * are left to the sender only if it has sent the fields of format 2.
+     */
     PREPARE,
 
-    /** Id, version or {@link Commit#NONE}, span. Turns the lock into versions, or discards it. The range must have the whole span. */
+    /** Id, version or {@link Commit#NONE}, span, [{@link Decision#keepBelow}]. Turns the lock into versions, or discards it. The range must have the whole span. */
     FINISH,
 
     /** Id of a call, id of an attempt. Removes the claim of the call, unless a later attempt has renewed it. */
@@ -26,11 +32,23 @@ public enum RangeOperation {
     /** {@link Change}. */
     SPLIT,
 
-    /** {@link Change} &rarr; the content of the range, which never serves again. */
+    /** {@link Change}, [whether the left neighbour has format 2] &rarr; the content of the range, which never serves again. */
     FREEZE,
 
     /** {@link Change}, the content of the right neighbour. */
-    ABSORB;
+    ABSORB,
+
+    /** The id of the store. The range changes to format 2. A host of format 1 rejects this operation and all below. */
+    IDENTIFY,
+
+    /** As {@link #PREPARE}, with clears or adds. */
+    PREPARE_MORE,
+
+    /** Query: span, version &rarr; the first part of the span, in which no key has changed since that version. Or a conflict. */
+    CHECK,
+
+    /** &rarr; whether more is left. Deletes the next keys of the cleared spans. */
+    CLEAR_STEP;
 
     private static final RangeOperation[] ALL = values();
 

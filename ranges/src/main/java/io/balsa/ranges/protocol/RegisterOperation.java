@@ -1,23 +1,32 @@
 package io.balsa.ranges.protocol;
 
-/** Begins each request to the register. The position of a constant is its code. An arrow leads to the answer. */
+/**
+ * Begins each request to the register. The position of a constant is its code. An arrow leads to the answer. In {@linkplain Format format 2},
+ * the id of the store follows each answer, and then the fields in brackets.
+ */
 public enum RegisterOperation {
     /** Query &rarr; the version of the last commit. */
     VERSION,
 
-    /** Query: version, ids &rarr; the ids with a record at or below the version. */
+    /** Query: version, ids &rarr; the ids with a record at or below the version, [the version of each]. */
     COMMITTED,
 
     /** Query: key, or null for the end &rarr; the {@link Route}s around it, in order. */
     ROUTES,
 
-    /** Query: version, offset &rarr; the current version, some unfinished {@link Commit}s at or below the given one, and some open {@link Change}s. */
+    /**
+     * Query: version, offset &rarr; the current version, some unfinished {@link Commit}s at or below the given one, and some open {@link Change}s,
+     * [the number of pins, a list with the oldest {@link Pin}].
+     */
     WORK,
 
     /** Query: group ids &rarr; those of ranges that were merged away. */
     ENDED,
 
-    /** Id, spans, ids to release &rarr; the version, or {@link Commit#NONE} if the attempt is too old or settled. */
+    /**
+     * Id, spans, ids to release, [id of the store, number of transactions] &rarr; the version of the last one, or {@link Commit#NONE} if the
+     * attempt is too old, settled or of another store, [{@link Decision#keepBelow}].
+     */
     COMMIT,
 
     /** Ids whose callers know the outcome, and whose locks are gone. Deletes their records. */
@@ -29,7 +38,7 @@ public enum RegisterOperation {
     /** Id of a commit whose locks a keeper has finished. Only its version is kept, for its caller. */
     FINISHED,
 
-    /** Nonce, whether a version follows, version &rarr; whether it is pinned, and the version. Without one, pins the current version. */
+    /** Nonce, whether a version follows, version, [client] &rarr; whether it is pinned, and the version. Without one, pins the current version. */
     PIN,
 
     /** Id of a pin. */
@@ -45,7 +54,10 @@ public enum RegisterOperation {
     BEGIN_MERGE,
 
     /** Id of a change, whether it has happened. */
-    END_CHANGE;
+    END_CHANGE,
+
+    /** Query: a list of ids, or an empty one for all &rarr; those {@link Pin}s that exist. A host of format 1 rejects it. */
+    PINS;
 
     private static final RegisterOperation[] ALL = values();
 

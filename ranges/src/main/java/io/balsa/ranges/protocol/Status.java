@@ -7,7 +7,7 @@ public enum Status {
     /** The range does not serve all keys of the request, and has changed nothing. */
     MOVED,
 
-    /** The version is below the range's horizon. */
+    /** The range no longer has the values of the version. */
     TOO_OLD,
 
     /** A read has met a lock. A list of ids follows: the attempts that may be committed at or below its version. */
@@ -16,7 +16,7 @@ public enum Status {
     /** A prepare is refused. A key that is in the way follows, and the number of older claims that are in the way. */
     CONFLICT,
 
-    /** The range does not freeze, or has no key to split at. */
+    /** The range does not freeze, has no key to split at, or does not have format 2 yet. */
     REFUSED;
 
     private static final Status[] ALL = values();

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *   0 'h'                    the {@link Head}
  *   0 'c' id of a call       its claim
  *   0 'l' id of an attempt   its lock
+ *   0 'x'                    the {@link Clears}, if there are any
  *   1 key 0 1                | version * 2, plus 1 if deleted: 8 | value |      the top row: the newest version of the key
  *   1 key 0 1 until: 8       the former value of the top row                    an old row: replaced by version `until`
  * </pre>
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Layout {
     static final byte[] HEAD = {0, 'h'};
+    static final byte[] CLEARS = {0, 'x'};
     static final byte CLAIMS = 'c';
     static final byte LOCKS = 'l';
 

@@ -2,62 +2,53 @@ package io.balsa.ranges.range;
 
 import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Id;
-import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
-import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.StateReader;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The locks and claims of a range. The database has a row for each, and this class has a copy of all.
  *
- * <p>A <em>lock</em> keeps what a prepared attempt has read and written from changing, until the attempt is finished. A <em>claim</em> only
- * provides fairness: younger calls that conflict with it are refused, so the oldest call that waits for a key gets it.
+ * <p>A <em>lock</em> keeps what a prepared attempt has read from changing, and what it changes from being read, until the attempt is finished.
+ * In format 2, attempts <em>share</em> a key that none of them has read. Their finishes arrive in any order, so a committed lock waits until
+ * no other lock on its keys can have a lower version.
+ *
+ * <p>A <em>claim</em> only provides fairness: younger calls that conflict with it are refused, so the oldest call that waits for a key gets it.
  *
  * <p>Threading: the state machine. A keeper's thread may read {@link #locks} and {@link #claims}.
  */
 public final class Locks {
-    /** The ids of all locks must fit into an answer. */
+    /** The ids and versions of all locks must fit into an answer. */
     static final int MAX_COUNT = 10_000;
 
     static final long MAX_BYTES = 32 << 20;
 
-    /** A lock, and whether it has kept another attempt from its prepare. That is a hint for the keeper, and no replicated state. */
-    public static final class Held {
-        private final Lock lock;
-        private final int bytes;
-        private volatile boolean isInTheWay;
-
-        private Held(final Lock lock, final int bytes) {
-            this.lock = lock;
-            this.bytes = bytes;
-        }
-
-        public Lock lock() {
-            return lock;
-        }
-
-        public boolean isInTheWay() {
-            return isInTheWay;
-        }
-    }
-
     private final NavigableMap<Id, Held> locks = new ConcurrentSkipListMap<>();
     private final NavigableMap<Id, Held> claims = new ConcurrentSkipListMap<>();
-    private final NavigableMap<Key, Held> writers = new TreeMap<>();
+
+    /** The locks that write or add to each key. Replicas may have them in different orders. */
+    private final NavigableMap<Key, List<Held>> writers = new TreeMap<>();
 
     /** The locks with a key that is read, but not written. */
     private final NavigableMap<Id, Held> readers = new TreeMap<>();
+
+    private final NavigableMap<Id, Held> clearers = new TreeMap<>();
+
+    /** The committed locks, by their versions. */
+    private final NavigableMap<Long, Held> waiting = new TreeMap<>();
 
     private long bytes;
 
@@ -66,7 +57,7 @@ public final class Locks {
         for (final byte kind : new byte[] {Layout.LOCKS, Layout.CLAIMS}) {
             for (final Map.Entry<byte[], byte[]> row :
                     state.scan(new byte[] {0, kind}, new byte[] {0, (byte) (kind + 1)}, Integer.MAX_VALUE)) {
-                loaded.index(kind, new Held(Lock.read(new In(row.getValue())), row.getValue().length));
+                loaded.index(kind, Held.decode(row.getValue()));
             }
         }
         return loaded;
@@ -80,54 +71,130 @@ public final class Locks {
         return claims.values();
     }
 
-    /** Returns the write locks on the keys of a span. */
-    NavigableMap<Key, Held> writersIn(final Span span) {
-        return span.of(writers);
+    @Nullable
+    Held find(final Id id) {
+        return locks.get(id);
+    }
+
+    /** Returns the locks that change a key of a span. */
+    Collection<Held> writersIn(final Span span) {
+        if (clearers.isEmpty() && span.isPoint()) {
+            return writers.getOrDefault(span.from(), List.of());
+        }
+        final Set<Held> found = new LinkedHashSet<>();
+        span.of(writers).values().forEach(found::addAll);
+        for (final Held clearer : clearers.values()) {
+            if (clearer.lock().footprint().clears().firstFrom(span.from()).isBelow(span.until())) {
+                found.add(clearer);
+            }
+        }
+        return found;
+    }
+
+    /** Returns the other locks that change a key which the given one changes. */
+    Set<Held> sharersOf(final Held held) {
+        final Set<Held> found = new LinkedHashSet<>();
+        if (locks.size() > 1) {
+            final Footprint footprint = held.lock().footprint();
+            forChangedKeys(footprint, key -> found.addAll(writers.getOrDefault(key, List.of())));
+            for (final Held other : (footprint.clears().isEmpty() ? clearers : locks).values()) {
+                if (footprint.changeSharedWith(other.lock().footprint()) != null) {
+                    found.add(other);
+                }
+            }
+            found.remove(held);
+        }
+        return found;
+    }
+
+    private static void forChangedKeys(final Footprint footprint, final Consumer<Key> action) {
+        footprint.writes().keySet().forEach(action);
+        footprint.adds().keySet().forEach(action);
+    }
+
+    /** Returns whether no other lock on the keys of a commit can have a lower version. */
+    boolean isNext(final Held held, final long version) {
+        boolean isNext = true;
+        for (final Held other : sharersOf(held)) {
+            if (other.mayCommitUntil(version)) {
+                other.blocks(Key.FIRST);
+                isNext = false;
+            }
+            isNext &= !other.isCommitted() || other.decision().version() > version;
+        }
+        return isNext;
+    }
+
+    /** Returns the committed locks, in the order of their versions. */
+    List<Held> waiting() {
+        return waiting.isEmpty() ? List.of() : List.copyOf(waiting.values());
     }
 
     boolean hasRoom() {
         return locks.size() + claims.size() < MAX_COUNT && bytes < MAX_BYTES;
     }
 
-    /** Returns a key on which the lock conflicts with a stored one, or null. */
+    int clearCount() {
+        return clearers.values().stream()
+                .mapToInt(held -> held.lock().footprint().clears().size())
+                .sum();
+    }
+
+    /** Returns a key on which the lock conflicts with a stored one, or null. All replicas return the same key. */
     @Nullable
-    Key conflictOf(final Lock lock) {
+    Key conflictOf(final Lock lock, final boolean shares) {
         final Footprint wanted = lock.footprint();
         // After a merge, two parts of one attempt can reach the same range.
         if (locks.containsKey(lock.id())) {
             return wanted.hull().from();
         }
-        for (final Key key : wanted.writes().keySet()) {
-            final Held writer = writers.get(key);
-            if (writer != null) {
-                return blockedBy(writer, key);
+        for (final NavigableMap<Key, ?> changed : List.of(wanted.writes(), wanted.adds())) {
+            for (final Key key : changed.keySet()) {
+                for (final Held writer : writers.getOrDefault(key, List.of())) {
+                    if (!shares
+                            || (!writer.isCommitted()
+                                    && writer.lock().footprint().reads().contains(key))) {
+                        return writer.blocks(key);
+                    }
+                }
             }
         }
-        for (final Span span : wanted.readSpans()) {
-            final Map.Entry<Key, Held> writer = writersIn(span).firstEntry();
-            if (writer != null) {
-                return blockedBy(writer.getValue(), writer.getKey());
+        for (final Span span : wanted.reads().list()) {
+            for (final Map.Entry<Key, List<Held>> written : span.of(writers).entrySet()) {
+                for (final Held writer : written.getValue()) {
+                    if (!precedes(writer, lock)) {
+                        return writer.blocks(written.getKey());
+                    }
+                }
             }
         }
-        for (final Held reader : readers.values()) {
-            final Key key = wanted.conflictWith(reader.lock.footprint());
+        final Key key = firstConflict(lock, (wanted.clears().isEmpty() ? readers : locks).values(), shares);
+        return key != null ? key : firstConflict(lock, clearers.values(), shares);
+    }
+
+    /** Returns whether the reads of an attempt have seen the changes of a lock. */
+    private static boolean precedes(final Held held, final Lock lock) {
+        return held.isCommitted() && held.decision().version() <= lock.id().version();
+    }
+
+    private static @Nullable Key firstConflict(final Lock lock, final Collection<Held> others, final boolean shares) {
+        for (final Held other : others) {
+            final Footprint held = other.lock().footprint();
+            final Key key = !other.isCommitted()
+                    ? lock.footprint().conflictWith(held, shares)
+                    : precedes(other, lock) ? null : held.changeReadBy(lock.footprint());
             if (key != null) {
-                return blockedBy(reader, key);
+                return other.blocks(key);
             }
         }
         return null;
     }
 
-    private static Key blockedBy(final Held held, final Key key) {
-        held.isInTheWay = true;
-        return key;
-    }
-
     /** Returns a key for each older claim that conflicts with the lock. */
-    List<Key> claimedBefore(final Lock lock) {
+    List<Key> claimedBefore(final Lock lock, final boolean shares) {
         final List<Key> keys = new ArrayList<>(0);
         for (final Held claim : claims.headMap(lock.call()).values()) {
-            final Key key = lock.footprint().conflictWith(claim.lock.footprint());
+            final Key key = lock.footprint().conflictWith(claim.lock().footprint(), shares);
             if (key != null) {
                 keys.add(key);
             }
@@ -136,55 +203,49 @@ public final class Locks {
     }
 
     /** Stores a lock or a claim, in place of one with the same name. */
-    void put(final Batch batch, final byte kind, final Lock lock) {
-        final byte[] value = lock.writeTo(new Out()).toBytes();
-        batch.put(Layout.rowOf(kind, nameOf(kind, lock)), value);
-        unindex(kind, nameOf(kind, lock));
-        index(kind, new Held(lock, value.length));
+    void put(final Batch batch, final byte kind, final Held held) {
+        batch.put(Layout.rowOf(kind, nameOf(kind, held)), held.encoded());
+        unindex(kind, nameOf(kind, held));
+        index(kind, held);
     }
 
-    @Nullable
-    Lock remove(final Batch batch, final byte kind, final Id name) {
-        final Held held = unindex(kind, name);
-        if (held == null) {
-            return null;
+    void remove(final Batch batch, final byte kind, final Id name) {
+        if (unindex(kind, name)) {
+            batch.delete(Layout.rowOf(kind, name));
         }
-        batch.delete(Layout.rowOf(kind, name));
-        return held.lock;
     }
 
     void dropClaim(final Batch batch, final Id call, final Id attempt) {
         final Held claim = claims.get(call);
-        if (claim != null && claim.lock.id().equals(attempt)) {
+        if (claim != null && claim.lock().id().equals(attempt)) {
             remove(batch, Layout.CLAIMS, call);
         }
     }
 
     /** Cuts all locks and claims in two. Keeps the left parts, and returns the rows of the right ones. */
-    List<Map.Entry<byte[], byte[]>> split(final Batch batch, final Span left, final Span right) {
+    List<Map.Entry<byte[], byte[]>> split(final Batch batch, final Head head, final Span left, final Span right) {
         final List<Map.Entry<byte[], byte[]>> rows = new ArrayList<>();
         for (final byte kind : new byte[] {Layout.CLAIMS, Layout.LOCKS}) {
             for (final Held held : List.copyOf(ofKind(kind).values())) {
-                final Id name = nameOf(kind, held.lock);
-                final Footprint moved = held.lock.footprint().within(right);
-                final Footprint kept = held.lock.footprint().within(left);
+                final Id name = nameOf(kind, held);
+                final Footprint moved = held.lock().footprint().within(right);
+                final Footprint kept = held.lock().footprint().within(left);
                 if (!moved.hull().isEmpty()) {
                     rows.add(Map.entry(
-                            Layout.rowOf(kind, name),
-                            held.lock.with(moved).writeTo(new Out()).toBytes()));
+                            Layout.rowOf(kind, name), held.with(moved, head).encoded()));
                 }
                 if (kept.hull().isEmpty()) {
                     remove(batch, kind, name);
                 } else {
-                    put(batch, kind, held.lock.with(kept));
+                    put(batch, kind, held.with(kept, head));
                 }
             }
         }
         return rows;
     }
 
-    private static Id nameOf(final byte kind, final Lock lock) {
-        return kind == Layout.CLAIMS ? lock.call() : lock.id();
+    private static Id nameOf(final byte kind, final Held held) {
+        return kind == Layout.CLAIMS ? held.lock().call() : held.lock().id();
     }
 
     private NavigableMap<Id, Held> ofKind(final byte kind) {
@@ -192,28 +253,43 @@ public final class Locks {
     }
 
     private void index(final byte kind, final Held held) {
-        ofKind(kind).put(nameOf(kind, held.lock), held);
-        bytes += held.bytes;
-        if (kind == Layout.LOCKS) {
-            final Footprint footprint = held.lock.footprint();
-            footprint.writes().keySet().forEach(key -> writers.put(key, held));
-            for (final Span span : footprint.readSpans()) {
-                if (!span.isPoint() || !footprint.writes().containsKey(span.from())) {
-                    readers.put(held.lock.id(), held);
-                }
+        final Id name = nameOf(kind, held);
+        ofKind(kind).put(name, held);
+        bytes += held.encoded().length;
+        if (kind == Layout.CLAIMS) {
+            return;
+        }
+        final Footprint footprint = held.lock().footprint();
+        forChangedKeys(footprint, key -> writers.computeIfAbsent(key, any -> new ArrayList<>(1))
+                .add(held));
+        for (final Span span : footprint.reads().list()) {
+            if (!span.isPoint() || !footprint.writes().containsKey(span.from())) {
+                readers.put(name, held);
             }
+        }
+        if (!footprint.clears().isEmpty()) {
+            clearers.put(name, held);
+        }
+        if (held.isCommitted()) {
+            waiting.put(held.decision().version(), held);
         }
     }
 
-    private @Nullable Held unindex(final byte kind, final Id name) {
+    private boolean unindex(final byte kind, final Id name) {
         final Held held = ofKind(kind).remove(name);
-        if (held != null) {
-            bytes -= held.bytes;
-            if (kind == Layout.LOCKS) {
-                held.lock.footprint().writes().keySet().forEach(writers::remove);
-                readers.remove(name);
-            }
+        if (held == null) {
+            return false;
         }
-        return held;
+        bytes -= held.encoded().length;
+        if (kind == Layout.LOCKS) {
+            forChangedKeys(
+                    held.lock().footprint(),
+                    key -> writers.computeIfPresent(
+                            key, (same, all) -> all.remove(held) && all.isEmpty() ? null : all));
+            readers.remove(name);
+            clearers.remove(name);
+            waiting.remove(held.decision().version());
+        }
+        return true;
     }
 }

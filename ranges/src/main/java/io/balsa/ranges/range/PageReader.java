@@ -1,5 +1,7 @@
 package io.balsa.ranges.range;
 
+import io.balsa.ranges.protocol.Commit;
+import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
@@ -8,14 +10,15 @@ import io.balsa.ranges.protocol.Read;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.protocol.Status;
 import io.balsa.rocksdb.StateReader;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Answers one {@link Read} from the rows and the locks. */
+/** Answers one {@link Read} from the versions and the locks. */
 final class PageReader {
     /** A page ends with the entry that reaches this length. */
     static final int PAGE_BYTES = 128 << 10;
@@ -23,8 +26,9 @@ final class PageReader {
     private static final int ENTRY_BYTES = 8;
 
     private final Read read;
-    private final NavigableMap<Key, byte @Nullable []> entries = new TreeMap<>();
+    private NavigableMap<Key, byte @Nullable []> entries = new TreeMap<>();
     private Span covered;
+    private boolean needsPin;
     private int bytes;
     private int visited;
 
@@ -34,55 +38,74 @@ final class PageReader {
     }
 
     /**
-     * A locked value counts if its attempt is committed at or below the version. Only the register knows that, so the first answer names the
-     * attempts. The repeated read ignores all other locks: they were taken after the reader had its version, so their commits come later.
+     * A lock counts if its attempt is committed at or below the version. Until its finish, only the register knows that, so the first answer
+     * names the attempts. The repeated read ignores all other open locks: they were taken after the reader had its version, so their commits
+     * come later.
      */
-    static Out answer(final Read read, final StateReader state, final Locks locks) {
-        final PageReader rows = new PageReader(read);
-        Versions.visitTops(
-                state,
-                read.span(),
-                read.isBackward(),
-                (row, stamped) -> rows.add(Layout.keyOf(row), Versions.valueAt(state, row, stamped, read.version())));
-        final NavigableMap<Key, Locks.Held> writers = locks.writersIn(rows.covered);
-        if (writers.isEmpty()) {
-            return rows.toAnswer();
-        }
-        if (read.committed() != null) {
-            return rows.with(writers, Set.copyOf(read.committed())).toAnswer();
-        }
-        return earlier(writers, read).isEmpty()
-                ? rows.toAnswer()
-                : Out.of(Status.LOCKED).list(earlier(locks.writersIn(read.span()), read), Out::id);
-    }
-
-    /** Returns the attempts that may be committed at the version of a read. A commit is later than the version that it has read. */
-    private static Set<Id> earlier(final NavigableMap<Key, Locks.Held> writers, final Read read) {
-        final Set<Id> ids = new TreeSet<>();
-        for (final Locks.Held writer : writers.values()) {
-            if (writer.lock().id().version() < read.version()) {
-                ids.add(writer.lock().id());
+    static Out answer(
+            final Read read, final StateReader state, final Head head, final Versions versions, final Locks locks) {
+        final PageReader page = new PageReader(read);
+        versions.scan(state, read.span(), read.isBackward(), read.version(), (key, stamped, changedVersion) -> {
+            if (Layout.versionOf(stamped) <= read.version()) {
+                final boolean isCleared =
+                        changedVersion > Layout.versionOf(stamped) && changedVersion <= read.version();
+                return page.add(key, isCleared ? null : Layout.valueOf(stamped));
             }
-        }
-        return ids;
-    }
-
-    /** Returns this page with the values of committed locks, which are newer than any row of their keys. */
-    private PageReader with(final NavigableMap<Key, Locks.Held> writers, final Set<Id> committed) {
-        writers.forEach((key, writer) -> {
-            if (committed.contains(writer.lock().id())) {
-                entries.put(key, writer.lock().footprint().writes().get(key));
-            }
+            final byte[] earlier = versions.earlier(state, key, read.version());
+            page.needsPin |= earlier == null && read.version() < head.droppedUntil();
+            return page.add(key, earlier == null ? null : Layout.valueOf(earlier));
         });
-        final PageReader merged = new PageReader(read);
-        merged.covered = covered;
+        if (page.needsPin && !read.isPinned()) {
+            return Out.of(Status.TOO_OLD);
+        }
+        final Collection<Held> writers = locks.writersIn(page.covered);
+        if (!writers.isEmpty() && !page.tryApply(writers, locks)) {
+            final List<Id> open = new ArrayList<>();
+            for (final Held writer : locks.writersIn(read.span())) {
+                if (writer.mayCommitUntil(read.version())) {
+                    open.add(writer.lock().id());
+                }
+            }
+            return Out.of(Status.LOCKED).list(open, Out::id);
+        }
+        return new Page(page.covered, page.entries, head.storeId(), page.needsPin).writeTo(Out.of(Status.OK));
+    }
+
+    /** Applies the committed locks, which are newer than any row of their keys. Returns false if the reader must ask the register. */
+    private boolean tryApply(final Collection<Held> writers, final Locks locks) {
+        final Map<Id, Long> committed = read.committed();
+        final List<Map.Entry<Long, Footprint>> changes = new ArrayList<>();
+        for (final Held writer : writers) {
+            final Long version = writer.isCommitted()
+                    ? Long.valueOf(writer.decision().version())
+                    : committed == null ? null : committed.get(writer.lock().id());
+            if (committed == null && writer.mayCommitUntil(read.version())) {
+                return false;
+            }
+            // A reader of format 1 does not know the order of two commits of a key. It repeats the read until they are
+            // finished.
+            if (version != null
+                    && version == Commit.NONE
+                    && !locks.sharersOf(writer).isEmpty()) {
+                return false;
+            }
+            if (version != null && version <= read.version()) {
+                changes.add(Map.entry(version, writer.lock().footprint()));
+            }
+        }
+        changes.sort(Map.Entry.comparingByKey());
+        final NavigableMap<Key, byte @Nullable []> changed = entries;
+        changes.forEach(change -> change.getValue().applyTo(changed, covered));
+        entries = new TreeMap<>();
+        bytes = 0;
+        visited = 0;
         for (final Map.Entry<Key, byte @Nullable []> entry :
-                (read.isBackward() ? entries.descendingMap() : entries).entrySet()) {
-            if (!merged.add(entry.getKey(), entry.getValue())) {
+                (read.isBackward() ? changed.descendingMap() : changed).entrySet()) {
+            if (!add(entry.getKey(), entry.getValue())) {
                 break;
             }
         }
-        return merged;
+        return true;
     }
 
     /** Takes the next key in the direction of the read. Returns whether the page has room for more. */
@@ -91,14 +114,10 @@ final class PageReader {
             entries.put(key, value);
             bytes += key.bytes().length + value.length + ENTRY_BYTES;
         }
-        if (entries.size() < read.limit() && bytes < PAGE_BYTES && ++visited < Versions.STEP_ROWS) {
+        if (entries.size() < read.limit() && bytes < PAGE_BYTES && ++visited < Rows.STEP_ROWS) {
             return true;
         }
         covered = read.span().through(key, read.isBackward());
         return false;
-    }
-
-    private Out toAnswer() {
-        return new Page(covered, entries).writeTo(Out.of(Status.OK));
     }
 }

@@ -1,7 +1,9 @@
 package io.balsa.ranges.range;
 
 import io.balsa.ranges.protocol.Change;
-import io.balsa.ranges.protocol.Commit;
+import io.balsa.ranges.protocol.Decision;
+import io.balsa.ranges.protocol.Footprint;
+import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
@@ -18,7 +20,6 @@ import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules of a range, over any {@link Batch}. It checks the bounds and the horizon of each {@link RangeOperation}, and passes it on.
  *
- * <p>Threading: as for any state machine. A keeper's thread may call {@link #head}, {@link #locks} and {@link #load}.
+ * <p>Threading: as for any state machine. A keeper's thread may call {@link #head}, {@link #locks}, {@link #load} and {@link #hasClears}.
  */
 public final class Range {
     /** The content of a range must fit into one answer, and into one command. */
@@ -37,18 +38,27 @@ public final class Range {
     private static final long LEAST_RECLAIMED_BYTES = 1 << 20;
 
     private final int groupId;
+    private final HeapLimit heapLimit;
+    private final int stepRows;
     private final Runnable onShrunk;
     private final Load load = new Load();
     private volatile Head head = Head.empty(Span.NONE);
     private volatile Locks locks = new Locks();
+    private volatile Versions versions;
 
     /** The largest size since the space was last reclaimed. */
     private long peakBytes;
 
-    /** @param onShrunk called in a command that completes the deletion of a large part of the rows */
-    public Range(final int groupId, final Runnable onShrunk) {
+    /**
+     * @param stepRows rows in a step of a clear or a check; the same on all replicas. A simulation has few rows, and needs short steps
+     * @param onShrunk called in a command that completes the deletion of a large part of the rows
+     */
+    public Range(final int groupId, final HeapLimit heapLimit, final int stepRows, final Runnable onShrunk) {
+        this.stepRows = stepRows;
         this.onShrunk = onShrunk;
+        this.heapLimit = heapLimit;
         this.groupId = groupId;
+        versions = new Versions(heapLimit, stepRows, Clears.NONE);
     }
 
     public Head head() {
@@ -63,33 +73,57 @@ public final class Range {
         return load;
     }
 
-    /** Reads the head and the locks, after the rows were replaced or a command has failed. */
+    /** Returns whether cleared keys wait for a {@link RangeOperation#CLEAR_STEP}. */
+    public boolean hasClears() {
+        return !versions.clears().list().isEmpty();
+    }
+
+    /** Reads the head, the locks and the clears, after the rows were replaced or a command has failed. */
     public void reload(final StateReader state) {
         final byte[] stored = state.get(Layout.HEAD);
         head = stored != null
                 ? Head.decode(stored, groupId)
                 : Head.empty(groupId == Route.FIRST_GROUP ? Span.ALL : Span.NONE);
         locks = Locks.load(state);
+        versions = new Versions(heapLimit, stepRows, Clears.load(state));
         peakBytes = head.bytes();
     }
 
     public void apply(final CommittedCommand command, final Batch batch, final ResponseWriter response) {
         final In in = In.copyOf(command.buffer(), command.offset(), command.length());
+        final RangeOperation operation = RangeOperation.read(in);
+        in.require(operation.compareTo(RangeOperation.IDENTIFY) < 0
+                || command.version() >= Format.COMMAND_VERSION
+                || head.hasFormatTwo());
         final Out answer =
-                switch (RangeOperation.read(in)) {
-                    case PREPARE -> prepare(batch, Lock.read(in));
-                    case FINISH -> finish(batch, in.id(), in.number(), in.span());
+                switch (operation) {
+                    case PREPARE -> prepare(batch, in);
+                    case PREPARE_MORE -> head.hasFormatTwo() ? prepare(batch, in) : Out.of(Status.REFUSED);
+                    case FINISH -> finish(batch, in);
                     case DROP_CLAIM -> dropClaim(batch, in.id(), in.id());
                     case SWEEP -> sweep(batch, in.number());
-                    case SPLIT -> store(batch, Reshaping.split(batch, head, locks, Change.read(in)));
-                    case FREEZE -> freeze(batch, Change.read(in));
+                    case CLEAR_STEP ->
+                        store(batch, versions.deleteCleared(batch, head)).flag(hasClears());
+                    case SPLIT -> store(batch, Reshaping.split(batch, head, versions, locks, Change.read(in)));
+                    case FREEZE -> freeze(batch, Change.read(in), hasMore(in) && in.flag());
                     case ABSORB -> store(batch, Reshaping.absorb(batch, head, Change.read(in), in.bytes()));
+                    case IDENTIFY -> store(batch, head.identified(in.number()));
                     default -> throw new CommandRejectedException("a query of the range store was sent as a command");
                 };
         answer.copyTo(response);
     }
 
-    private Out prepare(final Batch batch, final Lock lock) {
+    /** In format 1, a range ignores the later fields of a command, as its older replicas do. */
+    private boolean hasMore(final In in) {
+        return head.hasFormatTwo() && in.hasMore();
+    }
+
+    private Out prepare(final Batch batch, final In in) {
+        final Lock lock = Lock.read(in);
+        final boolean leavesScans = hasMore(in);
+        if (leavesScans) {
+            lock.footprint().readMore(in);
+        }
         final Span hull = lock.footprint().hull();
         if (hull.isEmpty() || !head.serves(hull)) {
             return Out.of(Status.MOVED);
@@ -98,28 +132,39 @@ public final class Range {
         if (lock.id().version() < head.horizon()) {
             return Out.of(Status.TOO_OLD);
         }
-        if (!locks.hasRoom()) {
+        if (!locks.hasRoom() || (!lock.footprint().clears().isEmpty() && !hasRoomForClears())) {
             return Out.of(Status.CONFLICT).key(hull.from()).number(0);
         }
         if (lock.claimMs() > 0) {
-            locks.put(batch, Layout.CLAIMS, lock.with(lock.footprint().withoutValues()));
+            locks.put(batch, Layout.CLAIMS, Held.of(lock.with(lock.footprint().withoutValues()), head));
         }
-        final List<Key> claimed = locks.claimedBefore(lock);
-        final Key conflict = claimed.isEmpty() ? conflictOf(batch, lock) : claimed.get(0);
+        final List<Key> claimed = locks.claimedBefore(lock, head.hasFormatTwo());
+        final Key conflict = claimed.isEmpty() ? conflictOf(batch, lock, leavesScans) : claimed.get(0);
         if (conflict != null) {
             return Out.of(Status.CONFLICT).key(conflict).number(claimed.size());
         }
-        locks.put(batch, Layout.LOCKS, lock);
-        return Out.of(Status.OK);
+        locks.put(batch, Layout.LOCKS, Held.of(lock, head));
+        return leavesScans ? Out.of(Status.OK).flag(mayHaveChanged(lock)) : Out.of(Status.OK);
     }
 
-    private @Nullable Key conflictOf(final StateReader state, final Lock lock) {
-        final Key locked = locks.conflictOf(lock);
-        if (locked != null || head.newestVersion() <= lock.id().version()) {
+    private boolean hasRoomForClears() {
+        return versions.clears().list().size() + locks.clearCount() < Clears.MAX_COUNT;
+    }
+
+    private boolean mayHaveChanged(final Lock lock) {
+        return head.newestVersion() > lock.id().version();
+    }
+
+    /** A scan may have passed any number of rows. A sender of format 2 checks them with queries, while its lock keeps them from changing. */
+    private @Nullable Key conflictOf(final StateReader state, final Lock lock, final boolean leavesScans) {
+        final Key locked = locks.conflictOf(lock, head.hasFormatTwo());
+        if (locked != null || !mayHaveChanged(lock)) {
             return locked;
         }
-        for (final Span span : lock.footprint().readSpans()) {
-            final Key changed = Versions.changedAfter(state, span, lock.id().version());
+        for (final Span span : lock.footprint().reads().list()) {
+            final Key changed = leavesScans && !span.isPoint()
+                    ? null
+                    : versions.firstChange(state, span, lock.id().version());
             if (changed != null) {
                 return changed;
             }
@@ -127,23 +172,44 @@ public final class Range {
         return null;
     }
 
-    private Out finish(final Batch batch, final Id id, final long version, final Span span) {
+    private Out finish(final Batch batch, final In in) {
+        final Id id = in.id();
+        final long version = in.number();
+        final Span span = in.span();
+        final Decision decision = new Decision(version, hasMore(in) ? in.number() : Decision.KEEP_ALL);
         // A part of the lock may be in another range now. The sender must learn that, or it would release the record
         // too early.
         if (!head.serves(span)) {
             return Out.of(Status.MOVED);
         }
-        final Lock lock = locks.remove(batch, Layout.LOCKS, id);
-        if (lock == null || version == Commit.NONE) {
-            return Out.of(Status.OK);
-        }
-        locks.remove(batch, Layout.CLAIMS, lock.call());
-        Head written = head;
-        for (final Map.Entry<Key, byte @Nullable []> write :
-                lock.footprint().writes().entrySet()) {
-            written = Versions.write(batch, written, write.getKey(), write.getValue(), version);
+        final Held held = locks.find(id);
+        // A committed lock needs no record, so a keeper may take it for one that has failed.
+        Head written = held == null || held.isCommitted() ? head : decide(batch, held, decision);
+        for (final Held waiting : locks.waiting()) {
+            if (locks.isNext(waiting, waiting.decision().version())) {
+                written = write(batch, written, waiting, waiting.decision());
+            }
         }
         return store(batch, written);
+    }
+
+    private Head decide(final Batch batch, final Held held, final Decision decision) {
+        if (!decision.isCommit()) {
+            locks.remove(batch, Layout.LOCKS, held.lock().id());
+            return head;
+        }
+        locks.remove(batch, Layout.CLAIMS, held.lock().call());
+        final Head seen = head.hasFormatTwo() ? head.grown(decision.version(), 0, 0) : head;
+        if (locks.isNext(held, decision.version())) {
+            return write(batch, seen, held, decision);
+        }
+        locks.put(batch, Layout.LOCKS, held.committed(decision, head));
+        return seen;
+    }
+
+    private Head write(final Batch batch, final Head before, final Held held, final Decision decision) {
+        locks.remove(batch, Layout.LOCKS, held.lock().id());
+        return versions.apply(batch, before, held.lock().footprint(), decision);
     }
 
     private Out dropClaim(final Batch batch, final Id call, final Id attempt) {
@@ -155,8 +221,7 @@ public final class Range {
         if (head.isFrozen()) {
             return Out.of(Status.MOVED);
         }
-        peakBytes = Math.max(peakBytes, head.bytes());
-        final Out answer = store(batch, Versions.sweep(batch, head, horizon));
+        final Out answer = store(batch, Rows.sweep(batch, head, horizon));
         final boolean hasMore = !head.sweepFrom().equals(Key.FIRST);
         if (!hasMore && peakBytes - head.bytes() > Math.max(LEAST_RECLAIMED_BYTES, peakBytes / 3)) {
             peakBytes = head.bytes();
@@ -165,8 +230,9 @@ public final class Range {
         return answer.flag(hasMore);
     }
 
-    private Out freeze(final Batch batch, final Change change) {
-        final Out answer = store(batch, Reshaping.freeze(head, locks, change));
+    private Out freeze(final Batch batch, final Change change, final boolean leftHasFormatTwo) {
+        final boolean isReady = locks.locks().isEmpty() && !hasClears() && (leftHasFormatTwo || !head.hasFormatTwo());
+        final Out answer = store(batch, Reshaping.freeze(head, isReady, change));
         return head.isFrozen() && head.lastChangeId() == change.id()
                 ? answer.bytes(Reshaping.contentOf(batch, head))
                 : Out.of(Status.REFUSED);
@@ -174,9 +240,8 @@ public final class Range {
 
     private Out store(final Batch batch, final Head changed) {
         if (!changed.equals(head)) {
-            if (!changed.span().equals(head.span())) {
-                peakBytes = changed.bytes();
-            }
+            // A cleared key or a dropped value leaves the size without a sweep.
+            peakBytes = changed.span().equals(head.span()) ? Math.max(peakBytes, head.bytes()) : changed.bytes();
             batch.put(Layout.HEAD, changed.encode());
             head = changed;
         }
@@ -192,6 +257,7 @@ public final class Range {
         final Head now = head;
         switch (RangeOperation.read(in)) {
             case READ -> read(Read.read(in), state).copyTo(response);
+            case CHECK -> check(in.span(), in.number(), state).copyTo(response);
             case SIZE ->
                 Out.of(Status.OK)
                         .number(now.liveBytes())
@@ -200,7 +266,7 @@ public final class Range {
                         .copyTo(response);
             case MIDDLE ->
                 later.accept((view, late) -> {
-                    final Key key = Versions.middle(view, now);
+                    final Key key = Rows.middle(view, now);
                     (key == null ? Out.of(Status.REFUSED) : Out.of(Status.OK).key(key)).copyTo(late);
                 });
             default -> in.require(false);
@@ -212,14 +278,39 @@ public final class Range {
             return Out.of(Status.MOVED);
         }
         load.add(read.span().from());
-        return read.version() < head.horizon() ? Out.of(Status.TOO_OLD) : PageReader.answer(read, state, locks);
+        return read.version() < head.horizon()
+                ? Out.of(Status.TOO_OLD)
+                : PageReader.answer(read, state, head, versions, locks);
     }
 
-    /** Returns the length of the values that the commit of a prepare copies into old rows. */
+    private Out check(final Span span, final long version, final StateReader state) {
+        if (!head.serves(span)) {
+            return Out.of(Status.MOVED);
+        }
+        if (version < head.horizon()) {
+            return Out.of(Status.TOO_OLD);
+        }
+        final Out[] answer = {Out.of(Status.OK).span(span)};
+        final int[] rows = {0};
+        versions.scan(state, span, false, version, (key, stamped, changedVersion) -> {
+            if (changedVersion > version) {
+                answer[0] = Out.of(Status.CONFLICT).key(key).number(0);
+                return false;
+            }
+            rows[0] += Rows.weightOf(stamped);
+            if (rows[0] >= stepRows) {
+                answer[0] = Out.of(Status.OK).span(span.through(key, false));
+            }
+            return rows[0] < stepRows;
+        });
+        return answer[0];
+    }
+
+    /** Returns the length of the values that the commit of a prepare may copy into old rows. */
     static long copiedBytes(final In command, final StateReader state) {
         long bytes = 0;
         try {
-            if (RangeOperation.read(command) == RangeOperation.PREPARE) {
+            if (isPrepare(RangeOperation.read(command))) {
                 for (final Key key : Lock.read(command).footprint().writes().keySet()) {
                     final byte[] stamped = state.get(Layout.topRow(key));
                     bytes += stamped == null || Layout.isDeleted(stamped) ? 0 : key.bytes().length + stamped.length;
@@ -231,11 +322,21 @@ public final class Range {
         return bytes;
     }
 
+    private static boolean isPrepare(final RangeOperation operation) {
+        return operation == RangeOperation.PREPARE || operation == RangeOperation.PREPARE_MORE;
+    }
+
     /** Returns whether a command needs room on the disk: for new values, or for the copy of a split. */
     boolean addsData(final In command) {
         return switch (RangeOperation.read(command)) {
-            case PREPARE ->
-                Lock.read(command).footprint().writes().values().stream().anyMatch(Objects::nonNull);
+            case PREPARE, PREPARE_MORE -> {
+                final Footprint footprint = Lock.read(command).footprint();
+                if (command.hasMore()) {
+                    footprint.readMore(command);
+                }
+                yield !footprint.adds().isEmpty()
+                        || footprint.writes().values().stream().anyMatch(Objects::nonNull);
+            }
             case SPLIT -> Change.read(command).id() > head.lastChangeId();
             default -> false;
         };

@@ -20,7 +20,8 @@ import java.util.Map;
 final class Reshaping {
     private Reshaping() {}
 
-    static Head split(final Batch batch, final Head head, final Locks locks, final Change change) {
+    static Head split(
+            final Batch batch, final Head head, final Versions versions, final Locks locks, final Change change) {
         final Span left = new Span(head.span().from(), change.key());
         final Span right = new Span(change.key(), head.span().until());
         if (change.id() <= head.lastChangeId()) {
@@ -30,24 +31,26 @@ final class Reshaping {
             throw new CommandRejectedException("the range does not have the key of the " + change);
         }
         final Head[] child = {head.grown(0, -head.liveBytes(), -head.oldBytes()).changed(change.id(), right, false)};
-        Versions.visitRows(batch, right, (row, stamped) -> {
-            child[0] = Versions.count(child[0], row, stamped, 1);
+        Rows.visitRows(batch, right, (row, stamped) -> {
+            child[0] = Rows.count(child[0], row, stamped, 1);
             return true;
         });
-        final List<Map.Entry<byte[], byte[]>> rows = locks.split(batch, left, right);
+        final List<Map.Entry<byte[], byte[]>> rows = locks.split(batch, head, left, right);
+        final Clears moved = versions.clears().within(right);
+        if (!moved.list().isEmpty()) {
+            rows.add(Map.entry(Layout.CLEARS, moved.encode()));
+        }
+        versions.onSplit(batch, left);
         rows.add(Map.entry(Layout.HEAD, child[0].encode()));
         batch.split(change.rightGroupId(), Layout.topRow(change.key()), Layout.topRow(right.until()), rows);
         return head.grown(0, -child[0].liveBytes(), -child[0].oldBytes()).changed(change.id(), left, false);
     }
 
     /** A frozen range never thaws, so a merge is never undone. A range that has grown or is in use refuses, and keeps to that answer. */
-    static Head freeze(final Head head, final Locks locks, final Change change) {
+    static Head freeze(final Head head, final boolean isReady, final Change change) {
         return change.id() <= head.lastChangeId() || head.isFrozen()
                 ? head
-                : head.changed(
-                        change.id(),
-                        head.span(),
-                        head.bytes() <= Range.MAX_MERGE_BYTES && locks.locks().isEmpty());
+                : head.changed(change.id(), head.span(), head.bytes() <= Range.MAX_MERGE_BYTES && isReady);
     }
 
     /** Returns the head and the rows of a frozen range. */
@@ -74,6 +77,7 @@ final class Reshaping {
             batch.put(in.bytes(), in.bytes());
         }
         return head.grown(right.newestVersion(), right.liveBytes(), right.oldBytes())
+                .dropped(right.droppedUntil())
                 .swept(right.horizon(), Key.FIRST)
                 .changed(change.id(), head.span().hull(right.span()), false);
     }

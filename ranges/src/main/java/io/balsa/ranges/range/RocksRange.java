@@ -1,5 +1,6 @@
 package io.balsa.ranges.range;
 
+import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.In;
 import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.RocksStateMachine;
@@ -16,15 +17,24 @@ public final class RocksRange extends RocksStateMachine {
     private final Range range;
     private final Consumer<Range> onClosed;
 
-    public RocksRange(final SharedDatabase database, final int groupId, final Consumer<Range> onClosed) {
+    public RocksRange(
+            final SharedDatabase database,
+            final int groupId,
+            final HeapLimit heapLimit,
+            final Consumer<Range> onClosed) {
         super(database, groupId);
         this.database = database;
         this.onClosed = onClosed;
-        range = new Range(groupId, this::reclaimSpace);
+        range = new Range(groupId, heapLimit, Rows.STEP_ROWS, this::reclaimSpace);
     }
 
     public Range range() {
         return range;
+    }
+
+    @Override
+    public int commandVersion() {
+        return Format.COMMAND_VERSION;
     }
 
     @Override

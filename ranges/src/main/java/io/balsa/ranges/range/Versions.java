@@ -1,159 +1,269 @@
 package io.balsa.ranges.range;
 
+import io.balsa.ranges.protocol.Decision;
+import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.range.Clears.Clear;
 import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.StateReader;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the versions of keys in the rows that {@link Layout} shows. It knows nothing of locks and bounds. */
+/**
+ * Reads and writes the versions of keys. It joins the {@link Rows}, the {@link Clears} and the {@link RecentValues}, and knows nothing of
+ * locks and bounds. The commits that change a key must arrive in the order of their versions.
+ *
+ * <p>Threading: the state machine. A keeper's thread may call {@link #clears}.
+ */
 final class Versions {
-    /** A step of a sweep, and a page of a scan, end after this many rows, so that other requests get their turn. */
-    static final int STEP_ROWS = 4096;
+    /** A commit deletes this share of a step of its cleared rows at once. So a small clear needs no keeper. */
+    private static final int FIRST_CLEAR_SHARE = 16;
 
-    private static final int SWEEP_BYTES = 2 << 20;
+    private static final int GAP_SHARE = 128;
 
-    private Versions() {}
+    /** Opening a cursor costs about as much as deleting this many rows. */
+    private static final int CURSOR_ROWS = 4;
 
-    /** Passes the top row of each key in a span, with its stamped value, until the visitor returns false. Returns whether it has seen all. */
-    static boolean visitTops(
+    /** The number of rows in a cleared span is unknown. Its gap should outlast many cuts. */
+    private static final long CLEARED_ROWS = 1 << 20;
+
+    /** Gets a key with its top row, and returns whether the scan continues. */
+    @FunctionalInterface
+    interface Visitor {
+        /** @param changedVersion the version of the last change of the key, which may be a clear */
+        boolean visit(Key key, byte[] stamped, long changedVersion);
+    }
+
+    private final RecentValues recent;
+    private final int stepRows;
+    private final Gaps gaps;
+    private volatile Clears clears;
+
+    Versions(final HeapLimit limit, final int stepRows, final Clears clears) {
+        this.stepRows = stepRows;
+        gaps = new Gaps(Math.max(2, stepRows / GAP_SHARE));
+        this.clears = clears;
+        recent = new RecentValues(limit);
+    }
+
+    Clears clears() {
+        return clears;
+    }
+
+    /** Keeps only what concerns the keys that the range has after a split. */
+    void onSplit(final Batch batch, final Span left) {
+        gaps.clear();
+        store(batch, clears.within(left));
+    }
+
+    private void store(final Batch batch, final Clears changed) {
+        if (!changed.equals(clears)) {
+            changed.store(batch);
+            clears = changed;
+        }
+    }
+
+    /**
+     * Visits the keys of a span, but may skip those that were deleted at or below a version. Only a query may call this, because replicas
+     * skip different keys.
+     */
+    void scan(
             final StateReader state,
             final Span span,
             final boolean isBackward,
-            final BiPredicate<byte[], byte[]> visitor) {
-        final byte[] first = Layout.topRow(span.from());
-        if (span.isPoint()) {
-            final byte[] stamped = state.get(first);
-            return stamped == null || visitor.test(first, stamped);
-        }
-        return state.withCursor(first, Layout.topRow(span.until()), rows -> {
-            boolean isOnRow = isBackward ? rows.seekBefore(null) : rows.seek(first);
-            while (isOnRow) {
-                final byte[] row = rows.key();
-                if (!Layout.isTop(row)) {
-                    isOnRow = isBackward ? rows.seekBefore(Layout.afterTopOf(row)) : rows.seek(Layout.afterKeyOf(row));
-                } else if (visitor.test(row, rows.value())) {
-                    isOnRow = isBackward ? rows.previous() : rows.next();
-                } else {
-                    return false;
-                }
+            final long version,
+            final Visitor visitor) {
+        final Scan scan = new Scan(isBackward, visitor);
+        Span rest = span;
+        for (final Gaps.Gap gap : gaps.in(span, isBackward)) {
+            if (gap.version() <= version) {
+                final Span skipped = gap.span().within(rest);
+                scan.pass(state, rest.after(skipped, !isBackward));
+                rest = rest.after(skipped, isBackward);
             }
-            return true;
-        });
-    }
-
-    /** Returns the value that a key had at a version, given its top row. */
-    static byte @Nullable [] valueAt(
-            final StateReader state, final byte[] topRow, final byte[] stamped, final long version) {
-        if (Layout.versionOf(stamped) <= version) {
-            return Layout.valueOf(stamped);
+            if (scan.hasEnded) {
+                break;
+            }
         }
-        // Only the first value that was replaced after the version can be the one. A deletion has no old row.
-        final List<Map.Entry<byte[], byte[]>> old =
-                state.scan(Layout.oldRow(topRow, version + 1), Layout.afterKeyOf(topRow), 1);
-        return old.isEmpty() || Layout.versionOf(old.get(0).getValue()) > version
-                ? null
-                : Layout.valueOf(old.get(0).getValue());
+        scan.pass(state, rest);
+        scan.found.forEach(gap -> gaps.onFound(gap, isBackward));
     }
 
-    /** Returns a key in the span that was written after a version, or null. */
-    static @Nullable Key changedAfter(final StateReader state, final Span span, final long version) {
+    /** Returns a key of a span that has changed after a version, or null. It visits all rows, so all replicas return the same key. */
+    @Nullable
+    Key firstChange(final StateReader state, final Span span, final long version) {
         final List<Key> changed = new ArrayList<>(1);
-        visitTops(
-                state,
-                span,
-                false,
-                (row, stamped) -> Layout.versionOf(stamped) <= version || !changed.add(Layout.keyOf(row)));
+        Rows.visitTops(state, span, false, (row, stamped) -> {
+            final Key key = Layout.keyOf(row);
+            return changedVersion(key, stamped) <= version || !changed.add(key);
+        });
         return changed.isEmpty() ? null : changed.get(0);
     }
 
-    /** Stores the newest version of a key. */
-    static Head write(
-            final Batch batch, final Head head, final Key key, final byte @Nullable [] value, final long version) {
-        final byte[] row = Layout.topRow(key);
-        final byte[] before = batch.get(row);
-        final boolean wasLive = before != null && !Layout.isDeleted(before);
-        if (value == null && !wasLive) {
+    private long changedVersion(final Key key, final byte[] stamped) {
+        final Decision cleared = clears.of(key, stamped);
+        return cleared == null ? Layout.versionOf(stamped) : cleared.version();
+    }
+
+    /** Returns the stamped value that a key had at a version below its top row. Returns null if it had none, or if that value was dropped. */
+    byte @Nullable [] earlier(final StateReader state, final Key key, final long version) {
+        final byte[] remembered = recent.at(key, version);
+        return remembered != null ? remembered : Rows.oldValue(state, key, version);
+    }
+
+    /** Stores the changes of a commit. */
+    Head apply(final Batch batch, final Head head, final Footprint footprint, final Decision decision) {
+        Head written = footprint.clears().isEmpty() ? head : clear(batch, head, footprint, decision);
+        for (final Map.Entry<Key, byte @Nullable []> write : footprint.writes().entrySet()) {
+            written = write(batch, written, write.getKey(), write.getValue(), decision);
+        }
+        for (final Map.Entry<Key, Long> add : footprint.adds().entrySet()) {
+            final byte[] stamped = batch.get(Layout.topRow(add.getKey()));
+            final byte[] before =
+                    stamped == null || clears.of(add.getKey(), stamped) != null ? null : Layout.valueOf(stamped);
+            written = write(batch, written, add.getKey(), Footprint.sum(before, add.getValue()), decision);
+        }
+        return written;
+    }
+
+    private Head clear(final Batch batch, final Head head, final Footprint footprint, final Decision decision) {
+        final Clears stored = clears;
+        final List<Clear> all = new ArrayList<>(stored.list());
+        footprint.clears().list().forEach(span -> all.add(new Clear(span, decision)));
+        // Commits with different keys may arrive in any order.
+        all.sort((one, other) ->
+                Long.compare(one.decision().version(), other.decision().version()));
+        clears = new Clears(all);
+        final Head written = deleteCleared(batch, head, decision.version(), stepRows / FIRST_CLEAR_SHARE, stored);
+        for (final Clear left : clears.list()) {
+            if (left.decision().equals(decision)) {
+                gaps.onCleared(new Gaps.Gap(left.span(), decision.version(), CLEARED_ROWS));
+            }
+        }
+        return written;
+    }
+
+    /** Deletes the next keys of the cleared spans. */
+    Head deleteCleared(final Batch batch, final Head head) {
+        return deleteCleared(batch, head, 0, stepRows, clears);
+    }
+
+    /**
+     * @param fromVersion older clears are left alone
+     * @param stored the clears that are in the database
+     */
+    private Head deleteCleared(
+            final Batch batch, final Head head, final long fromVersion, final int mostRows, final Clears stored) {
+        final List<Clear> left = new ArrayList<>();
+        final int[] rows = {mostRows};
+        Head written = head;
+        for (final Clear clear : clears.list()) {
+            if (rows[0] <= 0 || clear.decision().version() < fromVersion) {
+                left.add(clear);
+                continue;
+            }
+            rows[0] -= CURSOR_ROWS;
+            final Deque<Map.Entry<Key, byte[]>> seen = new ArrayDeque<>();
+            final boolean isDone = Rows.visitTops(batch, clear.span(), false, (row, stamped) -> {
+                seen.add(Map.entry(Layout.keyOf(row), stamped));
+                rows[0] -= Rows.weightOf(stamped);
+                return rows[0] > 0;
+            });
+            for (final Map.Entry<Key, byte[]> top : seen) {
+                final Decision cleared = clears.of(top.getKey(), top.getValue());
+                written = cleared == null
+                        ? written
+                        : replace(batch, written, top.getKey(), top.getValue(), null, cleared);
+            }
+            final Span rest = isDone
+                    ? Span.NONE
+                    : new Span(seen.getLast().getKey().next(), clear.span().until());
+            if (!rest.isEmpty()) {
+                left.add(new Clear(rest, clear.decision()));
+            }
+        }
+        clears = stored;
+        store(batch, new Clears(left));
+        return written;
+    }
+
+    private Head write(
+            final Batch batch, final Head head, final Key key, final byte @Nullable [] value, final Decision decision) {
+        final byte[] before = batch.get(Layout.topRow(key));
+        final Decision cleared = before == null ? null : clears.of(key, before);
+        if (cleared == null || cleared.version() == decision.version()) {
+            return replace(batch, head, key, before, value, decision);
+        }
+        final Head deleted = replace(batch, head, key, before, null, cleared);
+        return replace(batch, deleted, key, Layout.stamped(cleared.version(), null), value, decision);
+    }
+
+    private Head replace(
+            final Batch batch,
+            final Head head,
+            final Key key,
+            final byte @Nullable [] before,
+            final byte @Nullable [] value,
+            final Decision decision) {
+        if (value == null && (before == null || Layout.isDeleted(before))) {
             return head;
         }
-        final byte[] stamped = Layout.stamped(version, value);
-        batch.put(row, stamped);
-        final Head written = count(head.grown(version, 0, 0), row, stamped, 1);
-        if (before == null) {
-            return written;
+        if (value != null) {
+            gaps.onWritten(key);
         }
-        final Head replaced = count(written, row, before, -1);
-        if (!wasLive) {
-            return replaced;
-        }
-        final byte[] oldRow = Layout.oldRow(row, version);
-        batch.put(oldRow, before);
-        return count(replaced, oldRow, before, 1);
+        recent.add(key, before, decision.version());
+        return Rows.replace(batch, head, key, before, value, decision);
     }
 
-    /** Adds a row to the sizes in the head, or subtracts it for a sign of -1. */
-    static Head count(final Head head, final byte[] row, final byte[] stamped, final int sign) {
-        final long bytes = sign * ((long) row.length + stamped.length);
-        return Layout.isTop(row) && !Layout.isDeleted(stamped) ? head.grown(0, bytes, 0) : head.grown(0, 0, bytes);
-    }
+    /** One scan, which notes the runs of deleted keys that it passes. */
+    private final class Scan {
+        private final List<Gaps.Gap> found = new ArrayList<>(0);
+        private final boolean isBackward;
+        private final Visitor visitor;
+        private boolean hasEnded;
+        private @Nullable Key lastLive;
+        private Key lastDeleted = Key.FIRST;
+        private long deletedVersion;
+        private int deletedRows;
 
-    /** Deletes the next rows that no read at or above the horizon can see. After the last row, the sweep begins at the first one again. */
-    static Head sweep(final Batch batch, final Head head, final long newHorizon) {
-        final long horizon = Math.max(head.horizon(), newHorizon);
-        final List<byte[]> hidden = new ArrayList<>();
-        final byte[] first = Layout.topRow(head.span().from());
-        final Head swept = batch.withCursor(first, Layout.topRow(head.span().until()), rows -> {
-            long seenBytes = 0;
-            long hiddenBytes = 0;
-            boolean isOnRow = rows.seek(head.sweepFrom().bytes());
-            for (int seen = 0; isOnRow && seen < STEP_ROWS && seenBytes < SWEEP_BYTES; seen++) {
-                final byte[] row = rows.key();
-                final byte[] stamped = rows.value();
-                final int bytes = row.length + stamped.length;
-                seenBytes += bytes;
-                if (Layout.isTop(row)
-                        ? Layout.isDeleted(stamped) && Layout.versionOf(stamped) <= horizon
-                        : Layout.untilVersionOf(row) <= horizon) {
-                    hidden.add(row);
-                    hiddenBytes += bytes;
+        Scan(final boolean isBackward, final Visitor visitor) {
+            this.isBackward = isBackward;
+            this.visitor = visitor;
+        }
+
+        void pass(final StateReader state, final Span part) {
+            if (hasEnded || part.isEmpty()) {
+                return;
+            }
+            lastLive = null;
+            hasEnded = !Rows.visitTops(state, part, isBackward, (row, stamped) -> {
+                final Key key = Layout.keyOf(row);
+                final long changedVersion = changedVersion(key, stamped);
+                if (Layout.isDeleted(stamped) || changedVersion > Layout.versionOf(stamped)) {
+                    lastDeleted = key;
+                    deletedVersion = Math.max(deletedVersion, changedVersion);
+                    deletedRows++;
+                } else {
+                    endRun(part);
+                    lastLive = key;
                 }
-                isOnRow = rows.next();
-            }
-            return head.grown(0, 0, -hiddenBytes).swept(horizon, isOnRow ? Key.of(rows.key()) : Key.FIRST);
-        });
-        hidden.forEach(batch::delete);
-        return swept;
-    }
+                return visitor.visit(key, stamped, changedVersion);
+            });
+            endRun(part);
+        }
 
-    /** Passes each row of a span with its value, until the visitor returns false. */
-    static void visitRows(final StateReader state, final Span span, final BiPredicate<byte[], byte[]> visitor) {
-        final byte[] first = Layout.topRow(span.from());
-        state.withCursor(first, Layout.topRow(span.until()), rows -> {
-            boolean isOnRow = rows.seek(first);
-            while (isOnRow && visitor.test(rows.key(), rows.value())) {
-                isOnRow = rows.next();
+        private void endRun(final Span part) {
+            if (deletedRows >= gaps.leastRows) {
+                final Span rest = lastLive == null ? part : part.after(part.through(lastLive, isBackward), isBackward);
+                found.add(new Gaps.Gap(rest.through(lastDeleted, isBackward), deletedVersion, deletedRows));
             }
-            return isOnRow;
-        });
-    }
-
-    /** Returns the first key after half of the bytes, or else the last key. Returns null if the range has fewer than two keys. */
-    static @Nullable Key middle(final StateReader state, final Head head) {
-        final long[] seenBytes = {0};
-        final byte[][] found = {new byte[0]};
-        visitRows(state, head.span(), (row, stamped) -> {
-            final boolean isCandidate = seenBytes[0] > 0 && Layout.isTop(row);
-            if (isCandidate) {
-                found[0] = row;
-            }
-            final boolean isDone = isCandidate && 2 * seenBytes[0] >= head.bytes();
-            seenBytes[0] += (long) row.length + stamped.length;
-            return !isDone;
-        });
-        return found[0].length == 0 ? null : Layout.keyOf(found[0]);
+            deletedRows = 0;
+            deletedVersion = 0;
+        }
     }
 }

@@ -1,8 +1,12 @@
 package io.balsa.ranges.register;
 
+import io.balsa.ranges.protocol.Decision;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.In;
+import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.Pin;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -22,10 +26,12 @@ final class Horizon {
 
     static final int MAX_PINS = 1024;
 
+    private record Held(Pin pin, long expiryMs) {}
+
     /** The last version that was committed at each recent time. */
     private final NavigableMap<Long, Long> versionAt = new TreeMap<>();
 
-    private final NavigableMap<Id, Long> pinExpiryMs = new TreeMap<>();
+    private final NavigableMap<Id, Held> pins = new TreeMap<>();
     private long oldestAttempt;
     private long clusterTimeMs;
     private long nowMs;
@@ -37,7 +43,7 @@ final class Horizon {
             while (!versionAt.isEmpty() && versionAt.firstKey() <= nowMs - ATTEMPT_MS) {
                 oldestAttempt = versionAt.pollFirstEntry().getValue();
             }
-            pinExpiryMs.values().removeIf(expiryMs -> expiryMs <= nowMs);
+            pins.values().removeIf(held -> held.expiryMs <= nowMs);
         }
     }
 
@@ -56,22 +62,45 @@ final class Horizon {
 
     /** Returns the lowest version that is still read. It never decreases. */
     long version() {
-        return pinExpiryMs.isEmpty()
+        return pins.isEmpty()
                 ? oldestAttempt
-                : Math.min(oldestAttempt, pinExpiryMs.firstKey().version());
+                : Math.min(oldestAttempt, pins.firstKey().version());
+    }
+
+    /**
+     * Returns {@link Decision#keepBelow} for a commit at this moment. A reader of format 1 does not tell a range that it has a pin, so it needs
+     * all values.
+     */
+    long keepBelow() {
+        for (final Held held : pins.values()) {
+            if (held.pin.isOfFormatOne()) {
+                return Decision.KEEP_ALL;
+            }
+        }
+        return pins.isEmpty() ? 0 : pins.lastKey().version() + 1;
     }
 
     /** Adds or renews a pin. Fails if the ranges may already have deleted its version, or if there are too many. */
-    boolean tryPin(final Id pin) {
-        if (pin.version() < version() || (pinExpiryMs.size() == MAX_PINS && !pinExpiryMs.containsKey(pin))) {
+    boolean tryPin(final Pin pin) {
+        final Held earlier = pins.get(pin.id());
+        if (pin.id().version() < version() || (pins.size() == MAX_PINS && earlier == null)) {
             return false;
         }
-        pinExpiryMs.put(pin, nowMs + PIN_MS);
+        pins.put(pin.id(), new Held(earlier == null ? pin : earlier.pin, nowMs + PIN_MS));
         return true;
     }
 
+    boolean has(final Id pin) {
+        return pins.containsKey(pin);
+    }
+
+    /** Returns the pins, with the oldest version first. */
+    List<Pin> pins() {
+        return pins.values().stream().map(Held::pin).toList();
+    }
+
     void unpin(final Id pin) {
-        pinExpiryMs.remove(pin);
+        pins.remove(pin);
     }
 
     void writeTo(final Out out) {
@@ -80,7 +109,7 @@ final class Horizon {
                 .number(nowMs)
                 .list(versionAt.entrySet(), (to, mark) -> to.number(mark.getKey())
                         .number(mark.getValue()))
-                .list(pinExpiryMs.entrySet(), (to, pin) -> to.id(pin.getKey()).number(pin.getValue()));
+                .list(pins.values(), (to, held) -> to.id(held.pin.id()).number(held.expiryMs));
     }
 
     static Horizon read(final In in) {
@@ -92,8 +121,14 @@ final class Horizon {
             horizon.versionAt.put(in.number(), in.number());
         }
         for (int left = in.integer(); left > 0; left--) {
-            horizon.pinExpiryMs.put(in.id(), in.number());
+            final Id id = in.id();
+            horizon.pins.put(id, new Held(new Pin(id, 0, Key.FIRST), in.number()));
         }
         return horizon;
+    }
+
+    /** Sets what format 2 knows about a pin that was read. */
+    void describe(final Pin pin) {
+        pins.computeIfPresent(pin.id(), (id, held) -> new Held(pin, held.expiryMs));
     }
 }

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides each attempt once, and puts all commits in one order.
  *
- * <p>The record of a commit outlives its locks. So a lock without a record belongs to an attempt that is not committed. The caller releases the
+ * <p>The record of a commit outlives its open locks. So an open lock without a record belongs to an attempt that is not committed. The caller releases the
  * record when it has finished the locks. If a keeper has finished them, the caller may not know the outcome yet, and a <em>result</em> stays.
  */
 final class Outcomes {
@@ -67,12 +67,14 @@ final class Outcomes {
         return commit != null ? commit.version() : result != null ? result.version : Commit.NONE;
     }
 
-    long commit(final Id id, final List<Span> spans, final long oldestAttempt) {
+    /** @param count number of transactions that the attempt commits together. Each gets a version, and the record has the last one */
+    long commit(final Id id, final List<Span> spans, final int count, final long oldestAttempt) {
         final long earlier = versionOf(id);
         if (earlier != Commit.NONE || id.version() < oldestAttempt || forbidden.contains(id)) {
             return earlier;
         }
-        unfinished.put(id, new Commit(id, ++version, spans));
+        version += count;
+        unfinished.put(id, new Commit(id, version, spans));
         return version;
     }
 

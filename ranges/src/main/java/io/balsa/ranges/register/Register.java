@@ -7,6 +7,7 @@ import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.Pin;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
@@ -22,6 +23,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -31,20 +34,34 @@ public final class Register implements TimedStateMachine {
     private static final int MAX_LISTED_CHANGES = 32;
     private static final int MAX_LISTED_BYTES = 32 << 10;
 
+    private static final int MAX_CLIENT_BYTES = 128;
+    private static final int HASH_BITS = 16;
+
     private Outcomes outcomes = new Outcomes();
     private Horizon horizon = new Horizon();
     private Directory directory = new Directory();
+    private long storeId = Format.NO_STORE;
+
+    @Override
+    public int commandVersion() {
+        return Format.COMMAND_VERSION;
+    }
 
     @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
         final In in = In.copyOf(command.buffer(), command.offset(), command.length());
+        final RegisterOperation operation = RegisterOperation.read(in);
+        if (storeId == Format.NO_STORE && command.version() >= Format.COMMAND_VERSION) {
+            // A store that replaces another one begins later, or at least with another session.
+            storeId = (command.timeMs() << HASH_BITS) + Math.floorMod(command.sessionId(), 1 << HASH_BITS) + 1;
+        }
         final Out out = new Out();
-        switch (RegisterOperation.read(in)) {
-            case COMMIT -> out.number(commit(in.id(), in.list(In::span), in.list(In::id), command.timeMs()));
+        switch (operation) {
+            case COMMIT -> out.number(commit(in, command.timeMs()));
             case RELEASE -> in.list(In::id).forEach(outcomes::release);
             case SETTLE -> out.number(outcomes.settle(in.id()));
             case FINISHED -> outcomes.onFinished(in.id(), horizon.nowMs());
-            case PIN -> pin(in.number(), in.flag() ? in.number() : outcomes.version(), command.timeMs(), out);
+            case PIN -> pin(in, command.timeMs(), out);
             case UNPIN -> horizon.unpin(in.id());
             case HORIZON -> out.number(advance(command.timeMs()).version());
             case BEGIN_SPLIT -> write(directory.beginSplit(in.integer(), in.key()), out);
@@ -53,7 +70,22 @@ public final class Register implements TimedStateMachine {
             default -> in.require(false);
         }
         advance(command.timeMs());
+        if (sign(out) && operation == RegisterOperation.COMMIT) {
+            out.number(horizon.keepBelow());
+        }
         out.copyTo(response);
+    }
+
+    /** Appends the id of the store. Returns false if the register has format 1, and the answer ends here. */
+    private boolean sign(final Out out) {
+        if (storeId != Format.NO_STORE) {
+            out.number(storeId);
+        }
+        return storeId != Format.NO_STORE;
+    }
+
+    private boolean hasMore(final In in) {
+        return storeId != Format.NO_STORE && in.hasMore();
     }
 
     private Horizon advance(final long timeMs) {
@@ -62,15 +94,33 @@ public final class Register implements TimedStateMachine {
         return horizon;
     }
 
-    private long commit(final Id id, final List<Span> spans, final List<Id> released, final long timeMs) {
+    private long commit(final In in, final long timeMs) {
+        final Id id = in.id();
+        final List<Span> spans = in.list(In::span);
+        final List<Id> released = in.list(In::id);
+        final long expectedStoreId = hasMore(in) ? in.number() : Format.NO_STORE;
+        final int count = hasMore(in) ? in.integer() : 1;
+        in.require(count > 0);
+        if (expectedStoreId != Format.NO_STORE && expectedStoreId != storeId) {
+            return Commit.NONE;
+        }
         released.forEach(outcomes::release);
-        final long version = outcomes.commit(id, spans, advance(timeMs).oldestAttempt());
+        final long version = outcomes.commit(id, spans, count, advance(timeMs).oldestAttempt());
         horizon.onCommit(outcomes.version());
         return version;
     }
 
-    private void pin(final long nonce, final long version, final long timeMs, final Out out) {
-        out.flag(advance(timeMs).tryPin(new Id(version, nonce))).number(version);
+    private void pin(final In in, final long timeMs, final Out out) {
+        final long nonce = in.number();
+        final boolean isRenewal = in.flag();
+        final Id id = new Id(isRenewal ? in.number() : outcomes.version(), nonce);
+        final Key client = hasMore(in) ? in.key() : Key.FIRST;
+        in.require(client.bytes().length <= MAX_CLIENT_BYTES);
+        final Pin pin = new Pin(id, storeId == Format.NO_STORE ? 0 : timeMs, client);
+        advance(timeMs);
+        // In format 2, the commits after the end of a pin drop its values at once. So it must not come back.
+        final boolean hasEnded = isRenewal && storeId != Format.NO_STORE && !horizon.has(id);
+        out.flag(!hasEnded && horizon.tryPin(pin)).number(id.version());
     }
 
     private static void write(final Collection<Change> changes, final Out out) {
@@ -82,28 +132,41 @@ public final class Register implements TimedStateMachine {
         final In in = In.copyOf(query, offset, length);
         final Out out = new Out();
         switch (RegisterOperation.read(in)) {
-            case VERSION -> out.number(outcomes.version());
-            case COMMITTED -> out.list(committed(in.number(), in.list(In::id)), Out::id);
+            case VERSION -> sign(out.number(outcomes.version()));
+            case COMMITTED -> listCommitted(in.number(), in.list(In::id), out);
             case ROUTES -> {
                 final byte[] key = in.bytesOrNull();
-                out.list(directory.routesAround(key == null ? Key.END : Key.of(key)), (to, route) -> route.writeTo(to));
+                sign(out.list(
+                        directory.routesAround(key == null ? Key.END : Key.of(key)), (to, route) -> route.writeTo(to)));
             }
             case WORK -> listWork(in.number(), in.integer(), out);
             case ENDED ->
-                out.list(
+                sign(out.list(
                         in.list(In::integer).stream()
                                 .filter(directory::hasEnded)
                                 .toList(),
-                        Out::integer);
+                        Out::integer));
+            case PINS -> {
+                final Set<Id> asked = Set.copyOf(in.list(In::id));
+                sign(writePins(
+                        horizon.pins().stream().filter(pin -> asked.isEmpty() || asked.contains(pin.id())), out));
+            }
             default -> in.require(false);
         }
         out.copyTo(response);
     }
 
-    private List<Id> committed(final long version, final List<Id> ids) {
-        return ids.stream()
+    private static Out writePins(final Stream<Pin> pins, final Out out) {
+        return out.list(pins.toList(), (to, pin) -> pin.writeTo(to));
+    }
+
+    private void listCommitted(final long version, final List<Id> ids, final Out out) {
+        final List<Id> committed = ids.stream()
                 .filter(id -> outcomes.versionOf(id) != Commit.NONE && outcomes.versionOf(id) <= version)
                 .toList();
+        if (sign(out.list(committed, Out::id))) {
+            committed.forEach(id -> out.number(outcomes.versionOf(id)));
+        }
     }
 
     /** Each list begins at a place that the keeper varies. So work that waits for a failed range hides no other work. */
@@ -119,13 +182,20 @@ public final class Register implements TimedStateMachine {
         Collections.rotate(changes, offset);
         out.number(outcomes.version()).list(commits.subList(0, count), (to, commit) -> commit.writeTo(to));
         write(changes.subList(0, Math.min(changes.size(), MAX_LISTED_CHANGES)), out);
+        if (sign(out)) {
+            final List<Pin> pins = horizon.pins();
+            writePins(pins.stream().limit(1), out.number(pins.size()));
+        }
     }
 
     private byte[] encode() {
-        final Out out = Format.begin();
+        final Out out = Format.begin(storeId);
         outcomes.writeTo(out);
         horizon.writeTo(out);
         directory.writeTo(out);
+        if (sign(out)) {
+            writePins(horizon.pins().stream(), out);
+        }
         return out.toBytes();
     }
 
@@ -142,6 +212,10 @@ public final class Register implements TimedStateMachine {
         outcomes = Outcomes.read(in);
         horizon = Horizon.read(in);
         directory = Directory.read(in);
+        storeId = in.numberOr(Format.NO_STORE);
+        if (in.hasMore()) {
+            in.list(Pin::read).forEach(horizon::describe);
+        }
     }
 
     @Override

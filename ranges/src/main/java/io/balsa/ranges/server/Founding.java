@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
  */
 public final class Founding {
     private static final System.Logger LOG = System.getLogger("io.balsa.ranges");
-    private static final int REPLICAS = 3;
 
     private final RaftHost host;
     private final int[] founders;
@@ -28,7 +27,8 @@ public final class Founding {
 
     public Founding(final RaftHost host) {
         this.host = host;
-        founders = IntStream.of(host.config().firstMembers()).limit(REPLICAS).toArray();
+        founders =
+                IntStream.of(host.config().firstMembers()).limit(Copies.WANTED).toArray();
         isDone = Arrays.binarySearch(founders, host.config().nodeId()) < 0;
     }
 

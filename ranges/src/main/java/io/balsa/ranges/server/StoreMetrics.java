@@ -73,8 +73,8 @@ public final class StoreMetrics {
                         .size()),
                 gauge(
                         "largest_bytes",
-                        "Size of the largest led range.",
-                        () -> ofLed(range -> range.head().bytes()).max().orElse(0)),
+                        "Keys and current values in the largest led range.",
+                        () -> ofLed(range -> range.head().liveBytes()).max().orElse(0)),
                 gauge("split_bytes", "Size above which a range splits.", () -> splitBytes),
                 gauge("register_up", "1 if this host leads the register, and it answers.", ofRegister(any -> 1)),
                 gauge(
@@ -95,6 +95,16 @@ public final class StoreMetrics {
                                 .mapToLong(Change::id)
                                 .min()
                                 .orElse(0))),
+                gauge(
+                        "snapshots",
+                        "Open snapshots; 'ranges status' names their clients.",
+                        ofRegister(RegisterWork::pinCount)),
+                gauge(
+                        "oldest_snapshot_seconds",
+                        "Age of the oldest open snapshot, or 0.",
+                        ofRegister(work -> work.oldestPin().stream()
+                                .mapToLong(pin -> TimeUnit.MILLISECONDS.toSeconds(pin.ageMs()))
+                                .sum())),
                 counter("splits", "Ranges that this host has split.", Chore.SPLIT),
                 counter("merges", "Ranges that this host has merged.", Chore.MERGE),
                 counter("sweeps", "Deletions of the old versions of a range.", Chore.SWEEP),

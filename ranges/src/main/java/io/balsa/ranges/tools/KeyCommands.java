@@ -1,5 +1,6 @@
 package io.balsa.ranges.tools;
 
+import io.balsa.ranges.Keys;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.backup.Pages;
@@ -8,7 +9,6 @@ import io.balsa.tools.ClusterException;
 import io.balsa.tools.CommandLines;
 import io.balsa.tools.RecordLine;
 import java.io.PrintStream;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -163,15 +163,9 @@ final class KeyCommands {
             }
         }
 
-        /** Returns the lowest key above all keys with a prefix. */
         private static Key endOf(final byte[] prefix) {
-            for (int length = prefix.length; length > 0; length--) {
-                final byte[] next = Arrays.copyOf(prefix, length);
-                if (++next[length - 1] != 0) {
-                    return Key.of(next);
-                }
-            }
-            return Key.END;
+            final byte[] end = Keys.endOfBytes(prefix);
+            return end == null ? Key.END : Key.of(end);
         }
     }
 }

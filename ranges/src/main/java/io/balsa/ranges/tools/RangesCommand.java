@@ -74,6 +74,18 @@ public final class RangesCommand {
         cluster.stop(hostId == null ? cluster.ids() : List.of(hostId), out::println);
     }
 
+    @Command(
+            name = "end-snapshot",
+            description = "End a snapshot that its client keeps open. Its further reads may fail.")
+    void endSnapshot(
+            @Parameters(paramLabel = "SNAPSHOT", description = "As 'status' shows it.") final String name,
+            @Mixin final StoreOptions options) {
+        try (OpenSnapshots snapshots = new OpenSnapshots(options.config())) {
+            snapshots.end(name);
+            out.println("the snapshot has ended");
+        }
+    }
+
     @Command(description = "Save the store as it is at one moment, while writes continue.")
     void backup(
             @Parameters(paramLabel = "FOLDER", description = "A new or empty folder.") final Path folder,

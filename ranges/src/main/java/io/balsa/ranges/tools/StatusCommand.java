@@ -13,6 +13,7 @@ import io.balsa.client.ReplicaReport;
 import io.balsa.ranges.RangeStatus;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.protocol.Key;
+import io.balsa.ranges.protocol.Pin;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.tools.ClusterException;
 import io.balsa.tools.TextTable;
@@ -20,17 +21,20 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows the hosts, the register and the ranges. */
+/** Shows the hosts, the register, the ranges and the open snapshots. */
 @Command(
         name = "status",
-        description = "Show the hosts, and the ranges with their leaders. Fails if some keys cannot be used.")
+        description =
+                "Show the hosts, the ranges with their leaders, and open snapshots. Fails if some keys cannot be used.")
 final class StatusCommand implements Runnable {
-    private static final Set<String> NUMBERS = Set.of("replicas", "leaders", "group", "bytes", "old bytes", "locks");
+    private static final Set<String> NUMBERS =
+            Set.of("replicas", "leaders", "group", "bytes", "old bytes", "locks", "seconds");
 
     private final PrintStream out;
 
@@ -52,10 +56,13 @@ final class StatusCommand implements Runnable {
         final ClientConfig config = options.config();
         final HostSurvey before = HostAdmin.of(config).survey();
         List<RangeStatus> ranges = List.of();
+        List<Pin> pins = List.of();
         String problem = "the register has no leader; start a majority of its hosts, or all hosts of a new store";
         if (leaderOf(before, Route.REGISTER_GROUP) != 0) {
-            try (RangeStore store = RangeStore.open(config)) {
+            try (RangeStore store = RangeStore.open(config);
+                    OpenSnapshots snapshots = new OpenSnapshots(config)) {
                 ranges = store.ranges();
+                pins = snapshots.list();
                 problem = problemOf(ranges, store);
             } catch (final ClientException e) {
                 problem = String.valueOf(e.getMessage());
@@ -63,7 +70,7 @@ final class StatusCommand implements Runnable {
         }
         final boolean hasNewRange = ranges.stream().anyMatch(range -> leaderOf(before, range.groupId()) == 0);
         final HostSurvey survey = hasNewRange ? HostAdmin.of(config).survey() : before;
-        final List<String> lines = isJson ? List.of(json(survey, ranges, problem)) : tables(survey, ranges);
+        final List<String> lines = isJson ? List.of(json(survey, ranges, pins, problem)) : tables(survey, ranges, pins);
         for (final String line : lines) {
             out.writeBytes(line.getBytes(UTF_8));
             out.println();
@@ -105,7 +112,7 @@ final class StatusCommand implements Runnable {
         return ofGroup.isEmpty() ? ofQuery : ofGroup;
     }
 
-    private List<String> tables(final HostSurvey survey, final List<RangeStatus> ranges) {
+    private List<String> tables(final HostSurvey survey, final List<RangeStatus> ranges, final List<Pin> pins) {
         final TextTable hosts = new TextTable(List.of("host", "address", "replicas", "leaders"), NUMBERS);
         survey.hosts()
                 .forEach((id, host) -> hosts.add(cells(
@@ -127,6 +134,15 @@ final class StatusCommand implements Runnable {
         lines.addAll(survey.silentHosts());
         lines.add("");
         lines.addAll(groups.lines());
+        if (!pins.isEmpty()) {
+            final TextTable snapshots = new TextTable(List.of("snapshot", "seconds", "client"), NUMBERS);
+            pins.forEach(pin -> snapshots.add(
+                    pin.isOfFormatOne()
+                            ? cells(pin.id(), "?", "(older release)")
+                            : cells(pin.id(), TimeUnit.MILLISECONDS.toSeconds(pin.ageMs()), pin.client())));
+            lines.add("");
+            lines.addAll(snapshots.lines());
+        }
         return lines;
     }
 
@@ -146,7 +162,8 @@ final class StatusCommand implements Runnable {
         return Stream.of(values).map(String::valueOf).toList();
     }
 
-    private String json(final HostSurvey survey, final List<RangeStatus> ranges, final String problem) {
+    private String json(
+            final HostSurvey survey, final List<RangeStatus> ranges, final List<Pin> pins, final String problem) {
         final ObjectNode all = JsonNodeFactory.instance.objectNode().put("problem", problem);
         final ArrayNode hosts = all.putArray("hosts");
         survey.hosts().forEach((id, host) -> hosts.addObject().put("hostId", id).put("address", host.address()));
@@ -161,6 +178,12 @@ final class StatusCommand implements Runnable {
                     .put("locks", range.locks());
             describe(object, survey, range.groupId(), range.problem());
         }
+        final ArrayNode snapshots = all.putArray("snapshots");
+        pins.forEach(pin -> snapshots
+                .addObject()
+                .put("snapshot", pin.id().toString())
+                .put("ageMs", pin.ageMs())
+                .put("client", new String(pin.client().bytes(), UTF_8)));
         return all.toString();
     }
 

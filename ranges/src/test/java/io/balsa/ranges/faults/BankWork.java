@@ -4,6 +4,7 @@ import static io.balsa.ranges.Texts.bytes;
 import static io.balsa.ranges.Texts.number;
 
 import io.balsa.ranges.KeyReader;
+import io.balsa.ranges.Keys;
 import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.Transaction;
 import io.balsa.simulation.SimRandom;
@@ -16,12 +17,15 @@ import java.util.stream.IntStream;
 
 /**
  * Transfers money between accounts, and checks the sum in every read of all accounts, also in a run of a function that does not commit. An
- * empty account has no key.
+ * empty account has no key. A <em>ledger</em> does the same with adds and clears.
  */
 final class BankWork {
     static final int ACCOUNTS = 16;
 
     private static final long TOTAL = 1_000;
+    private static final String LEDGER = "ledger";
+    private static final int COUNTERS = 4;
+    private static final int FILLERS = 600;
     private static final int LARGEST_TRANSFER = 100;
 
     /** Longer than the store keeps old versions without a snapshot. */
@@ -53,6 +57,10 @@ final class BankWork {
         final int to = random.below(ACCOUNTS);
         final int wanted = 1 + random.below(LARGEST_TRANSFER);
         final boolean audits = random.happens(0.1);
+        if (random.happens(0.4)) {
+            callOnLedger();
+            return;
+        }
         caller.write(List.of(), tx -> {
             final long balance = get(tx, from);
             final long amount = Math.min(balance, wanted);
@@ -60,6 +68,38 @@ final class BankWork {
             set(tx, to, get(tx, to) + amount);
             return audits ? audit(tx, isBackward) : List.of();
         });
+    }
+
+    /** Moves an amount between two counters without reading them, or clears all counters. Either way, their sum stays 0. */
+    private void callOnLedger() {
+        final SimRandom random = caller.random;
+        final byte[] from = Keys.of(LEDGER, random.below(COUNTERS));
+        final byte[] to = Keys.of(LEDGER, random.below(COUNTERS));
+        final long amount = random.nextLong();
+        final boolean clears = random.happens(0.05);
+        final boolean audits = random.happens(0.2);
+        caller.write(List.of(), tx -> {
+            tx.add(from, -amount);
+            tx.add(to, amount);
+            if (clears) {
+                tx.clear(Keys.of(LEDGER), Keys.endOf(LEDGER));
+                // More than a commit deletes at once.
+                IntStream.range(0, FILLERS)
+                        .forEach(filler -> tx.add(Keys.of(LEDGER, COUNTERS + filler), filler % 2 * 2 - 1));
+            }
+            if (audits) {
+                auditLedger(tx.withoutConflicts());
+            }
+            return List.of();
+        });
+    }
+
+    private void auditLedger(final KeyReader reader) {
+        final long sum = reader.scan(Keys.of(LEDGER), Keys.endOf(LEDGER), Integer.MAX_VALUE).stream()
+                .mapToLong(entry -> Transaction.numberOf(entry.getValue()))
+                .sum();
+        caller.require(
+                sum == 0, () -> "the sum of the counters is wrong: found=" + sum + ", version=" + reader.version());
     }
 
     /** Reads some accounts from a snapshot at once, and the others when the store has changed, or when the run ends. */
@@ -73,6 +113,7 @@ final class BankWork {
                 end.copy().completeOnTimeout(null, waitNs, TimeUnit.NANOSECONDS).join();
                 IntStream.range(early, ACCOUNTS).forEach(account -> balances.add(get(snapshot, account)));
                 checkSum(snapshot, balances);
+                auditLedger(snapshot);
                 return audit(snapshot, false);
             }
         });

@@ -17,10 +17,16 @@ import java.util.function.Function;
 public final class MemoryRows implements Batch {
     private final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
     private final BiConsumer<Integer, MemoryRows> onSplit;
+    private long moves;
 
     /** @param onSplit gets the id and the rows of each child */
     public MemoryRows(final BiConsumer<Integer, MemoryRows> onSplit) {
         this.onSplit = onSplit;
+    }
+
+    /** Returns how often a cursor has moved. */
+    long moves() {
+        return moves;
     }
 
     public byte[] encode() {
@@ -107,7 +113,7 @@ public final class MemoryRows implements Batch {
         throw new AssertionError("a range sends no events");
     }
 
-    private static final class MapCursor implements Cursor {
+    private final class MapCursor implements Cursor {
         private final NavigableMap<byte[], byte[]> rows;
         private Map.Entry<byte[], byte[]> row;
 
@@ -116,6 +122,7 @@ public final class MemoryRows implements Batch {
         }
 
         private boolean moveTo(final Map.Entry<byte[], byte[]> found) {
+            moves++;
             row = found;
             return found != null;
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.ranges.client.Router;
+import io.balsa.ranges.protocol.Decision;
 import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.Id;
@@ -19,28 +20,58 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What needs more rows than a simulation has, and the stored format. */
 class RowsTest {
-    private static final int KEYS = 2 * Versions.STEP_ROWS + 10;
+    private static final int KEYS = 2 * Rows.STEP_ROWS + 10;
 
     private final MemoryRows rows = new MemoryRows((groupId, child) -> {});
+    private final Versions versions = new Versions(new HeapLimit(0), Rows.STEP_ROWS, Clears.NONE);
     private Head head = Head.empty(Span.ALL);
 
     private static Key key(final int number) {
         return Key.of(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
     }
 
+    private void commit(final long version, final Consumer<Footprint> changes) {
+        final Footprint footprint = Footprint.empty();
+        changes.accept(footprint);
+        head = versions.apply(rows, head, footprint, Decision.keepingAll(version));
+    }
+
+    private void write(final Key key, final byte[] value, final long version) {
+        commit(version, footprint -> footprint.put(key, value));
+    }
+
+    private Page read(final Span span, final boolean isBackward, final int limit, final long version) {
+        final Read read = new Read(span, isBackward, limit, version, null, false);
+        return Page.read(Router.Reply.of(PageReader.answer(read, rows, head, versions, new Locks())
+                        .toBytes())
+                .body());
+    }
+
+    private Key firstKey(final boolean isBackward, final long version) {
+        for (Span rest = Span.ALL; ; ) {
+            final Page page = read(rest, isBackward, 1, version);
+            if (!page.entries().isEmpty()) {
+                return page.entries().firstKey();
+            }
+            rest = rest.after(page.covered(), isBackward);
+        }
+    }
+
     /** Leaves the first and the last key. */
     private void writeAndDelete() {
         for (int i = 0; i < KEYS; i++) {
-            head = Versions.write(rows, head, key(i), new byte[1], 1);
+            write(key(i), new byte[1], 1);
         }
         for (int i = 1; i < KEYS - 1; i++) {
-            head = Versions.write(rows, head, key(i), null, 2);
+            write(key(i), null, 2);
         }
     }
 
@@ -52,8 +83,7 @@ class RowsTest {
         int pages = 0;
 
         for (Span rest = Span.ALL; !rest.isEmpty(); pages++) {
-            final Out answer = PageReader.answer(new Read(rest, isBackward, 9, 2, null), rows, new Locks());
-            final Page page = Page.read(Router.Reply.of(answer.toBytes()).body());
+            final Page page = read(rest, isBackward, 9, 2);
             found.addAll(page.entries().keySet());
             rest = rest.after(page.covered(), isBackward);
         }
@@ -62,13 +92,52 @@ class RowsTest {
         assertThat(pages).isEqualTo(3);
     }
 
+    /** No sweep runs, as while a snapshot is open. A slower consumer reads a little behind. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReachTheHeadOfAQueueInFewRowsHoweverManyItemsHavePassed(final boolean isBackward) {
+        final IntFunction<Key> item = number -> key(isBackward ? 10 * KEYS - number : number);
+        final int behind = 50;
+        for (int i = 0; i < 5 * KEYS; i++) {
+            write(item.apply(i), new byte[1], 1);
+        }
+        for (int taken = 0; taken < 5 * KEYS; taken++) {
+            final long before = rows.moves();
+            assertThat(firstKey(isBackward, taken + 1)).isEqualTo(item.apply(taken));
+            final int earlier = Math.max(0, taken - behind);
+            assertThat(firstKey(isBackward, earlier + 1)).isEqualTo(item.apply(earlier));
+            assertThat(rows.moves() - before).isLessThan(10 * behind);
+            write(item.apply(taken), null, taken + 2);
+        }
+    }
+
+    @Test
+    void shouldClearAnyNumberOfKeysInFewRows() {
+        for (int i = 0; i < KEYS; i++) {
+            write(key(i), new byte[1], 1);
+        }
+
+        commit(2, footprint -> footprint.clear(new Span(Key.FIRST, key(KEYS - 1))));
+
+        assertThat(firstKey(false, 2)).isEqualTo(key(KEYS - 1));
+        assertThat(rows.moves()).isLessThan(KEYS / 10);
+        int steps = 0;
+        for (; !versions.clears().list().isEmpty(); steps++) {
+            assertThat(read(Span.of(key(KEYS - 2)), false, 1, 1).entries()).hasSize(1);
+            head = versions.deleteCleared(rows, head);
+        }
+        assertThat(steps).isEqualTo(2);
+        assertThat(read(Span.of(key(KEYS - 2)), false, 1, 1).entries()).hasSize(1);
+        assertThat(head.liveBytes()).isLessThan(30);
+    }
+
     @Test
     void shouldSweepInBoundedSteps() {
         writeAndDelete();
         int steps = 0;
 
         do {
-            head = Versions.sweep(rows, head, 2);
+            head = Rows.sweep(rows, head, 2);
             steps++;
         } while (!head.sweepFrom().equals(Key.FIRST));
 
@@ -83,9 +152,9 @@ class RowsTest {
         for (int i = 0; i < 3; i++) {
             footprint.writes().put(key(i), null);
         }
-        head = Versions.write(rows, head, key(0), new byte[100_000], 1);
-        head = Versions.write(rows, head, key(1), new byte[100_000], 1);
-        head = Versions.write(rows, head, key(1), null, 2);
+        write(key(0), new byte[100_000], 1);
+        write(key(1), new byte[100_000], 1);
+        write(key(1), null, 2);
         final Out prepare = new Lock(new Id(2, 5), new Id(2, 5), 0, footprint).writeTo(Out.of(RangeOperation.PREPARE));
 
         assertThat(Range.copiedBytes(new In(prepare.toBytes()), rows)).isEqualTo(100_000 + Integer.BYTES + Long.BYTES);
@@ -97,13 +166,13 @@ class RowsTest {
     void shouldStoreFormatOne() {
         final Key key = Key.of(new byte[] {'k', 0});
         final Footprint footprint = Footprint.empty();
-        footprint.addRead(Span.of(key));
+        footprint.reads().add(Span.of(key));
         footprint.writes().put(key, new byte[] {'c'});
 
-        head = Versions.write(rows, head, key, new byte[] {'a'}, 1);
-        head = Versions.write(rows, head, key, new byte[] {'b'}, 2);
+        write(key, new byte[] {'a'}, 1);
+        write(key, new byte[] {'b'}, 2);
         rows.put(Layout.HEAD, head.encode());
-        new Locks().put(rows, Layout.LOCKS, new Lock(new Id(2, 5), new Id(1, 6), 0, footprint));
+        new Locks().put(rows, Layout.LOCKS, Held.of(new Lock(new Id(2, 5), new Id(1, 6), 0, footprint), head));
 
         assertThat(rows.scan(new byte[0], null, 9))
                 .extracting(row -> HexFormat.of().formatHex(row.getKey()) + " "
@@ -120,7 +189,7 @@ class RowsTest {
     void shouldRefuseALaterFormat() {
         rows.put(Layout.HEAD, new Out().number(Format.VERSION + 1).toBytes());
 
-        assertThatThrownBy(() -> new Range(5, () -> {}).reload(rows))
-                .hasMessageContaining("groupId=5, found=2, expected=1");
+        assertThatThrownBy(() -> new Range(5, new HeapLimit(0), Rows.STEP_ROWS, () -> {}).reload(rows))
+                .hasMessageContaining("groupId=5, found=3, expected=1 to 2");
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.ranges.protocol.Commit;
 import io.balsa.ranges.protocol.Id;
+import io.balsa.ranges.protocol.Key;
+import io.balsa.ranges.protocol.Pin;
 import io.balsa.ranges.protocol.Span;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -15,7 +17,7 @@ class OutcomesTest {
 
     private Id commitAndAbandon(final long timeMs) {
         final Id id = new Id(outcomes.version(), 7);
-        outcomes.commit(id, List.of(Span.ALL), 0);
+        outcomes.commit(id, List.of(Span.ALL), 1, 0);
         outcomes.onFinished(id, timeMs);
         outcomes.expire(timeMs, 0);
         return id;
@@ -50,17 +52,19 @@ class OutcomesTest {
     void shouldRefusePinsBeyondTheLimitUntilOneExpires() {
         final Horizon horizon = new Horizon();
         for (int nonce = 0; nonce < Horizon.MAX_PINS; nonce++) {
-            assertThat(horizon.tryPin(new Id(0, nonce))).isTrue();
+            assertThat(horizon.tryPin(new Pin(new Id(0, nonce), 0, Key.FIRST))).isTrue();
         }
 
-        assertThat(horizon.tryPin(new Id(0, -1))).isFalse();
-        assertThat(horizon.tryPin(new Id(0, 0))).as("a renewal").isTrue();
+        assertThat(horizon.tryPin(new Pin(new Id(0, -1), 0, Key.FIRST))).isFalse();
+        assertThat(horizon.tryPin(new Pin(new Id(0, 0), 0, Key.FIRST)))
+                .as("a renewal")
+                .isTrue();
         horizon.advance(100 * Horizon.PIN_MS);
-        assertThat(horizon.tryPin(new Id(0, -1)))
+        assertThat(horizon.tryPin(new Pin(new Id(0, -1), 0, Key.FIRST)))
                 .as("after a jump of the clock")
                 .isFalse();
         LongStream.range(0, Horizon.PIN_MS / 1_000)
                 .forEach(second -> horizon.advance(100 * Horizon.PIN_MS + 1_000 * second));
-        assertThat(horizon.tryPin(new Id(0, -1))).isTrue();
+        assertThat(horizon.tryPin(new Pin(new Id(0, -1), 0, Key.FIRST))).isTrue();
     }
 }

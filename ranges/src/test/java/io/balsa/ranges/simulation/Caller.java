@@ -1,26 +1,26 @@
 package io.balsa.ranges.simulation;
 
-import io.balsa.client.ClientException;
-import io.balsa.ranges.KeyReader;
-import io.balsa.ranges.Transaction;
+import io.balsa.ranges.CallLimits;
 import io.balsa.ranges.client.Attempts;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.Groups;
+import io.balsa.ranges.client.RegisterClient;
 import io.balsa.ranges.client.StoreClient;
+import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.simulation.SimRandom;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/** Makes random transactions, plain gets and long reads of a snapshot with the real client. */
+/**
+ * Makes random transactions, plain gets and long reads of a snapshot with the real client. It also does what careless callers do: it leaves
+ * work open, returns futures, cancels calls, uses ended transactions, and never closes some snapshots.
+ */
 final class Caller {
     private static final long MILLI_NS = 1_000_000;
     private static final long REST_NS = 8_000 * MILLI_NS;
@@ -35,6 +35,7 @@ final class Caller {
     private final SerialStore store;
     private final SimRandom random;
     private final int valueBytes;
+    private final Steps steps;
     private int running;
 
     Caller(final Groups groups, final Overseer overseer, final SimRandom random, final int valueBytes) {
@@ -44,6 +45,8 @@ final class Caller {
         this.valueBytes = valueBytes;
         client = new StoreClient(groups, () -> false);
         store = overseer.store;
+        steps = new Steps(store);
+        Attempts.watch(client, store::onSent);
     }
 
     private static List<Key> keysOf(final byte[] alphabet) {
@@ -65,8 +68,14 @@ final class Caller {
     /** Starts one call. */
     void call() {
         final int kind = random.below(100);
-        Futures.ignore(track(
-                kind < 20 ? plainGet() : kind < 21 ? readSnapshot(random.between(0, 800) * MILLI_NS) : transact()));
+        if (kind < 21) {
+            Futures.ignore(track(kind < 20 ? plainGet() : readSnapshot(random.between(0, 800) * MILLI_NS)));
+            return;
+        }
+        // Calls that begin together are often ready together.
+        for (int left = kind < (overseer.isRoomy ? 50 : 24) ? 7 : 1; left > 0; left--) {
+            Futures.ignore(transact());
+        }
     }
 
     CompletableFuture<?> track(final CompletableFuture<?> call) {
@@ -76,8 +85,7 @@ final class Caller {
             if (error != null) {
                 final Throwable cause = Futures.causeOf(error);
                 overseer.count(cause.getClass().getSimpleName());
-                overseer.judge.require(
-                        cause instanceof ClientException, Invariant.SOUND, () -> "a caller gets " + cause);
+                overseer.judge.require(SerialStore.isExpected(cause), Invariant.SOUND, () -> "a caller gets " + cause);
             }
         });
     }
@@ -85,7 +93,7 @@ final class Caller {
     /** All callers prefer the same few keys for a while. So ranges get busy and split, and then get quiet and merge. */
     private int nextKeyIndex() {
         final int period = (int) (overseer.judge.scheduler().nowNs() / BUSY_PERIOD_NS);
-        return (period * 37 + random.below(random.happens(0.03) ? KEYS.size() : 16)) % KEYS.size();
+        return (period * 37 + random.below(overseer.isRoomy || random.happens(0.03) ? KEYS.size() : 16)) % KEYS.size();
     }
 
     Key nextKey() {
@@ -96,12 +104,7 @@ final class Caller {
         final Key key = nextKey();
         final long acked = store.ackedVersion();
         return client.getAsync(key.bytes())
-                .thenAccept(value -> store.checkPlainGet(seen(key, new TreeMap<>(), value), acked));
-    }
-
-    private static SerialStore.Seen seen(final Key key, final NavigableMap<Key, byte[]> own, final byte[] value) {
-        return new SerialStore.Seen(
-                Span.of(key), false, 1, own, value == null ? List.of() : List.of(Map.entry(key.bytes(), value)));
+                .thenAccept(value -> store.checkPlainGet(Steps.seen(key, List.of(), value), acked));
     }
 
     /** Reads all keys in pages, as a backup does. */
@@ -111,8 +114,9 @@ final class Caller {
         final Span[] rest = {Span.ALL};
         return client.snapshotAsync().thenCompose(snapshot -> {
             store.checkFresh(snapshot.version(), acked);
+            final Id pin = Attempts.pinOf(snapshot);
             return Futures.repeat(() -> groups.pause(pauseNs)
-                            .thenCompose(none -> scan(snapshot, rest[0], isBackward, 4, new TreeMap<>()))
+                            .thenCompose(none -> Steps.scan(snapshot, rest[0], isBackward, 4, List.of()))
                             .thenApply(seen -> {
                                 store.checkRead(seen, snapshot.version());
                                 if (seen.found().isEmpty()) {
@@ -125,121 +129,164 @@ final class Caller {
                                 rest[0] = rest[0].after(rest[0].through(last, isBackward), isBackward);
                                 return true;
                             }))
-                    .whenComplete((none, error) -> snapshot.close());
+                    .whenComplete((none, error) -> {
+                        overseer.judge.require(
+                                error == null
+                                        || !error.getMessage().contains("no longer stored")
+                                        || !overseer.holds(pin),
+                                Invariant.HORIZON,
+                                () -> "a snapshot with a pin fails: " + error);
+                        if (pauseNs > 0 && !isOfFormatOne() && random.happens(0.1)) {
+                            overseer.unclosed.add(snapshot);
+                        } else {
+                            snapshot.close();
+                        }
+                    });
         });
     }
 
-    private static CompletableFuture<SerialStore.Seen> scan(
-            final KeyReader reader,
-            final Span span,
-            final boolean isBackward,
-            final int limit,
-            final NavigableMap<Key, byte[]> own) {
-        final byte[] until = span.until().isEnd() ? null : span.until().bytes();
-        return (isBackward
-                        ? reader.scanBackwardAsync(span.from().bytes(), until, limit)
-                        : reader.scanAsync(span.from().bytes(), until, limit))
-                .thenApply(found -> new SerialStore.Seen(span, isBackward, limit, own, found));
+    private boolean isOfFormatOne() {
+        return groups instanceof FormatOneGroups;
+    }
+
+    /** Ends snapshots of any client, as an operator does. */
+    CompletableFuture<?> endSnapshots(final double share) {
+        final RegisterClient register = new RegisterClient(groups);
+        return Futures.all(overseer.pins().stream()
+                .filter(pin -> random.happens(share))
+                .map(register::unpin)
+                .toList());
     }
 
     private CompletableFuture<?> transact() {
-        final List<BiFunction<Transaction, SerialStore.Try, CompletableFuture<?>>> steps = new ArrayList<>();
-        for (int left = 1 + random.below(5); left > 0; left--) {
-            steps.add(nextStep());
+        final List<Steps.Step> plan = new ArrayList<>();
+        for (int left = 1 + random.below(overseer.isRoomy ? 2 : 5); left > 0; left--) {
+            plan.add(nextStep());
         }
+        final int habit = random.below(100);
+        final CallLimits limits = habit < 3
+                ? CallLimits.within(Duration.ofNanos(1 + random.exponential(60e6)))
+                : new CallLimits(null, habit < 6 ? 1 + random.below(2) : Integer.MAX_VALUE);
+        return run(limits, plan, habit % 10 == 0, habit >= 94 ? random.exponential(6e6) : -1);
+    }
+
+    /**
+     * @param leavesOpen whether the function returns before its steps have run
+     * @param cancelNs the time until the call is cancelled, or -1
+     */
+    private CompletableFuture<?> run(
+            final CallLimits limits, final List<Steps.Step> plan, final boolean leavesOpen, final long cancelNs) {
         final SerialStore.Run run = store.beginRun();
-        return client.runAsync(tx -> {
-                    final SerialStore.Try attempt = store.beginAttempt(run, Attempts.idOf(tx));
-                    CompletableFuture<?> done = Futures.done();
-                    for (final BiFunction<Transaction, SerialStore.Try, CompletableFuture<?>> step : steps) {
-                        done = done.thenCompose(none -> step.apply(tx, attempt));
-                    }
-                    return done.thenApply(none -> attempt);
-                })
-                .whenComplete((attempt, error) -> {
-                    if (error == null) {
-                        store.onReturned(attempt);
-                    } else {
-                        store.onFailed(run, Futures.causeOf(error));
-                    }
-                });
-    }
-
-    private BiFunction<Transaction, SerialStore.Try, CompletableFuture<?>> nextStep() {
-        final int index = nextKeyIndex();
-        final Key key = KEYS.get(index);
-        final int kind = random.below(100);
-        if (kind < 30) {
-            return (tx, attempt) -> onRead(
-                    attempt,
-                    tx.getAsync(key.bytes()).thenApply(value -> seen(key, new TreeMap<>(attempt.writes), value)));
-        }
-        if (kind < 50) {
-            final int endIndex = index + random.below(12);
-            final Span span = new Span(key, endIndex < KEYS.size() ? KEYS.get(endIndex) : Key.END);
-            final int limit = 1 + random.below(6);
-            return (tx, attempt) ->
-                    onRead(attempt, scan(tx, span, kind % 2 == 0, limit, new TreeMap<>(attempt.writes)));
-        }
-        if (kind == 50) {
-            final long pauseNs = random.exponential(random.happens(0.1) ? 3e9 : 30e6);
-            return (tx, attempt) -> groups.pause(pauseNs);
-        }
-        final int length = kind < 70 ? -1 : Integer.BYTES + random.below(valueBytes);
-        return (tx, attempt) -> {
-            if (length < 0) {
-                tx.delete(key.bytes());
-                attempt.writes.put(key, null);
-            } else {
-                final byte[] value = ByteBuffer.allocate(length)
-                        .putInt((int) random.nextLong())
-                        .array();
-                tx.put(key.bytes(), value);
-                attempt.writes.put(key, value);
+        final List<SerialStore.Try> attempts = new ArrayList<>();
+        final boolean beginsWithRead = leavesOpen && random.happens(0.5);
+        final CompletableFuture<Object> call = client.runAsync(limits, Futures.done(), tx -> {
+            final SerialStore.Try attempt = store.beginAttempt(run, tx);
+            attempts.add(attempt);
+            CompletableFuture<?> done = beginsWithRead ? steps.get(nextKey()).apply(attempt) : Futures.done();
+            for (final Steps.Step step : plan) {
+                done = done.thenCompose(none -> step.apply(attempt).thenApply(any -> none));
             }
-            return Futures.done();
-        };
+            final CompletableFuture<Object> all = done.thenApply(none -> attempt.isComplete = true);
+            // Only a future that is derived from a read is known to the store, unless it is the result.
+            return leavesOpen
+                    ? CompletableFuture.completedFuture(beginsWithRead && !all.isDone() ? "" : resultOf(all))
+                    : all;
+        });
+        if (cancelNs >= 0) {
+            Futures.ignore(groups.pause(cancelNs).thenRun(() -> overseer.count("cancel " + call.cancel(true))));
+        }
+        return track(call.whenComplete((result, error) -> {
+            if (error != null) {
+                store.onFailed(run, Futures.causeOf(error));
+                return;
+            }
+            overseer.judge.require(attempts.size() <= limits.maxAttempts(), Invariant.SOUND, () -> "too many attempts");
+            store.onReturned(attempts.get(attempts.size() - 1));
+            attempts.forEach(this::callLate);
+        }));
     }
 
-    private CompletableFuture<?> onRead(final SerialStore.Try attempt, final CompletableFuture<SerialStore.Seen> read) {
-        return read.thenAccept(seen -> {
-            store.checkRead(seen, attempt.readVersion);
-            attempt.reads.add(seen);
-        });
+    /** A failure that the function could see before its return is its own affair, so it passes that on. */
+    private static Object resultOf(final CompletableFuture<Object> all) {
+        return all.isDone() ? all.join() : all;
+    }
+
+    private void callLate(final SerialStore.Try attempt) {
+        final CompletableFuture<?> late = Futures.call(
+                () -> nextChange(nextKeyIndex(), 60 + random.below(40)).apply(attempt));
+        overseer.judge.require(
+                late.isCompletedExceptionally(), Invariant.ONCE, () -> "an ended transaction takes a call");
+    }
+
+    private Span spanFrom(final int index, final int mostKeys) {
+        final int endIndex = index + random.below(mostKeys);
+        return new Span(KEYS.get(index), endIndex < KEYS.size() ? KEYS.get(endIndex) : Key.END);
+    }
+
+    private Steps.Step nextStep() {
+        final int index = nextKeyIndex();
+        final int kind = random.below(100);
+        if (kind < 28) {
+            return steps.get(KEYS.get(index));
+        }
+        if (kind < 48) {
+            return steps.scan(
+                    spanFrom(index, overseer.isRoomy ? 5 : 12), kind % 2 == 0, 1 + random.below(6), kind < 45);
+        }
+        if (kind == 48) {
+            final long pauseNs = random.exponential(random.happens(0.1) ? 3e9 : 30e6);
+            return attempt -> groups.pause(pauseNs);
+        }
+        if (kind == 49 && random.happens(0.5)) {
+            return attempt -> {
+                throw new SerialStore.Refusal();
+            };
+        }
+        return nextChange(index, kind);
+    }
+
+    private Steps.Step nextChange(final int index, final int kind) {
+        if (kind < 62) {
+            return steps.delete(KEYS.get(index));
+        }
+        if (kind < 75 && !isOfFormatOne()) {
+            final Span span = spanFrom(index, random.happens(0.1) ? 60 : 8);
+            return kind < 64 && !span.isEmpty() ? steps.clear(span) : steps.add(KEYS.get(index), random.nextLong());
+        }
+        return putUnique(KEYS.get(index), random.below(valueBytes));
+    }
+
+    private Steps.Step putUnique(final Key key, final int length) {
+        return attempt -> steps.put(
+                        key,
+                        ByteBuffer.allocate(Integer.BYTES + length)
+                                .putInt((int) random.nextLong())
+                                .array())
+                .apply(attempt);
+    }
+
+    CompletableFuture<?> run(final Steps.Step... plan) {
+        return run(CallLimits.NONE, List.of(plan), false, -1);
+    }
+
+    Steps steps() {
+        return steps;
     }
 
     void put(final Key key, final int length) {
-        final SerialStore.Run run = store.beginRun();
-        Futures.ignore(track(client.runAsync(tx -> {
-            store.beginAttempt(run, Attempts.idOf(tx)).writes.put(key, new byte[length]);
-            tx.put(key.bytes(), new byte[length]);
-            return Futures.done();
-        })));
+        Futures.ignore(run(steps.put(key, new byte[length])));
     }
 
     /** Reads and writes one key in a function that takes a while. */
     CompletableFuture<?> update(final long pauseNs) {
-        final Key key = Key.FIRST;
-        final SerialStore.Run run = store.beginRun();
-        return track(client.runAsync(tx -> {
-            final SerialStore.Try attempt = store.beginAttempt(run, Attempts.idOf(tx));
-            return onRead(attempt, tx.getAsync(key.bytes()).thenApply(value -> seen(key, new TreeMap<>(), value)))
-                    .thenCompose(none -> groups.pause(pauseNs))
-                    .thenRun(() -> {
-                        attempt.writes.put(
-                                key,
-                                ByteBuffer.allocate(Integer.BYTES)
-                                        .putInt((int) random.nextLong())
-                                        .array());
-                        tx.put(key.bytes(), attempt.writes.get(key));
-                    });
-        }));
+        return run(steps.get(Key.FIRST), attempt -> groups.pause(pauseNs), putUnique(Key.FIRST, 0));
     }
 
     /** Checks the store after the faults have ended. {@code groupsLeft} names the replicas of ranges that have ended, or returns null. */
     void checkCalm(final Supplier<Integer> callsLeft, final Supplier<String> groupsLeft) {
         final Judge judge = overseer.judge;
         judge.await(120, () -> callsLeft.get() == 0 ? null : "calls are running: count=" + callsLeft.get());
+        Futures.ignore(endSnapshots(1));
         // The pin of a killed client lasts for a minute.
         judge.await(120, overseer::unfinished);
         final CompletableFuture<?> checked = readSnapshot(0).thenCompose(none -> update(0));

@@ -81,7 +81,7 @@ final class HostsRun implements SimHosts {
         }
         random = cluster.random("store", 0);
         damage = new HostDamage(cluster);
-        overseer = new Overseer(cluster.scheduler());
+        overseer = new Overseer(cluster.scheduler(), seed);
         clockOffsetsMs = new long[hosts + 1];
     }
 
@@ -304,6 +304,16 @@ final class HostsRun implements SimHosts {
         public boolean leads(final int groupId) {
             return Arrays.binarySearch(groups(), groupId) >= 0
                     && host(hostId).group(groupId).status().role() == Role.LEADER;
+        }
+
+        @Override
+        public int commandVersion(final int groupId) {
+            return leads(groupId) ? host(hostId).group(groupId).status().commandVersion() : 0;
+        }
+
+        @Override
+        public boolean hasHostOutside(final int groupId) {
+            return true;
         }
 
         @Override

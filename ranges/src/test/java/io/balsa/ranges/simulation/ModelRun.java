@@ -3,19 +3,23 @@ package io.balsa.ranges.simulation;
 import io.balsa.apply.StateImage;
 import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.client.NoLeaderException;
+import io.balsa.client.RequestRejectedException;
 import io.balsa.client.UnknownGroupException;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.keeper.Keeper;
 import io.balsa.ranges.keeper.KeeperRules;
+import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.RangeOperation;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.range.Range;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
+import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
@@ -32,7 +36,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The store without Raft: each group is one state machine, and requests reach it late, out of order, or with an unknown outcome. Clients and
- * keepers pause and die, and the register's clock jumps. A run takes a fraction of a second, so it tries many orders of events.
+ * keepers pause and die, and the register's clock jumps. In some runs, the groups begin with the older command version, or a client has
+ * the older release. A run takes a fraction of a second, so it tries many orders of events.
  */
 final class ModelRun {
     private static final long MILLI_NS = 1_000_000;
@@ -46,10 +51,19 @@ final class ModelRun {
     private final SimScheduler scheduler = new SimScheduler();
     private final SimRandom random;
     private final Map<Integer, StateMachine> machines = new TreeMap<>();
+    /** When each group gets the new command version. */
+    private final Map<Integer, Long> upgradeNs = new TreeMap<>();
+
     private final Program[] programs = new Program[CALLERS + KEEPERS];
     private final Caller[] callers = new Caller[CALLERS];
     private final int valueBytes;
     private final long splitBytes;
+    /** Whether the hosts of a removed group stay silent, instead of saying so. */
+    boolean areRemovedSilent;
+
+    /** How long the search for the middle of a range takes. */
+    long middleNs;
+
     private double faultShare;
     private long index;
     private long clockOffsetMs;
@@ -58,7 +72,8 @@ final class ModelRun {
     ModelRun(final long seed) {
         this.seed = seed;
         random = SimRandom.of(seed, "model", 0);
-        overseer = new Overseer(scheduler);
+        areRemovedSilent = seed % 5 == 1;
+        overseer = new Overseer(scheduler, seed);
         // With long values, pages end early, and ranges refuse to freeze.
         valueBytes = seed % 8 == 0 ? 40_000 : 60;
         // In some runs, a single key can exceed the size of a range.
@@ -94,6 +109,15 @@ final class ModelRun {
                 () -> machines.size() == overseer.serving().size() + 1 ? null : "groups=" + machines.keySet());
     }
 
+    private int commandVersion(final int groupId) {
+        final long atNs = upgradeNs.computeIfAbsent(
+                groupId,
+                id -> seed % 4 == 3
+                        ? random.between(0, id == Route.REGISTER_GROUP ? STORM_NS / 3 : STORM_NS * 2 / 3)
+                        : 0);
+        return scheduler.nowNs() < atNs ? 0 : Format.COMMAND_VERSION;
+    }
+
     private void call() {
         final int number = random.below(CALLERS);
         if (callers[number].running() < 6 && programs[number].pausedUntilNs <= scheduler.nowNs()) {
@@ -121,11 +145,12 @@ final class ModelRun {
 
     private void strike() {
         final int number = random.below(programs.length);
-        switch (random.below(6)) {
+        switch (random.below(7)) {
             case 0, 1 -> start(number);
             case 2 -> programs[number].pausedUntilNs = scheduler.nowNs() + random.exponential(1.5e9);
             case 3 -> clockOffsetMs += random.happens(0.5) ? 0 : 1L << random.below(28);
             case 4 -> leaderTurn += random.happens(0.2) ? 1 : 0;
+            case 5 -> Futures.ignore(callers[0].endSnapshots(0.3));
             default ->
                 machines.values()
                         .forEach(machine ->
@@ -141,7 +166,11 @@ final class ModelRun {
         final Program program = new Program();
         programs[number] = program;
         if (number < CALLERS) {
-            callers[number] = new Caller(program, overseer, random, valueBytes);
+            callers[number] = new Caller(
+                    number == 3 && seed % 3 == 0 ? new FormatOneGroups(program) : program,
+                    overseer,
+                    random,
+                    valueBytes);
         } else {
             // A keeper sends few commands, and each late one is of interest.
             program.faultFactor = 10;
@@ -174,6 +203,16 @@ final class ModelRun {
         }
 
         @Override
+        public int commandVersion(final int groupId) {
+            return ModelRun.this.commandVersion(groupId);
+        }
+
+        @Override
+        public boolean hasHostOutside(final int groupId) {
+            return true;
+        }
+
+        @Override
         public Range range(final int groupId) {
             return machines.get(groupId) instanceof WatchedRange machine ? machine.range : null;
         }
@@ -193,7 +232,10 @@ final class ModelRun {
         private final long entryIndex = ++index;
         private final UnsafeBuffer buffer;
 
-        Entry(final byte[] command) {
+        private final int version;
+
+        Entry(final int groupId, final byte[] command) {
+            version = commandVersion(groupId);
             buffer = new UnsafeBuffer(command);
         }
 
@@ -205,6 +247,11 @@ final class ModelRun {
         @Override
         public long term() {
             return 1;
+        }
+
+        @Override
+        public int version() {
+            return version;
         }
 
         @Override
@@ -234,6 +281,9 @@ final class ModelRun {
 
         @Override
         public void split(final int groupId, final StateMachine part, final long... timerIds) {
+            if (version > 0) {
+                upgradeNs.put(groupId, 0L);
+            }
             overseer.judge.require(
                     machines.put(groupId, part) == null, Invariant.ONE_OWNER, () -> "an id is used again: " + groupId);
         }
@@ -268,14 +318,25 @@ final class ModelRun {
             }
             scheduler.after(delayNs(), () -> {
                 final StateMachine machine = machines.get(groupId);
-                final byte[] response = machine == null ? null : Answer.of(writer -> request.accept(machine, writer));
-                deliver(delayNs(), () -> {
-                    if (response == null) {
-                        answer.completeExceptionally(new UnknownGroupException("removed"));
-                    } else {
-                        answer.complete(response);
-                    }
-                });
+                if (machine == null && areRemovedSilent) {
+                    deliver(timeoutNs(), () -> answer.completeExceptionally(new NoLeaderException("silent")));
+                    return;
+                }
+                try {
+                    final byte[] response =
+                            machine == null ? null : Answer.of(writer -> request.accept(machine, writer));
+                    deliver(delayNs(), () -> {
+                        if (response == null) {
+                            answer.completeExceptionally(new UnknownGroupException("removed"));
+                        } else {
+                            answer.complete(response);
+                        }
+                    });
+                } catch (final CommandRejectedException e) {
+                    deliver(
+                            delayNs(),
+                            () -> answer.completeExceptionally(new RequestRejectedException(e.getMessage())));
+                }
             });
             return answer;
         }
@@ -283,7 +344,7 @@ final class ModelRun {
         @Override
         public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
             final BiConsumer<StateMachine, ResponseWriter> request =
-                    (machine, writer) -> machine.apply(new Entry(command), writer);
+                    (machine, writer) -> machine.apply(new Entry(groupId, command), writer);
             if (!random.happens(faultShare * faultFactor)) {
                 return send(groupId, request);
             }
@@ -298,7 +359,11 @@ final class ModelRun {
 
         @Override
         public CompletableFuture<byte[]> query(final int groupId, final byte[] query) {
-            return send(groupId, (machine, writer) -> machine.query(new UnsafeBuffer(query), 0, query.length, writer));
+            final CompletableFuture<byte[]> answer =
+                    send(groupId, (machine, writer) -> machine.query(new UnsafeBuffer(query), 0, query.length, writer));
+            return middleNs > 0 && groupId != Route.REGISTER_GROUP && query[0] == RangeOperation.MIDDLE.ordinal()
+                    ? pause(middleNs).thenCompose(none -> answer)
+                    : answer;
         }
 
         @Override

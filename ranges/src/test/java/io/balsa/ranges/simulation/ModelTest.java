@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.ranges.LimitExceededException;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.protocol.Key;
+import io.balsa.ranges.protocol.Span;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +33,12 @@ class ModelTest {
                         "snapshots",
                         "settled",
                         "finished by a keeper",
+                        "convoys",
+                        "commits waiting",
+                        "clears left",
+                        "cancel true",
+                        "cancel false",
+                        "reads TOO_OLD",
                         "reads LOCKED",
                         "commands CONFLICT");
     }
@@ -71,12 +79,55 @@ class ModelTest {
         assertThat(run.overseer.serving().keySet()).containsExactly(1, 2);
     }
 
+    /** The range is too large all the time, and no search finds a key to split it at. */
     @Test
-    void shouldRefuseAFunctionThatTakesTooLongAtItsFirstRun() {
+    void shouldSweepARangeWhoseSplitsKeepFailingSlowly() {
+        final ModelRun run = new ModelRun(8);
+        run.middleNs = 5 * SECOND_NS;
+        final Caller caller = run.caller(0);
+        caller.put(Key.FIRST, 30_000);
+        run.scheduler().runUntil(SECOND_NS);
+        Futures.ignore(caller.readSnapshot(SECOND_NS));
+        run.scheduler().runUntil(3 * SECOND_NS / 2);
+        caller.put(Key.FIRST, 30_000);
+        run.scheduler().runUntil(2 * SECOND_NS);
+        Futures.ignore(caller.endSnapshots(1));
+        assertThat(run.overseer.unfinished()).contains("oldBytes=300");
+
+        run.scheduler().runUntil(40 * SECOND_NS);
+
+        assertThat(run.overseer.unfinished()).isNull();
+    }
+
+    @Test
+    void shouldFindTheSuccessorOfAMergedRangeWhoseHostsAreSilent() {
+        final ModelRun run = new ModelRun(8);
+        run.areRemovedSilent = true;
+        final Key right = Key.FIRST.next();
+        final Steps steps = run.caller(0).steps();
+        run.caller(0).put(Key.FIRST, 15_000);
+        run.caller(0).put(right, 15_000);
+        run.overseer.judge.await(10, () -> run.overseer.serving().size() == 2 ? null : "no split");
+        run.scheduler().runUntil(run.scheduler().nowNs() + SECOND_NS);
+        final List<CompletableFuture<?>> calls =
+                new ArrayList<>(List.of(run.caller(1).run(steps.get(right))));
+        run.scheduler().runUntil(run.scheduler().nowNs() + SECOND_NS);
+        calls.add(run.caller(0).run(steps.clear(Span.ALL)));
+        run.scheduler().runUntil(60 * SECOND_NS);
+        assertThat(run.overseer.serving()).hasSize(1);
+
+        calls.add(run.caller(1).run(steps.get(right)));
+        run.scheduler().runUntil(60 * SECOND_NS + SECOND_NS / 2);
+
+        assertThat(calls).allMatch(call -> call.isDone() && !call.isCompletedExceptionally());
+    }
+
+    @Test
+    void shouldRefuseAFunctionThatTakesTooLongInEachRun() {
         final ModelRun run = new ModelRun(1);
 
         final CompletableFuture<?> slow = run.caller(0).update(5 * SECOND_NS + 1_000_000);
-        run.scheduler().runUntil(6 * SECOND_NS);
+        run.scheduler().runUntil(17 * SECOND_NS);
 
         assertThat(slow).isDone();
         assertThatThrownBy(slow::join)

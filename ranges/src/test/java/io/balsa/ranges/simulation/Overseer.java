@@ -1,5 +1,6 @@
 package io.balsa.ranges.simulation;
 
+import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.protocol.Change;
 import io.balsa.ranges.protocol.Commit;
 import io.balsa.ranges.protocol.Id;
@@ -7,12 +8,16 @@ import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.range.Head;
+import io.balsa.ranges.range.HeapLimit;
+import io.balsa.ranges.range.Held;
 import io.balsa.ranges.range.MemoryRows;
 import io.balsa.ranges.range.Range;
 import io.balsa.simulation.SimScheduler;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -29,14 +34,23 @@ final class Overseer {
 
     private record Applied(int groupId, long index) {}
 
-    private record State(Head head, Set<Id> locks, int claims) {}
+    private record State(Head head, Set<Id> openLocks, int leftovers) {}
 
     final Judge judge;
     final SerialStore store;
 
+    /** A snapshot without a reference would end when the garbage collector decides, and the run would not repeat. */
+    final List<Snapshot> unclosed = new ArrayList<>();
+
+    /** Whether the calls are short, and spread over all keys. They then conflict rarely, and commit in convoys. */
+    final boolean isRoomy;
+
+    /** The ranges of a run share it. */
+    final HeapLimit heapLimit;
+
     private final Map<Applied, Integer> responseHashes = new HashMap<>();
     private final Map<Integer, State> ranges = new TreeMap<>();
-    private final Map<Id, Long> pinnedAtMs = new HashMap<>();
+    private final Map<Id, Long> pinnedAtMs = new TreeMap<>();
     private final Set<Id> records = new HashSet<>();
     private final Set<Long> changes = new HashSet<>();
     private final Map<String, Integer> counts = new TreeMap<>();
@@ -45,7 +59,10 @@ final class Overseer {
     private long lastCommandTimeMs;
     private long timeMs;
 
-    Overseer(final SimScheduler scheduler) {
+    Overseer(final SimScheduler scheduler, final long seed) {
+        // With little heap, transactions lose the values of their versions, and need pins.
+        heapLimit = new HeapLimit(seed % 5 < 2 ? 1_000 : 1 << 20);
+        isRoomy = seed % 7 % 2 == 0;
         judge = new Judge(scheduler);
         store = new SerialStore(judge);
     }
@@ -82,9 +99,20 @@ final class Overseer {
                 new State(
                         head,
                         range.locks().locks().stream()
+                                .filter(held -> !held.isCommitted())
                                 .map(held -> held.lock().id())
                                 .collect(Collectors.toSet()),
-                        range.locks().claims().size()));
+                        range.locks().locks().size() + range.locks().claims().size() + (range.hasClears() ? 1 : 0)));
+        judge.require(
+                head.hasFormatTwo() || head.droppedUntil() == 0,
+                Invariant.SOUND,
+                () -> "format 1 cannot store " + head);
+        if (range.hasClears()) {
+            count("clears left");
+        }
+        if (range.locks().locks().stream().anyMatch(Held::isCommitted)) {
+            count("commits waiting");
+        }
         if (before == null || !before.head.span().equals(head.span()) || before.head.isFrozen() != head.isFrozen()) {
             reshapedNs = judge.scheduler().nowNs();
             count(before == null ? "splits" : head.isFrozen() ? "merges" : "new bounds");
@@ -123,7 +151,7 @@ final class Overseer {
                 count(version == Commit.NONE ? "refused commits" : "commits");
                 if (version != Commit.NONE) {
                     records.add(id);
-                    store.onCommitted(id, version);
+                    count(store.onCommitted(id, version) > 1 ? "convoys" : "single commits");
                 }
             }
             case RELEASE -> request.list(In::id).forEach(this::onRecordDeleted);
@@ -147,7 +175,16 @@ final class Overseer {
     private void onRecordDeleted(final Id id) {
         records.remove(id);
         ranges.forEach((groupId, state) -> judge.require(
-                !state.locks.contains(id), Invariant.RECORD, () -> "group=" + groupId + " has a lock of id=" + id));
+                !state.openLocks.contains(id), Invariant.RECORD, () -> "group=" + groupId + " has a lock of id=" + id));
+    }
+
+    List<Id> pins() {
+        return List.copyOf(pinnedAtMs.keySet());
+    }
+
+    /** Returns whether the register must still have a pin. */
+    boolean holds(final Id pin) {
+        return pinnedAtMs.containsKey(pin) && timeMs - pinnedAtMs.get(pin) <= PIN_MS;
     }
 
     private void onPinned(final Id pin) {
@@ -170,9 +207,8 @@ final class Overseer {
         }
         return ranges.entrySet().stream()
                 .filter(range -> !range.getValue().head.isFrozen())
-                .filter(range -> !range.getValue().locks.isEmpty()
-                        || range.getValue().claims > 0
-                        || range.getValue().head.oldBytes() > 0)
+                .filter(range ->
+                        range.getValue().leftovers > 0 || range.getValue().head.oldBytes() > 0)
                 .map(range -> "group=" + range.getKey() + ": " + range.getValue())
                 .findFirst()
                 .orElse(null);

@@ -1,5 +1,6 @@
 package io.balsa.ranges.simulation;
 
+import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.RangeOperation;
 import io.balsa.ranges.protocol.Read;
@@ -9,6 +10,7 @@ import io.balsa.ranges.range.Range;
 import io.balsa.simulation.SimViolation;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
+import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
@@ -20,6 +22,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The state machine of a simulated range: the real rules on rows in memory. */
 final class WatchedRange implements StateMachine {
+    private static final int STEP_ROWS = 16;
+
     final Range range;
 
     private final int groupId;
@@ -30,7 +34,7 @@ final class WatchedRange implements StateMachine {
     WatchedRange(final int groupId, final Overseer overseer) {
         this.groupId = groupId;
         this.overseer = overseer;
-        range = new Range(groupId, () -> {});
+        range = new Range(groupId, overseer.heapLimit, STEP_ROWS, () -> {});
         range.reload(rows);
     }
 
@@ -48,9 +52,19 @@ final class WatchedRange implements StateMachine {
         try {
             return Answer.of(call);
         } catch (final RuntimeException e) {
+            if (e instanceof CommandRejectedException
+                    && !range.head().hasFormatTwo()
+                    && e.getMessage().contains("upgrade")) {
+                throw e;
+            }
             overseer.judge.require(false, Invariant.SOUND, () -> "group=" + groupId + " throws " + e);
             throw new SimViolation(Invariant.SOUND.text, "group=" + groupId + " throws " + e, e);
         }
+    }
+
+    @Override
+    public int commandVersion() {
+        return Format.COMMAND_VERSION;
     }
 
     @Override

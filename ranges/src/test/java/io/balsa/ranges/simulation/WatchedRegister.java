@@ -20,6 +20,11 @@ final class WatchedRegister implements TimedStateMachine {
     }
 
     @Override
+    public int commandVersion() {
+        return register.commandVersion();
+    }
+
+    @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
         final byte[] answer = Answer.of(writer -> register.apply(command, writer));
         if (overseer.isFirst(Route.REGISTER_GROUP, command.index(), answer, 0)) {

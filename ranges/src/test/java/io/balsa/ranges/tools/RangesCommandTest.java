@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.balsa.client.ClientConfig;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.ranges.RangeServer;
 import io.balsa.ranges.RangeSettings;
+import io.balsa.ranges.RangeStore;
+import io.balsa.ranges.Snapshot;
 import io.balsa.testing.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -71,6 +74,8 @@ class RangesCommandTest {
                     new ObjectMapper().readTree(run(0, "status --json" + at)).at("/ranges/0");
             assertThat(range.toString()).contains("\"from\":\"\"", "\"leaderId\":1", "\"hostIds\":[1]");
 
+            showAndEndASnapshot(server, at);
+
             assertThat(run(0, "backup DIR/saved --json" + at)).contains("\"keys\":4");
             assertThat(run(0, "verify DIR/saved")).contains("keys=4");
             assertThat(run(1, "restore DIR/saved" + at)).contains("the store has keys");
@@ -78,6 +83,24 @@ class RangesCommandTest {
             run(0, "delete --hex ff00" + at);
             run(0, "restore DIR/saved" + at);
             assertThat(run(0, "get a/1" + at)).isEqualTo("one\n");
+        }
+    }
+
+    private void showAndEndASnapshot(final RangeServer server, final String at) throws IOException {
+        try (RangeStore store = RangeStore.open(ClientConfig.of(server.host()));
+                Snapshot open = store.snapshot()) {
+            assertThat(run(0, "status" + at))
+                    .containsPattern(open.version() + "-\\p{XDigit}+ +\\d+ +\""
+                            + ProcessHandle.current().pid() + "@");
+            final String name = new ObjectMapper()
+                    .readTree(run(0, "status --json" + at))
+                    .at("/snapshots/0/snapshot")
+                    .asText();
+
+            run(0, "end-snapshot " + name + at);
+
+            assertThat(run(1, "end-snapshot " + name + at)).contains("no such snapshot");
+            assertThat(run(0, "status" + at)).doesNotContain("snapshot");
         }
     }
 

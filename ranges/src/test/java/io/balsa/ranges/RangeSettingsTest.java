@@ -1,0 +1,33 @@
+package io.balsa.ranges;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.Properties;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RangeSettingsTest {
+    private static RangeSettings with(final String key, final String value) {
+        final Properties properties = new Properties();
+        properties.setProperty(key, value);
+        return RangeSettings.takeFrom(properties);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4096, 4096", "4k, 4096", "64m, 67108864", "'64M ', 67108864", "1g, 1073741824"})
+    void shouldReadSizesAsAHostDoes(final String text, final long bytes) {
+        assertThat(with("ranges.split.bytes", text).splitBytes()).isEqualTo(bytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ranges.split.bytes, 64mb, 'k, m or g'",
+        "ranges.split.bytes, 2g, out of range",
+        "ranges.memory.bytes, 99999999999g, not a number",
+        "ranges.quiet.ms, 5m, without a unit"
+    })
+    void shouldRefuseOtherTexts(final String key, final String text, final String advice) {
+        assertThatIllegalArgumentException().isThrownBy(() -> with(key, text)).withMessageContainingAll(key, advice);
+    }
+}

@@ -1,0 +1,144 @@
+package io.balsa.ranges.upgrade;
+
+import static io.balsa.ranges.Texts.bytes;
+import static io.balsa.ranges.Texts.texts;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.HostAdmin;
+import io.balsa.client.HostSurvey;
+import io.balsa.ranges.Patience;
+import io.balsa.ranges.RangeStore;
+import io.balsa.ranges.Snapshot;
+import io.balsa.ranges.Transaction;
+import io.balsa.ranges.tools.RangesCommand;
+import io.balsa.testing.Ports;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrades a store of the first release host by host, under clients of both releases. {@code .ci/full upgrade} builds the jar. */
+@EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class OldStoreTest {
+    private static final String TODAY = System.getProperty("java.class.path");
+    private static final String OLD = Path.of(System.getProperty("balsa.releases", ""), "6353196-ranges.jar")
+            .toString();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder;
+
+    private final int[] ports = IntStream.range(0, 6).map(i -> Ports.free()).toArray();
+    private final String addresses =
+            IntStream.range(3, 6).mapToObj(i -> "127.0.0.1:" + ports[i]).collect(Collectors.joining(","));
+    private final List<Process> processes = new ArrayList<>();
+    private final List<BufferedReader> clients = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        processes.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+
+    private Process java(final String path, final Class<?> main, final String... arguments) throws IOException {
+        final List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx256m",
+                "-Djava.io.tmpdir=" + folder,
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "-cp",
+                path + File.pathSeparator + TODAY,
+                main.getName()));
+        command.addAll(List.of(arguments));
+        processes.add(new ProcessBuilder(command)
+                .redirectError(folder.resolve(processes.size() + ".log").toFile())
+                .start());
+        return processes.get(processes.size() - 1);
+    }
+
+    private Process host(final String path, final int id) throws IOException {
+        final String members = IntStream.range(0, 3)
+                .mapToObj(i -> (i + 1) + "=127.0.0.1:" + ports[i] + ":" + ports[3 + i])
+                .collect(Collectors.joining(","));
+        final Path settings = Files.writeString(
+                folder.resolve(id + ".properties"),
+                String.join(
+                        "\n",
+                        "cluster.id=1",
+                        "node.id=" + id,
+                        "members=" + members,
+                        "data.dir=" + folder.resolve("data-" + id),
+                        "segment.bytes=4m",
+                        "state.compare.entries=16",
+                        "ranges.memory.bytes=33554432",
+                        "ranges.split.bytes=2048",
+                        "ranges.quiet.ms=1000"));
+        return java(path, RangesCommand.class, "serve", "--config", settings.toString());
+    }
+
+    private void awaitHealthUnderLoad() throws IOException {
+        Patience.until(() -> {
+            final HostSurvey survey = HostAdmin.of(ClientConfig.of(addresses)).survey();
+            return survey.hosts().size() == 3
+                    && survey.groups().keySet().stream()
+                            .allMatch(id -> survey.problemOf(id).isEmpty());
+        });
+        for (final BufferedReader client : clients) {
+            for (int fresh = 0; fresh < 5; fresh += client.ready() ? 0 : 1) {
+                assertThat(client.readLine()).as("see the logs in " + folder).startsWith("version");
+            }
+        }
+    }
+
+    @Test
+    void shouldUpgradeHostByHostUnderLoad() throws Exception {
+        final List<Process> hosts = List.of(host(OLD, 1), host(OLD, 2), host(OLD, 3));
+        awaitHealthUnderLoad();
+        for (final String path : List.of(OLD, TODAY)) {
+            clients.add(java(path, Transfers.class, addresses).inputReader(UTF_8));
+        }
+        awaitHealthUnderLoad();
+        try (RangeStore store = RangeStore.open(addresses);
+                Snapshot before = store.snapshot()) {
+            final List<String> content = texts(before.scan(new byte[0], null, Integer.MAX_VALUE));
+            for (int id = 1; id <= 3; id++) {
+                assertThatThrownBy(() -> addOne(store)).hasMessageContaining("upgrade the hosts");
+                hosts.get(id - 1).destroy();
+                hosts.get(id - 1).waitFor();
+                host(TODAY, id);
+                awaitHealthUnderLoad();
+            }
+
+            addOne(store);
+            awaitHealthUnderLoad();
+
+            assertThat(Transaction.numberOf(store.get(bytes("count")))).isOne();
+            assertThat(texts(before.scan(new byte[0], null, Integer.MAX_VALUE))).isEqualTo(content);
+            assertThat(store.ranges()).hasSizeGreaterThan(1);
+        }
+        awaitHealthUnderLoad();
+    }
+
+    private static void addOne(final RangeStore store) {
+        store.run(tx -> {
+            tx.add(bytes("count"), 1);
+            return null;
+        });
+    }
+}
