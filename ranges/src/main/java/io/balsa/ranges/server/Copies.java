@@ -7,6 +7,7 @@ import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.NodeStatus;
+import io.balsa.node.RaftGroup;
 import io.balsa.node.RaftHost;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
@@ -28,6 +29,8 @@ public final class Copies implements Runnable {
     private static final System.Logger LOG = System.getLogger("io.balsa.ranges");
     private static final long PAUSE_MS = 2_000;
     private static final long LONGEST_PAUSE_MS = 60_000;
+    private static final long INVITATION_MS = 250;
+    private static final int MOST_TRIES = 20;
 
     private final RaftHost host;
 
@@ -94,9 +97,26 @@ public final class Copies implements Runnable {
         if (added.size() < count) {
             return false;
         }
+        final RaftGroup group = host.group(groupId);
         final MembershipChange.Builder change = MembershipChange.builder();
-        added.forEach(change::addVoter);
-        host.group(groupId).changeMembership(change.build()).get();
-        return true;
+        for (final int hostId : added) {
+            if (!members.isLearner(hostId)) {
+                group.changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, hostId))
+                        .get();
+            }
+            change.addVoter(hostId);
+        }
+        // The leader invites a learner after a moment. Until its replica runs, it cannot become a voter.
+        for (int tries = 1; ; tries++) {
+            TimeUnit.MILLISECONDS.sleep(INVITATION_MS);
+            try {
+                group.changeMembership(change.build()).get();
+                return true;
+            } catch (final ExecutionException e) {
+                if (tries == MOST_TRIES) {
+                    throw e;
+                }
+            }
+        }
     }
 }

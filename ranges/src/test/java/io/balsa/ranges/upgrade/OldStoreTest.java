@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
 import io.balsa.ranges.Patience;
@@ -92,13 +93,19 @@ class OldStoreTest {
         return java(path, RangesCommand.class, "serve", "--config", settings.toString());
     }
 
-    private void awaitHealthUnderLoad() throws IOException {
-        Patience.until(() -> {
+    private boolean isHealthy() {
+        try {
             final HostSurvey survey = HostAdmin.of(ClientConfig.of(addresses)).survey();
             return survey.hosts().size() == 3
                     && survey.groups().keySet().stream()
                             .allMatch(id -> survey.problemOf(id).isEmpty());
-        });
+        } catch (final ClientException noHostRunsYet) {
+            return false;
+        }
+    }
+
+    private void awaitHealthUnderLoad() throws IOException {
+        Patience.until(this::isHealthy);
         for (final BufferedReader client : clients) {
             for (int fresh = 0; fresh < 5; fresh += client.ready() ? 0 : 1) {
                 assertThat(client.readLine()).as("see the logs in " + folder).startsWith("version");
