@@ -35,11 +35,26 @@ final class CallBatch implements Batch {
     /** The running command, until it has split the group. */
     private @Nullable CommittedCommand command;
 
-    private boolean isChanging;
+    private volatile boolean isChanging;
     private int openCursors;
 
-    void use(final Database opened) {
+    synchronized void use(final Database opened) {
         database = opened;
+    }
+
+    /** Any thread may call this; see {@link Database#writeIfIdle}. It does not wait for a command, which may hang. */
+    void writeIfIdle() {
+        if (!isChanging) {
+            synchronized (this) {
+                if (database != null) {
+                    database.writeIfIdle();
+                }
+            }
+        }
+    }
+
+    synchronized void abandon() {
+        database().abandon();
     }
 
     void use(final Timers newTimers) {
@@ -75,8 +90,9 @@ final class CallBatch implements Batch {
 
     void later(final ResponseWriter response, final BiConsumer<StateReader, ResponseWriter> answer) {
         final Database open = borrowed();
-        if (open.hasUnwrittenChanges()) {
-            // A snapshot of RocksDB would lack these changes. They exist only in the middle of a batch.
+        if (!open.tryWriteHeld()) {
+            // A snapshot of RocksDB would lack these changes. They exist in the middle of a batch, or while RocksDB
+            // takes no writes.
             answer.accept(this, response);
             return;
         }

@@ -7,6 +7,7 @@ import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateHash;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +26,6 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
-import org.rocksdb.WriteBatchWithIndex;
 
 /**
  * The state of one state machine in an {@link Engine}, with the changes that are not written yet.
@@ -36,9 +36,6 @@ import org.rocksdb.WriteBatchWithIndex;
  * <p>Threading: one thread at a time, except for reads of a snapshot.
  */
 final class Database {
-    /** Upper limit of the bytes that a write buffer needs for an entry, besides its key and value. */
-    private static final int ENTRY_OVERHEAD_BYTES = 64;
-
     /** The index of a database that contains a part of a migration or of a checkpoint. */
     static final long INCOMPLETE = -1;
 
@@ -48,15 +45,16 @@ final class Database {
     private final Engine engine;
     private final RocksDB rocks;
     private final KeySpace space;
-    private final byte[] headKey;
     private final @Nullable SharedDatabase shared;
     private final GroupCopies copies;
     private final ParallelReads parallelReads;
     private final CRC32C checksum = new CRC32C();
     private final ByteBuffer head = ByteBuffer.allocate(VERSION_OFFSET + Integer.BYTES);
-    private final Engine.Write writeBatch;
+    private final Changes changes;
 
-    private BatchPool.@Nullable Lent batch;
+    /** Exists from the first read of a record until the next change of the records. */
+    private @Nullable RecordReader records;
+
     /** The keys that a split has handed over. The next write deletes them. */
     private GroupCopies.@Nullable Range handedOver;
 
@@ -71,9 +69,11 @@ final class Database {
     private long index;
     private long deletedUntilIndex;
     private long changesHash;
-    private long unwrittenBytes;
-    /** Whether the batch has its record and its head, and only waits for room. */
-    private boolean isSealed;
+    /** Whether the batch has its record, and only waits for room. */
+    private boolean hasRecord;
+
+    /** The index at the last {@link #writeIfIdle}. */
+    private long indexAtLastLook;
 
     private boolean writesParts;
     private boolean hasSavePoint;
@@ -87,14 +87,13 @@ final class Database {
         this.space = space;
         this.shared = shared;
         rocks = engine.rocks;
-        headKey = space.first();
-        writeBatch = options -> engine.rocks.write(options, unwritten());
         try {
-            rocks.get(engine.ofNode, headKey, head.array());
+            rocks.get(engine.ofNode, space.first(), head.array());
         } catch (final RocksDBException e) {
             engine.release(false);
             throw new IOException(engine.describe(e), e);
         }
+        changes = shared == null ? new NativeChanges(engine) : new HeapChanges(engine, space, shared.heap);
         parallelReads = new ParallelReads(rocks, engine.readers);
         copies = new GroupCopies(engine, space);
         index = head.getLong(0);
@@ -126,27 +125,26 @@ final class Database {
         }
     }
 
-    boolean hasUnwrittenChanges() {
-        return batch != null && batch.changes.count() > 0;
-    }
-
-    private BatchPool.Lent borrow() {
-        if (batch == null) {
-            batch = engine.batches.take();
+    /** Writes the held batches, if RocksDB takes them at once. Returns whether it now has all changes. */
+    boolean tryWriteHeld() {
+        // Another thread may be reading the changes for the part of a split.
+        if (failure == null && handedOver == null) {
+            try {
+                changes.writeHeld(false);
+            } catch (final RocksDBException e) {
+                // If the error lasts, the next write reports it.
+                Engine.LOG.log(Level.DEBUG, () -> engine.describe(e));
+            }
         }
-        return batch;
+        return changes.isEmpty();
     }
 
-    private WriteBatchWithIndex unwritten() {
-        return borrow().changes;
-    }
-
-    private void releaseBatch() {
-        if (batch != null) {
-            engine.batches.release(batch, unwrittenBytes);
-            batch = null;
-            unwrittenBytes = 0;
+    /** Writes the held batches if none has ended since the last call. They would take the room of busy groups. */
+    void writeIfIdle() {
+        if (index == indexAtLastLook) {
+            tryWriteHeld();
         }
+        indexAtLastLook = index;
     }
 
     ParallelReads parallelReads() {
@@ -156,9 +154,7 @@ final class Database {
     byte @Nullable [] get(final byte[] key) {
         checkIntact();
         try {
-            return batch == null
-                    ? rocks.get(engine.reading, space.stored(key))
-                    : batch.changes.getFromBatchAndDB(rocks, engine.reading, space.stored(key));
+            return changes.get(key);
         } catch (final RocksDBException e) {
             throw fail(e);
         }
@@ -223,7 +219,7 @@ final class Database {
                 ReadOptions range = Engine.newReading();
                 NativeCursor cursor =
                         new NativeCursor(newIterator(snapshot, range, start, end), space, first, last, this::fail)) {
-            return reader.apply(cursor);
+            return snapshot != null ? reader.apply(cursor) : changes.over(cursor, first, last, reader);
         }
     }
 
@@ -239,40 +235,31 @@ final class Database {
             range.setIterateUpperBound(end);
         }
         final RocksIterator written = rocks.newIterator(range.setSnapshot(snapshot));
-        return snapshot != null || batch == null
-                ? written
-                : batch.changes.newIteratorWithBase(engine.ofService, written, range);
+        return snapshot != null ? written : changes.iteratorOver(written, range);
     }
 
     void put(final byte[] key, final byte[] value) {
-        beforeChange(mix(mix(StateHash.SEED, key), value), (long) key.length + value.length);
-        try {
-            unwritten().put(space.stored(key), value);
-        } catch (final RocksDBException e) {
-            throw fail(e);
-        }
+        set(key, value, mix(mix(StateHash.SEED, key), value));
     }
 
     void delete(final byte[] key) {
-        beforeChange(mix(StateHash.SEED, key), key.length);
-        try {
-            unwritten().delete(space.stored(key));
-        } catch (final RocksDBException e) {
-            throw fail(e);
-        }
+        set(key, null, mix(StateHash.SEED, key));
     }
 
-    private void beforeChange(final long hash, final long lengthBytes) {
-        if (writesParts && unwrittenBytes > engine.options.writeBufferBytes() / 4) {
+    private void set(final byte[] key, final byte @Nullable [] value, final long hash) {
+        if (writesParts && changes.bytes() > engine.options.writeBufferBytes() / 4) {
             writePart();
         }
         if (!hasSavePoint) {
-            unwritten().setSavePoint();
             hashAtSavePoint = changesHash;
             hasSavePoint = true;
         }
         changesHash += hash;
-        unwrittenBytes += lengthBytes + ENTRY_OVERHEAD_BYTES;
+        try {
+            changes.set(key, value);
+        } catch (final RocksDBException e) {
+            throw fail(e);
+        }
     }
 
     /** Runs a migration, whose changes may not fit into the memory. They cannot be undone, so the index is invalid until the next {@link #write}. */
@@ -289,8 +276,7 @@ final class Database {
         checkIntact();
         keepChanges();
         try {
-            seal(INCOMPLETE);
-            writeSealed(INCOMPLETE);
+            store(INCOMPLETE);
         } catch (final RocksDBException e) {
             throw fail(e);
         }
@@ -301,7 +287,7 @@ final class Database {
         if (hasSavePoint) {
             hasSavePoint = false;
             try {
-                unwritten().popSavePoint();
+                changes.keep();
             } catch (final RocksDBException e) {
                 throw fail(e);
             }
@@ -314,7 +300,7 @@ final class Database {
             hasSavePoint = false;
             changesHash = hashAtSavePoint;
             try {
-                unwritten().rollbackToSavePoint();
+                changes.undo();
             } catch (final RocksDBException e) {
                 throw fail(e);
             }
@@ -324,51 +310,42 @@ final class Database {
     void write(final long newIndex, final DirectBuffer record, final int offset, final int length) {
         checkIntact();
         final boolean endsMigration = index == INCOMPLETE;
+        records = null;
         try {
-            if (!isSealed) {
-                unwrittenBytes += length + 2L * ENTRY_OVERHEAD_BYTES;
+            if (!hasRecord) {
+                changes.addRecord(newIndex, record, offset, length);
+                hasRecord = true;
                 if (checkpoint != null) {
-                    checkpoint.beforeWrite(unwrittenBytes);
+                    checkpoint.beforeWrite(changes.bytes());
                 }
-                borrow().putRecord(engine.ofNode, headKey, newIndex, record, offset, length);
-                seal(newIndex);
             }
-            writeSealed(newIndex);
+            final boolean isUrgent = endsMigration || reclaims || handedOver != null || folderWithoutToken != null;
+            if (!isUrgent && changes.tryHold(headOf(newIndex))) {
+                index = newIndex;
+                hasShrunk = false;
+            } else {
+                store(newIndex);
+            }
+            hasRecord = false;
             if (endsMigration) {
                 // Otherwise, a crash would repeat the whole migration.
                 engine.flush(true);
             }
         } catch (final RocksDBException e) {
-            throw isSealed ? failUnlessFull(e) : fail(e);
+            throw hasRecord ? failUnlessFull(e) : fail(e);
         }
     }
 
-    private void seal(final long newIndex) throws RocksDBException {
-        unwritten()
-                .put(
-                        engine.ofNode,
-                        headKey,
-                        head.putLong(0, newIndex)
-                                .putLong(HASH_OFFSET, changesHash)
-                                .array());
-        if (handedOver != null) {
-            // The index of the batch cannot hold a range, but no read follows before the write.
-            unwritten()
-                    .getWriteBatch()
-                    .deleteRange(space.stored(handedOver.from()), space.end(handedOver.untilExclusive()));
-        }
-        isSealed = true;
+    private byte[] headOf(final long newIndex) {
+        return head.putLong(0, newIndex).putLong(HASH_OFFSET, changesHash).array();
     }
 
-    private void writeSealed(final long newIndex) throws RocksDBException {
+    private void store(final long newIndex) throws RocksDBException {
         if (folderWithoutToken != null && shared != null) {
             shared.claim(space, folderWithoutToken);
             folderWithoutToken = null;
         }
-        engine.awaitBuffer(unwrittenBytes);
-        engine.write(writeBatch);
-        isSealed = false;
-        releaseBatch();
+        changes.write(headOf(newIndex), handedOver);
         index = newIndex;
         if ((reclaims || handedOver != null) && shared != null) {
             shared.reclaimer.mark(space);
@@ -387,12 +364,10 @@ final class Database {
     }
 
     byte @Nullable [] readRecord(final long fromIndex) {
-        try (Slice end = new Slice(space.ofRecord(Long.MAX_VALUE));
-                ReadOptions range = new ReadOptions().setIterateUpperBound(end);
-                RocksIterator records = rocks.newIterator(engine.ofNode, range)) {
-            records.seek(space.ofRecord(fromIndex));
-            records.status();
-            return records.isValid() ? records.value() : null;
+        try {
+            changes.writeHeld(true);
+            records = records != null ? records : new RecordReader(engine, space);
+            return records.read(fromIndex);
         } catch (final RocksDBException e) {
             throw fail(e);
         }
@@ -401,6 +376,7 @@ final class Database {
     void deleteRecords(final long untilIndexExclusive) {
         checkIntact();
         try {
+            records = null;
             // The ranges must not overlap: a flush cuts n nested ranges into n * n / 2 pieces.
             if (untilIndexExclusive > deletedUntilIndex) {
                 engine.write(options -> rocks.deleteRange(
@@ -433,11 +409,12 @@ final class Database {
 
     DiskStateMachine.Checkpoint beginCheckpoint(final Path target) {
         checkIntact();
-        if (shared != null) {
-            return copies.beginCheckpoint(this, target);
-        }
         cancelCheckpoint();
         try {
+            if (shared != null) {
+                changes.writeHeld(true);
+                return copies.beginCheckpoint(this, target);
+            }
             engine.flush(false);
         } catch (final RocksDBException e) {
             // If the error lasts, the next write reports it.
@@ -465,11 +442,24 @@ final class Database {
         }
     }
 
+    /** Discards all changes of a group whose stored keys are about to be deleted or replaced. */
+    void abandon() {
+        changes.close();
+    }
+
     /** Closes the database after its {@link #parallelReads} were closed, and discards unwritten changes. A flush makes the next start faster. */
     void close(final boolean flushes) {
         cancelCheckpoint();
         copies.close();
-        releaseBatch();
+        try {
+            changes.discardBatch();
+            if (flushes && failure == null) {
+                changes.writeHeld(true);
+            }
+        } catch (final RocksDBException e) {
+            Engine.LOG.log(Level.WARNING, engine.describe(e));
+        }
+        changes.close();
         if (shared != null) {
             shared.release(space);
         }

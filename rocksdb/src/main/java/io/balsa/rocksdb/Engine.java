@@ -49,12 +49,12 @@ final class Engine {
     }
 
     final Path folder;
+    final long memoryBytes;
     final DatabaseOptions options;
     final RocksDB rocks;
     final ColumnFamilyHandle ofService;
     final ColumnFamilyHandle ofNode;
     final ReadOptions reading;
-    final BatchPool batches;
     /** The threads start with the first slow queries. */
     final ExecutorService readers = Executors.newFixedThreadPool(READER_THREADS, daemons("balsa-rocksdb-reader"));
 
@@ -73,6 +73,7 @@ final class Engine {
             throws IOException {
         DatabaseFiles.loadLibrary();
         this.folder = folder;
+        this.memoryBytes = memoryBytes;
         options = new DatabaseOptions(memoryBytes, DiskReserve.bytesOf(folder.toFile()), isShared, changes);
         final List<ColumnFamilyHandle> families = new ArrayList<>();
         try {
@@ -87,7 +88,6 @@ final class Engine {
         bytesPerCheck = options.writeBufferBytes() / 16;
         atOnce = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
         throttled = new WriteOptions().setDisableWAL(true);
-        batches = new BatchPool(memoryBytes / 8);
     }
 
     /**
@@ -125,7 +125,7 @@ final class Engine {
         } catch (final RocksDBException e) {
             LOG.log(System.Logger.Level.WARNING, describe(e));
         } finally {
-            CloseHelper.closeAll(batches, reading, atOnce, throttled, rocks, options);
+            CloseHelper.closeAll(reading, atOnce, throttled, rocks, options);
         }
     }
 
@@ -173,6 +173,10 @@ final class Engine {
         return rocks.getLongProperty(family, "rocksdb.cur-size-active-mem-table") > bufferBytes / 4 * 3;
     }
 
+    boolean lacksRoom() {
+        return lacksRoom;
+    }
+
     /** Runs a write. It can be repeated after an error that {@link #isNoRoom}. */
     void write(final Write write) throws RocksDBException {
         try {
@@ -193,7 +197,8 @@ final class Engine {
         }
     }
 
-    private boolean tryWrite(final Write write) throws RocksDBException {
+    /** Runs a write, unless it would have to wait. */
+    boolean tryWrite(final Write write) throws RocksDBException {
         try {
             write.run(atOnce);
             return true;

@@ -96,12 +96,16 @@ final class NativeCursor implements Cursor, AutoCloseable {
     private RocksIterator onKey() {
         checkOpen();
         if (!isOnKey) {
-            throw new IllegalStateException("the cursor is on no key; check the result of each move");
+            throw onNoKey();
         }
         return iterator;
     }
 
-    private void checkOpen() {
+    static IllegalStateException onNoKey() {
+        return new IllegalStateException("the cursor is on no key; check the result of each move");
+    }
+
+    void checkOpen() {
         if (!owner.equals(Thread.currentThread()) || !iterator.isOwningHandle()) {
             throw new IllegalStateException(
                     "the cursor is used outside withCursor; do not keep it, or pass it to another thread");

@@ -282,7 +282,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         try {
             calls.use(
                     shared != null
-                            ? shared.open(keys, folder)
+                            ? shared.open(keys, folder, calls::writeIfIdle)
                             : new Database(new Engine(folder, memoryBytes, false, this::configure), keys, null));
         } catch (final IOException e) {
             throwIfFull(e, folder);
@@ -303,7 +303,9 @@ public abstract class RocksStateMachine implements DiskStateMachine {
 
     @Override
     public final byte @Nullable [] readRecord(final long index) {
-        return calls.database().readRecord(index);
+        synchronized (calls) {
+            return calls.database().readRecord(index);
+        }
     }
 
     @Override
@@ -313,7 +315,9 @@ public abstract class RocksStateMachine implements DiskStateMachine {
 
     @Override
     public final Checkpoint beginCheckpoint(final Path folder) {
-        return calls.database().beginCheckpoint(folder);
+        synchronized (calls) {
+            return calls.database().beginCheckpoint(folder);
+        }
     }
 
     @Override
@@ -325,6 +329,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
                 DatabaseFiles.restore(checkpoint, folder);
             } else {
                 calls.database().checkIntact();
+                calls.abandon();
                 shared.restore(keys, checkpoint, folder);
                 calls.closeDatabase(false);
             }
@@ -347,6 +352,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
         if (shared != null && calls.isOpen()) {
             // The deletion does not respect the views of slow queries.
             calls.database().parallelReads().close();
+            calls.abandon();
             shared.delete(keys);
         } else if (shared != null) {
             shared.deleteUnopened(keys);

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +27,8 @@ import org.rocksdb.WriteBatch;
  * One database for all groups of a host. They share its memory, files and threads, but each group sees only its own keys. Pass it to the
  * constructor of each {@link RocksStateMachine}.
  *
+ * <p>The groups also share up to a tenth as much heap as native memory, for a cache of short rows, and for changes that they write a moment later.
+ *
  * <p>A snapshot of a group copies the keys of that group. So keep groups small, and {@linkplain Batch#split split} those that grow.
  *
  * <p>Threading: any thread.
@@ -39,11 +41,14 @@ public final class SharedDatabase implements AutoCloseable {
     private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(20);
 
     final Reclaimer reclaimer;
+    final HostHeap heap;
 
     private final Engine engine;
     private final CopyRoom copyRoom;
     private final Removals removals;
-    private final Set<KeySpace> inUse = new HashSet<>();
+
+    /** The open groups. Each has a call that writes its held batches, if it is idle. */
+    private final Map<KeySpace, Runnable> inUse = new ConcurrentHashMap<>();
     /** The removed groups whose keys are still stored, after a crash or on a full disk. */
     private final Set<KeySpace> removed = ConcurrentHashMap.newKeySet();
 
@@ -54,6 +59,7 @@ public final class SharedDatabase implements AutoCloseable {
 
     SharedDatabase(final Engine engine, final LongSupplier freeBytes) throws IOException {
         this.engine = engine;
+        heap = new HostHeap(engine.memoryBytes);
         reclaimer = new Reclaimer(engine, freeBytes, threads);
         copyRoom = new CopyRoom(freeBytes, DiskReserve.bytesOf(engine.folder.toFile()), System.nanoTime());
         removals = new Removals(engine);
@@ -128,7 +134,7 @@ public final class SharedDatabase implements AutoCloseable {
     }
 
     private synchronized void clearIfRemoved(final KeySpace keys) throws RocksDBException {
-        if (removed.contains(keys) && !inUse.contains(keys)) {
+        if (removed.contains(keys) && !inUse.containsKey(keys)) {
             clear(keys, null);
             removed.remove(keys);
         }
@@ -145,8 +151,9 @@ public final class SharedDatabase implements AutoCloseable {
         }
     }
 
-    /** Frees the disk space of deleted keys. Returns false after a problem, which it has logged. */
+    /** Frees the heap of idle groups, and the disk space of deleted keys. Returns false after a problem, which it has logged. */
     boolean reclaim() {
+        inUse.values().forEach(Runnable::run);
         try {
             clearRemoved();
             removals.forgetFlushed();
@@ -163,8 +170,9 @@ public final class SharedDatabase implements AutoCloseable {
     }
 
     /** Opens the state of a group. It is empty unless the folder still contains the token of the stored keys. */
-    synchronized Database open(final KeySpace keys, final Path stateFolder) throws IOException {
-        if (isClosed || inUse.contains(keys)) {
+    synchronized Database open(final KeySpace keys, final Path stateFolder, final Runnable writeIfIdle)
+            throws IOException {
+        if (isClosed || inUse.containsKey(keys)) {
             throw new IOException((isClosed ? "the database is closed" : "another state machine uses this group")
                     + ": folder=" + engine.folder + ", groupId=" + keys.groupId()
                     + "; open one database for each host, and close it after the host");
@@ -179,7 +187,7 @@ public final class SharedDatabase implements AutoCloseable {
         if (!isClaimed) {
             opened.claimLater(stateFolder);
         }
-        inUse.add(keys);
+        inUse.put(keys, writeIfIdle);
         removed.remove(keys);
         return opened;
     }
@@ -257,7 +265,7 @@ public final class SharedDatabase implements AutoCloseable {
 
     /** Like {@link #delete}, for a state machine that has not opened the group. */
     synchronized void deleteUnopened(final KeySpace keys) throws IOException {
-        if (!isClosed && !inUse.contains(keys)) {
+        if (!isClosed && !inUse.containsKey(keys)) {
             delete(keys);
         }
     }

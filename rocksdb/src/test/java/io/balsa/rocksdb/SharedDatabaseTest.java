@@ -239,21 +239,6 @@ class SharedDatabaseTest {
     }
 
     @Test
-    void shouldLendOneBatchToAllGroupsAndFreeALargeOne() throws IOException {
-        final BatchPool.Lent batch = engine.batches.take();
-        engine.batches.release(batch, 0);
-
-        for (int id = 0; id < 3; id++) {
-            final DrivenMachine group = group(id).put("a");
-            assertThat(batch.changes.count()).isOne();
-            assertThat(group.write(1).keys()).containsExactly("a");
-        }
-        group(3).write(MIB);
-
-        assertThat(batch.changes.isOwningHandle()).isFalse();
-    }
-
-    @Test
     void shouldFreeTheDiskAfterARemovalASplitAndARestore() throws Exception {
         final List<DrivenMachine> groups = List.of(filled(1, 1), filled(2, 2), filled(3, 1));
         assertThat(reclaimedTableMib()).isEqualTo(4);
@@ -310,7 +295,7 @@ class SharedDatabaseTest {
         final long usedBytes = tableBytes();
         freeBytes = () -> tableBytes() > usedBytes + MIB / 16 ? 0 : 100 * MIB;
         diskSpeed.setBytesPerSecond(MIB);
-        kept.put("").write(2);
+        kept.put("").write(2).calls.database().tryWriteHeld();
         removed.delete();
 
         assertThat(database.reclaim()).isFalse();

@@ -24,11 +24,14 @@ import org.jspecify.annotations.Nullable;
 final class CounterTable {
     private static final String HEAD = """
         # What one request costs the whole cluster: see docs/measure/measuring.md.
-        # Written by scripts/counters --accept, compared by every build.
+        # Written by scripts/counters --accept, compared by every build. TransferCostsTest counts the transfers.
         """;
     private static final int GROUPS = 10_000;
     /** The end of the names of all scenarios on hosts. */
     static final String HOSTS = "/3-hosts/" + GROUPS + "-groups";
+
+    /** The start of the names of the scenarios that the module of the range store counts. */
+    static final String RANGES = "transfer/";
 
     private static final int DECIMALS = 4;
     private static final int SCENARIO_WIDTH = 58;
@@ -88,6 +91,15 @@ final class CounterTable {
         counts.forEach((counter, total) -> values.put(
                 new Key(scenario, counter),
                 BigDecimal.valueOf(total).divide(requests).setScale(DECIMALS)));
+    }
+
+    /** Takes over the scenarios of the range store from an older table. */
+    void keepRangesOf(final CounterTable older) {
+        older.values.forEach((key, value) -> {
+            if (key.scenario.startsWith(RANGES)) {
+                values.put(key, value);
+            }
+        });
     }
 
     /** Returns the values of one scenario. */

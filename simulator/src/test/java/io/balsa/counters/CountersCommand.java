@@ -49,7 +49,9 @@ public final class CountersCommand {
                 .filter(name -> name.endsWith(CounterTable.HOSTS))
                 .map(now::of)
                 .forEach(out::print);
-        final List<String> differences = CounterTable.read(file).differences(now);
+        final CounterTable before = CounterTable.read(file);
+        now.keepRangesOf(before);
+        final List<String> differences = before.differences(now);
         if (differences.isEmpty()) {
             out.println("\nno difference from " + file);
             return 0;

@@ -54,7 +54,7 @@ class CountersTest {
     @Test
     void shouldHaveTheScenariosInTheFile() throws IOException {
         assertThat(CounterTable.read(CounterTable.file()).scenarios())
-                .filteredOn(name -> !name.endsWith(CounterTable.HOSTS))
+                .filteredOn(name -> !name.endsWith(CounterTable.HOSTS) && !name.startsWith(CounterTable.RANGES))
                 .containsExactlyElementsOf(scenarios());
     }
 }
