@@ -227,6 +227,10 @@ final class Attempt extends SpanReader implements Transaction {
         final List<Span> parts;
         synchronized (this) {
             checkRunning();
+            if (ended.isDone() && failure != null) {
+                // The call was stopped while its function runs.
+                return CompletableFuture.failedFuture(failure);
+            }
             checkAge();
             own = footprint.firstChangeFrom(span.from()).isBelow(span.until()) ? footprint.within(span) : UNCHANGED;
             parts = span.isPoint() && !own.writes().isEmpty() ? List.of() : hidden.outside(span);

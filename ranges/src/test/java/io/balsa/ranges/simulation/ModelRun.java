@@ -52,7 +52,7 @@ final class ModelRun {
     private final SimRandom random;
     private final Map<Integer, StateMachine> machines = new TreeMap<>();
     /** When each group gets the new command version. */
-    private final Map<Integer, Long> upgradeNs = new TreeMap<>();
+    final Map<Integer, Long> upgradeNs = new TreeMap<>();
 
     private final Program[] programs = new Program[CALLERS + KEEPERS];
     private final Caller[] callers = new Caller[CALLERS];
@@ -139,8 +139,12 @@ final class ModelRun {
                     : Out.of(RegisterOperation.BEGIN_SPLIT)
                             .number(range.getKey())
                             .key(callers[0].nextKey());
-            Futures.ignore(programs[CALLERS].command(Route.REGISTER_GROUP, request.toBytes()));
+            sendToRegister(request);
         }
+    }
+
+    void sendToRegister(final Out request) {
+        Futures.ignore(programs[CALLERS].command(Route.REGISTER_GROUP, request.toBytes()));
     }
 
     private void strike() {

@@ -3,6 +3,9 @@ package io.balsa.ranges.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.Route;
+import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.LimitExceededException;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.protocol.Key;
@@ -77,6 +80,34 @@ class ModelTest {
         run.scheduler().runUntil(60 * SECOND_NS);
 
         assertThat(run.overseer.serving().keySet()).containsExactly(1, 2);
+    }
+
+    /** Random runs rarely merge a range between a read and its prepare. Returns the number of ranges at the end. */
+    static int mergeAfterARead(final boolean isLeftOlder) {
+        final ModelRun run = new ModelRun(2);
+        final Key right = Key.FIRST.next();
+        final Steps steps = run.caller(0).steps();
+        run.upgradeNs.put(Route.FIRST_GROUP, isLeftOlder ? Long.MAX_VALUE : 0);
+        run.caller(0).put(right, 1);
+        run.sendToRegister(Out.of(RegisterOperation.BEGIN_SPLIT).number(Route.FIRST_GROUP).key(right));
+        run.overseer.judge.await(10, () -> run.overseer.serving().size() == 2 ? null : "no split");
+        final long startNs = run.scheduler().nowNs();
+        final CompletableFuture<Void> merged = new CompletableFuture<>();
+        final CompletableFuture<?> slow = run.caller(1).run(steps.get(right), attempt -> merged, steps.delete(right));
+        run.scheduler().runUntil(startNs + SECOND_NS / 2);
+        run.caller(0).put(right, 2);
+        run.scheduler().runUntil(startNs + SECOND_NS);
+        run.sendToRegister(Out.of(RegisterOperation.BEGIN_MERGE).number(2).key(right));
+        run.scheduler().runUntil(startNs + 4 * SECOND_NS);
+        merged.complete(null);
+        run.overseer.judge.await(2, () -> slow.isDone() && !slow.isCompletedExceptionally() ? null : "no commit");
+        return run.overseer.serving().size();
+    }
+
+    @Test
+    void shouldMergeDuringATransactionUnlessTheLeftRangeHasAnOlderFormat() {
+        assertThat(mergeAfterARead(false)).isOne();
+        assertThat(mergeAfterARead(true)).isEqualTo(2);
     }
 
     /** The range is too large all the time, and no search finds a key to split it at. */

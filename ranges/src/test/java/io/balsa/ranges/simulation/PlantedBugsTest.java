@@ -58,6 +58,12 @@ class PlantedBugsTest {
 
     /** Returns the first violation, or null. */
     static String search() {
+        try {
+            ModelTest.mergeAfterARead(false);
+            ModelTest.mergeAfterARead(true);
+        } catch (final SimViolation violation) {
+            return "a merge after a read, " + violation.property();
+        }
         for (long seed = 1; seed <= MOST_SEEDS; seed++) {
             try {
                 new ModelRun(seed).run();
