@@ -84,7 +84,8 @@ public final class RangeStore implements AutoCloseable {
      * consistent state. Other calls of this store inside the function are no part of the transaction, and are repeated with it.
      *
      * <p>The commit waits for the reads that the function has left open, for all futures that are derived from them, and for its result, if
-     * that is a future. If such a future fails meanwhile, and no further step handles that, the call fails.
+     * that is a future. If such a future fails, and the function neither joins it nor adds a step, the call fails. The store cannot see a future
+     * that {@link CompletableFuture#allOf} makes, so return or join that.
      *
      * @return the result of the run that has committed
      * @throws IndeterminateOutcomeException if the transaction may or may not be committed. This happens only if the client closes, or cannot

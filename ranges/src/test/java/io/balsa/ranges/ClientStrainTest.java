@@ -242,6 +242,29 @@ class ClientStrainTest {
     }
 
     @Test
+    void shouldFailTheFurtherReadsOfAFunctionThatHasPassedItsTimeout() {
+        assertThatThrownBy(() -> client.run(CallLimits.within(Duration.ofMillis(1)), Futures.done(), tx -> {
+                    groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
+                    Patience.until(() -> tx.get(bytes("first")) == null);
+                    return null;
+                }))
+                .hasMessageContaining("passed its timeout");
+    }
+
+    @Test
+    void shouldNotCommitTheFirstHalfOfAFunctionWhoseSecondHalfComesDuringThePrepare() {
+        final CompletableFuture<Transaction> kept = new CompletableFuture<>();
+        groups.beforeCommand = () -> Futures.ignore(kept.thenAccept(tx -> tx.put(bytes("second half"), bytes("x"))));
+
+        assertThatThrownBy(() -> client.run(tx -> {
+                    tx.put(bytes("first half"), bytes("x"));
+                    return kept.complete(tx);
+                }))
+                .hasMessageContaining("return the future of each step");
+        assertThat(other.get(bytes("first half"))).isNull();
+    }
+
+    @Test
     void shouldRefuseToWaitOnTheThreadOfTheClient() {
         try (RangeStore store = hosts.open()) {
             final List<Function<Transaction, CompletableFuture<?>>> waits = List.of(
@@ -294,6 +317,7 @@ class ClientStrainTest {
         final Queue<CompletableFuture<byte[]>> lost = new ConcurrentLinkedQueue<>();
         volatile int lostGroupId = -1;
         volatile long queryNs;
+        volatile Runnable beforeCommand = () -> {};
 
         final AtomicInteger mostCommandBytes = new AtomicInteger();
         private final AtomicInteger commandBytes = new AtomicInteger();
@@ -327,6 +351,7 @@ class ClientStrainTest {
 
         @Override
         public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
+            beforeCommand.run();
             mostCommandBytes.accumulateAndGet(commandBytes.addAndGet(command.length), Math::max);
             return send(groupId, id -> real.command(id, command)
                     .whenComplete((answer, error) -> commandBytes.addAndGet(-command.length)));

@@ -179,15 +179,53 @@ class RangeStoreTest {
             });
             assertThat(other.get(bytes("j2" + way))).as("way " + way).isNotNull();
         }
-        assertThatThrownBy(() -> store.run(tx -> {
-                    tx.put(bytes("j3"), bytes("x"));
-                    Futures.ignore(ways.get(1).apply(tx, () -> {
-                        throw new IllegalStateException("the second half fails");
-                    }));
-                    return null;
-                }))
-                .hasMessage("the second half fails");
+    }
+
+    @Test
+    void shouldWriteNothingWhenAStepFailsUnseen() {
+        final Runnable fail = () -> {
+            throw new IllegalStateException("the second half fails");
+        };
+        final Executor late = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+        final List<Function<Transaction, Object>> ways = List.of(
+                tx -> tx.getAsync(bytes("j")).thenRunAsync(fail, late).hashCode(),
+                tx -> tx.getAsync(bytes("j")).thenRun(fail).hashCode()
+                        + tx.scan(bytes("k"), bytes("l"), 1).size(),
+                tx -> CompletableFuture.allOf().thenRun(fail));
+        for (final Function<Transaction, Object> way : ways) {
+            assertThatThrownBy(() -> store.run(tx -> {
+                        tx.put(bytes("j3"), bytes("x"));
+                        return way.apply(tx);
+                    }))
+                    .hasMessage("the second half fails");
+        }
         assertThat(other.get(bytes("j3"))).isNull();
+
+        store.run(tx -> {
+            assertThatThrownBy(tx.getAsync(bytes("j")).thenRun(fail)::join)
+                    .hasRootCauseMessage("the second half fails");
+            tx.getAsync(bytes("j")).thenApply(any -> "unused").cancel(false);
+            return tx.getAsync(bytes("j"))
+                    .thenCompose(any -> tx.getAsync(bytes("k")).thenRun(fail))
+                    .exceptionally(handled -> null)
+                    .thenRun(() -> tx.put(bytes("j3"), bytes("handled")));
+        });
+        assertThat(text(other.get(bytes("j3")))).isEqualTo("handled");
+    }
+
+    @Test
+    void shouldFailAnOpenCallWhenItsClientCloses() {
+        final CompletableFuture<Object> hasRun = new CompletableFuture<>();
+        final CompletableFuture<Object> call;
+        try (RangeStore closing = hosts.open()) {
+            call = closing.runAsync(tx -> {
+                hasRun.complete("");
+                return new CompletableFuture<>();
+            });
+            hasRun.join();
+        }
+
+        assertThatThrownBy(call::join).hasMessageContaining("the store is closed");
     }
 
     @Test

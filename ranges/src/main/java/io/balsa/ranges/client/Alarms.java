@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Coarse timers for what almost always ends before its time. One pause serves all of them. Threading: any thread. */
 public final class Alarms {
@@ -22,17 +23,35 @@ public final class Alarms {
 
     /** Runs an action after each interval, until the alarm is cancelled or the client closes. */
     Alarm every(final long intervalNs, final Runnable action) {
+        return every(intervalNs, action, closed -> {});
+    }
+
+    Alarm every(final long intervalNs, final Runnable action, final Consumer<Throwable> onClose) {
         final Alarm alarm;
         synchronized (this) {
-            alarm = new Alarm(intervalNs, action);
+            alarm = new Alarm(intervalNs, action, onClose);
             set.add(alarm);
             if (isTicking) {
                 return alarm;
             }
             isTicking = true;
         }
-        Futures.ignore(Futures.repeat(() -> groups.pause(TICK_NS).thenApply(none -> tick())));
+        Futures.ignore(Futures.repeat(() -> groups.pause(TICK_NS).thenApply(none -> tick()))
+                .exceptionally(closed -> {
+                    close(Futures.causeOf(closed));
+                    return null;
+                }));
         return alarm;
+    }
+
+    private void close(final Throwable cause) {
+        final List<Alarm> all;
+        synchronized (this) {
+            all = List.copyOf(set);
+            set.clear();
+            isTicking = false;
+        }
+        all.forEach(alarm -> alarm.onClose.accept(cause));
     }
 
     /** Returns whether another tick follows. */
@@ -58,9 +77,11 @@ public final class Alarms {
         private final long number = ++lastNumber;
         private final long intervalNs;
         private final Runnable action;
+        private final Consumer<Throwable> onClose;
         private long dueNs;
 
-        private Alarm(final long intervalNs, final Runnable action) {
+        private Alarm(final long intervalNs, final Runnable action, final Consumer<Throwable> onClose) {
+            this.onClose = onClose;
             this.intervalNs = intervalNs;
             this.action = action;
             dueNs = groups.nanoTime() + intervalNs;

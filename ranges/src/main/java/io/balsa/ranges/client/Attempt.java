@@ -28,6 +28,8 @@ final class Attempt extends SpanReader implements Transaction {
     /** A page of a read that takes this long has waited for the store, for example for an election. */
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final int MOST_SEARCHED = 4;
+
     private static final Footprint UNCHANGED = Footprint.empty();
 
     private final Id id;
@@ -39,6 +41,8 @@ final class Attempt extends SpanReader implements Transaction {
     /** The attempt has cleared or deleted all stored keys of these spans, so it need not read them. */
     private final Spans hidden = new Spans();
 
+    private final Spans searched = new Spans();
+
     /** Completes when the function and all its work have ended, or the attempt is given up. */
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -47,6 +51,9 @@ final class Attempt extends SpanReader implements Transaction {
     private boolean hasStalled;
     private boolean hasEnded;
     private volatile long commitVersion = Commit.NONE;
+
+    /** The error of a call after the end. The rest of the function is then missing, so the attempt should not commit. */
+    private @Nullable IllegalStateException lateUse;
 
     /** Why the attempt must not commit, even if the function has caught the exception. */
     private @Nullable Throwable failure;
@@ -75,7 +82,8 @@ final class Attempt extends SpanReader implements Transaction {
         Futures.ignore(CompletableFuture.allOf(returned)
                 .thenCompose(none -> work.await(returned.join()))
                 .handle((none, error) -> error == null ? ended.complete(null) : ended.completeExceptionally(error)));
-        final Alarms.Alarm alarm = ended.isDone() ? null : client.alarms.every(STALL_NS / 2, this::checkOpenWork);
+        final Alarms.Alarm alarm =
+                ended.isDone() ? null : client.alarms.every(STALL_NS / 2, this::checkOpenWork, this::giveUp);
         return Futures.then(
                 ended, none -> end(alarm, returned), error -> end(alarm, CompletableFuture.failedFuture(error)));
     }
@@ -114,6 +122,15 @@ final class Attempt extends SpanReader implements Transaction {
         }
         work.fail(cause);
         ended.completeExceptionally(cause);
+    }
+
+    synchronized @Nullable RuntimeException lateUse() {
+        return lateUse;
+    }
+
+    /** Returns the whole spans of its first scans, and of its reads without conflicts. Another run may choose other keys in them. */
+    synchronized List<Span> searched() {
+        return searched.list();
     }
 
     /** Returns whether an error of {@link #run} comes from the attempt, and not from the function. */
@@ -235,6 +252,9 @@ final class Attempt extends SpanReader implements Transaction {
             own = footprint.firstChangeFrom(span.from()).isBelow(span.until()) ? footprint.within(span) : UNCHANGED;
             parts = span.isPoint() && !own.writes().isEmpty() ? List.of() : hidden.outside(span);
             openReads++;
+            if ((!span.isPoint() || !isChecked) && searched.size() < MOST_SEARCHED) {
+                searched.add(span);
+            }
         }
         // Each of the attempt's own deletes may hide a stored key.
         final long storedLimit = limit
@@ -324,8 +344,9 @@ final class Attempt extends SpanReader implements Transaction {
 
     private void checkRunning() {
         if (hasEnded) {
-            throw new IllegalStateException("the transaction is used after its function has ended; do not keep it,"
-                    + " and let the function wait for each thread that uses it");
+            lateUse = new IllegalStateException("the transaction is used after its function has ended; do not keep it,"
+                    + " and return the future of each step that runs on another thread");
+            throw lateUse;
         }
     }
 

@@ -11,6 +11,7 @@ import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Call<T extends @Nullable Object> {
     private static final int CONFLICTS_BEFORE_CLAIM = 3;
+
+    /** A consumer of a queue loses another key in each attempt. It wins only with a claim on all keys that it may choose. */
+    private static final int CONFLICTS_BEFORE_WIDE_CLAIM = 6;
+
     private static final int LEAST_CLAIM_MS = 1_000;
 
     /** Short enough to renew a claim in time. */
@@ -152,7 +157,8 @@ final class Call<T extends @Nullable Object> {
         onStop = newOnStop;
     }
 
-    synchronized boolean tryBeginCommit() {
+    synchronized boolean tryBeginCommit(final @Nullable RuntimeException lateUse) {
+        stop = stop == null ? lateUse : stop;
         isCommitting = !isStopped();
         return isCommitting;
     }
@@ -298,7 +304,8 @@ final class Call<T extends @Nullable Object> {
     /** The function need not run again because a range splits. A lock with a claim keeps its id, so it is sent only once. */
     private CompletableFuture<Committer.@Nullable Setback> commit(
             final Attempt attempt, final Lock lock, final long bytes, final long sinceNs) {
-        final Ready ready = new Ready(this, attempt, lock, bytes);
+        final Ready ready = new Ready(
+                this, attempt, lock, bytes, conflicts < CONFLICTS_BEFORE_WIDE_CLAIM ? List.of() : attempt.searched());
         client.convoys.commit(ready, conflicts > 0);
         return ready.outcome.thenCompose(setback -> {
             final long waitedNs = client.groups.nanoTime() - sinceNs;

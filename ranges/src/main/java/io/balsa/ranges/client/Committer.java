@@ -61,6 +61,7 @@ final class Committer {
     private final StoreClient client;
     private final Lock lock;
     private final int count;
+    private final List<Span> wanted;
     private final List<Part> parts = new ArrayList<>();
 
     /** Completes with null when all ranges have locked and checked their parts. */
@@ -71,8 +72,12 @@ final class Committer {
     private boolean hasAskedRegister;
     private long version = Commit.NONE;
 
-    /** @param count number of transactions in the lock */
-    Committer(final StoreClient client, final Lock lock, final int count) {
+    /**
+     * @param count number of transactions in the lock
+     * @param wanted further keys for its claim
+     */
+    Committer(final StoreClient client, final Lock lock, final int count, final List<Span> wanted) {
+        this.wanted = wanted;
         this.client = client;
         this.lock = lock;
         this.count = count;
@@ -127,7 +132,7 @@ final class Committer {
             final Footprint part =
                     lock.footprint().within(new Span(nextKey, route.span().until()));
             final Out request = Out.of(part.needsFormatTwo() ? RangeOperation.PREPARE_MORE : RangeOperation.PREPARE);
-            part.writeMoreTo(lock.with(part).writeTo(request));
+            part.writeMoreTo(lock.with(part).writeTo(request)).list(wanted, Out::span);
             onPrepare.accept(route.groupId());
             parts.add(new Part(part, part.hull(), client.router.command(route, request)));
             nextKey = lock.footprint().firstFrom(route.span().until());
@@ -243,6 +248,13 @@ final class Committer {
 
     private CompletableFuture<@Nullable Setback> fail(final Throwable error) {
         unlock();
+        if (error instanceof RequestRejectedException
+                && !hasAskedRegister
+                && lock.footprint().needsFormatTwo()) {
+            throw new RequestRejectedException("a range has rejected a transaction with add or clear;"
+                    + " upgrade the hosts, and remove max.command.version from their settings (" + error.getMessage()
+                    + ")");
+        }
         return error instanceof Hindrance hindrance
                 ? CompletableFuture.completedFuture(Setback.of(hindrance.kind.reason))
                 : CompletableFuture.failedFuture(error);

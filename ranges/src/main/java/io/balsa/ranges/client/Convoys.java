@@ -44,21 +44,37 @@ final class Convoys {
 
     private record Landed(Footprint footprint, long version) {}
 
+    private static final class Lane {
+        final Deque<Ready> gathered = new ArrayDeque<>();
+        final Deque<Ready> alone = new ArrayDeque<>();
+        long gatheredBytes;
+        long flyingBytes;
+        int youngMembers;
+
+        void queue(final Ready ready, final boolean goesAlone) {
+            if (goesAlone || ready.delays > MOST_DELAYS || ready.bytes > MAX_CONVOY_BYTES) {
+                alone.add(ready);
+            } else {
+                gathered.add(ready);
+                gatheredBytes += ready.bytes;
+            }
+        }
+    }
+
     private final StoreClient client;
     private final Drain drain = new Drain(this::departNext);
-    private final Deque<Ready> gathered = new ArrayDeque<>();
-    private final Deque<Ready> alone = new ArrayDeque<>();
+    private final Lane usual = new Lane();
+
+    /** For the attempts that use silent keys. They neither hold up the others, nor flood the range with locks when it answers again. */
+    private final Lane stalled = new Lane();
+
     private final Set<Convoy> flying = new LinkedHashSet<>();
 
     /** The last commits. An attempt that they have overtaken would make its whole convoy fail. */
     private final Deque<Landed> landed = new ArrayDeque<>();
 
-    /** The keys of prepares that have stalled. An attempt that uses them commits alone. */
+    /** The keys of prepares that have stalled. */
     private final List<Span> silent = new ArrayList<>();
-
-    private long gatheredBytes;
-    private long flyingBytes;
-    private int youngMembers;
 
     /** Gets the id and the members of each convoy that departs, for a simulation. */
     BiConsumer<Id, List<Ready>> observer = (id, members) -> {};
@@ -80,62 +96,65 @@ final class Convoys {
     }
 
     private void queue(final Ready ready, final boolean goesAlone) {
-        if (goesAlone || ready.delays > MOST_DELAYS) {
-            alone.add(ready);
-        } else {
-            gathered.add(ready);
-            gatheredBytes += ready.bytes;
-        }
+        (isSilent(ready) ? stalled : usual).queue(ready, goesAlone);
     }
 
     private boolean departNext() {
         final List<Runnable> next = new ArrayList<>();
         synchronized (this) {
-            if (flyingBytes >= MAX_FLYING_BYTES) {
-                return false;
-            }
-            if (alone.isEmpty()
-                    && !gathered.isEmpty()
-                    && (youngMembers < GATHER_FROM || gatheredBytes >= MAX_CONVOY_BYTES)) {
-                board(next);
-            }
-            if (!alone.isEmpty() && next.isEmpty()) {
-                final Ready ready = alone.remove();
-                next.add(new Convoy(List.of(ready), ready.footprint(), false)::depart);
-            }
+            departFrom(usual, next);
+            departFrom(stalled, next);
         }
         next.forEach(Runnable::run);
         return !next.isEmpty();
     }
 
-    private void board(final List<Runnable> next) {
-        final List<Ready> candidates = new ArrayList<>(gathered.size());
+    private void departFrom(final Lane lane, final List<Runnable> next) {
+        if (lane.flyingBytes >= MAX_FLYING_BYTES) {
+            return;
+        }
+        if (lane.alone.isEmpty()
+                && !lane.gathered.isEmpty()
+                && (lane.youngMembers < GATHER_FROM || lane.gatheredBytes >= MAX_CONVOY_BYTES)) {
+            board(lane, next);
+        }
+        final Ready ready = lane.alone.poll();
+        if (ready != null && lane.equals(usual) && isSilent(ready)) {
+            stalled.alone.add(ready);
+            next.add(() -> {});
+        } else if (ready != null) {
+            next.add(new Convoy(lane, List.of(ready), ready.footprint(), false)::depart);
+        }
+    }
+
+    private void board(final Lane lane, final List<Runnable> next) {
+        final List<Ready> candidates = new ArrayList<>(lane.gathered.size());
         long version = Long.MAX_VALUE;
-        for (final Ready ready : gathered) {
+        for (final Ready ready : lane.gathered) {
             final Key overtaken = changedSince(ready.readVersion(), ready);
             if (overtaken != null || ready.call.isStopped()) {
                 next.add(() -> ready.outcome.complete(
                         overtaken != null ? Setback.on(overtaken, 0) : Setback.of("it was stopped")));
+            } else if (lane.equals(usual) && isSilent(ready)) {
+                stalled.queue(ready, false);
             } else {
                 candidates.add(ready);
                 version = Math.min(version, ready.readVersion());
             }
         }
-        gathered.clear();
-        gatheredBytes = 0;
+        lane.gathered.clear();
+        lane.gatheredBytes = 0;
         final List<Ready> members = new ArrayList<>();
         final Footprint all = Footprint.empty();
         long bytes = 0;
         for (final Ready ready : candidates) {
-            if (isSilent(ready) || ready.bytes > MAX_CONVOY_BYTES) {
-                queue(ready, true);
-            } else if (bytes + ready.bytes > MAX_CONVOY_BYTES) {
-                queue(ready, false);
+            if (bytes + ready.bytes > MAX_CONVOY_BYTES) {
+                lane.queue(ready, false);
             } else if (all.changeReadBy(ready.footprint()) != null
                     || changedSince(version, ready) != null
                     || meetsFlying(ready)) {
                 ready.delays++;
-                queue(ready, false);
+                lane.queue(ready, false);
             } else {
                 members.add(ready);
                 all.append(ready.footprint());
@@ -143,7 +162,7 @@ final class Convoys {
             }
         }
         if (!members.isEmpty()) {
-            next.add(new Convoy(members, all, true)::depart);
+            next.add(new Convoy(lane, members, all, true)::depart);
         }
     }
 
@@ -183,10 +202,12 @@ final class Convoys {
         private final Committer committer;
         private final long bytes;
         private final long startNs = client.groups.nanoTime();
+        private Lane lane;
         private boolean isYoung;
         private boolean hasStalled;
 
-        Convoy(final List<Ready> members, final Footprint footprint, final boolean isYoung) {
+        Convoy(final Lane lane, final List<Ready> members, final Footprint footprint, final boolean isYoung) {
+            this.lane = lane;
             this.members = members;
             this.isYoung = isYoung;
             final Lock first = members.get(0).lock;
@@ -200,11 +221,11 @@ final class Convoys {
             }
             // A claim is named after the id of its attempt.
             lock = first.claimMs() > 0 ? first : new Lock(new Id(version, client.groups.random()), call, 0, footprint);
-            committer = new Committer(client, lock, members.size());
+            committer = new Committer(client, lock, members.size(), members.get(0).wanted);
             bytes = sum;
             flying.add(this);
-            flyingBytes += bytes;
-            youngMembers += isYoung ? members.size() : 0;
+            lane.flyingBytes += bytes;
+            lane.youngMembers += isYoung ? members.size() : 0;
         }
 
         void depart() {
@@ -212,7 +233,7 @@ final class Convoys {
             final Alarms.Alarm alarm = client.alarms.every(Alarms.TICK_NS, this::onSlow);
             Futures.ignore(committer
                     .commit(groupId -> members.get(0).call.onPrepare(groupId, lock), () -> members.stream()
-                            .allMatch(member -> member.call.tryBeginCommit()))
+                            .allMatch(member -> member.call.tryBeginCommit(member.attempt.lateUse())))
                     .whenComplete((setback, error) -> {
                         alarm.cancel();
                         land(setback, error);
@@ -220,23 +241,28 @@ final class Convoys {
         }
 
         private void age() {
-            youngMembers -= isYoung ? members.size() : 0;
+            lane.youngMembers -= isYoung ? members.size() : 0;
             isYoung = false;
         }
 
         private void onSlow() {
             final boolean stalls = !hasStalled && client.groups.nanoTime() - startNs >= STALL_NS;
+            final boolean breaksUp;
             synchronized (Convoys.this) {
                 age();
-                if (stalls) {
+                breaksUp = stalls && members.size() > 1 && lane.equals(usual);
+                if (stalls && flying.contains(this)) {
                     hasStalled = true;
+                    lane.flyingBytes -= bytes;
+                    lane = stalled;
+                    lane.flyingBytes += bytes;
                     committer.forSilentParts((keys, reply) -> {
                         silent.add(keys);
                         Futures.ignore(reply.whenComplete((answer, error) -> onAnswered(keys)));
                     });
                 }
             }
-            if (stalls && members.size() > 1) {
+            if (breaksUp) {
                 committer.giveUp();
             }
             drain.run();
@@ -258,7 +284,7 @@ final class Convoys {
             synchronized (Convoys.this) {
                 age();
                 flying.remove(this);
-                flyingBytes -= bytes;
+                lane.flyingBytes -= bytes;
                 if (isCommitted) {
                     remember();
                 } else if (!isFinal) {

@@ -19,17 +19,17 @@ class GuardedFuture<T extends @Nullable Object> extends CompletableFuture<T> {
 
     @Override
     public T join() {
-        checkMayWait();
+        beforeWait();
         return super.join();
     }
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        checkMayWait();
+        beforeWait();
         return super.get();
     }
 
-    private void checkMayWait() {
+    void beforeWait() {
         if (!isDone()) {
             client.checkMayBlock();
         }

@@ -2,7 +2,9 @@ package io.balsa.ranges.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,43 +35,60 @@ final class OpenWork {
 
     private synchronized <F extends CompletableFuture<?>> F add(final F future) {
         if (futures.size() >= pruneAt) {
-            pruneAt = FIRST_PRUNING + 2 * open().size();
+            open();
+            pruneAt = FIRST_PRUNING + 2 * futures.size();
         }
         futures.add(future);
         return future;
     }
 
+    /** Returns the open futures, and forgets the others unless they have failed unseen. */
     private synchronized List<CompletableFuture<?>> open() {
-        futures.removeIf(CompletableFuture::isDone);
-        return List.copyOf(futures);
+        final List<CompletableFuture<?>> open = new ArrayList<>();
+        futures.removeIf(future -> {
+            if (!future.isDone()) {
+                open.add(future);
+                return false;
+            }
+            return !isLostFailure(future);
+        });
+        return open;
+    }
+
+    private static boolean isLostFailure(final CompletableFuture<?> future) {
+        return future instanceof OpenWork.Stage<?> stage && stage.isCompletedExceptionally() && !stage.isWatched;
     }
 
     /**
-     * Completes when all work has ended, and also the result of the function, if that is a future. Fails if some of this work fails, and the
-     * function has left no step that handles the failure.
+     * Completes when all work has ended, and also the result of the function, if that is a future. Fails if some of this work has failed, and
+     * the function has neither asked for its result nor added a further step.
      */
     CompletableFuture<?> await(final @Nullable Object result) {
         final CompletableFuture<?> returned =
-                result instanceof CompletableFuture<?> future && (future instanceof Stage || !future.isDone())
-                        ? CompletableFuture.allOf(future)
-                        : Futures.done();
-        return Futures.repeat(this::awaitOpen)
-                .thenCompose(none -> returned)
-                .thenCompose(none -> Futures.repeat(this::awaitOpen));
+                result instanceof CompletableFuture<?> future ? CompletableFuture.allOf(future) : Futures.done();
+        return returned.thenCompose(none -> Futures.repeat(this::awaitOpen)).thenRun(this::throwLostFailure);
     }
 
     private CompletableFuture<Boolean> awaitOpen() {
         final List<CompletableFuture<?>> open = open();
         return open.isEmpty()
                 ? CompletableFuture.completedFuture(false)
-                : Futures.all(open).handle((none, error) -> {
-                    for (final CompletableFuture<?> future : open) {
-                        if (future instanceof Stage<?> stage && !stage.isContinued) {
-                            stage.join();
-                        }
-                    }
-                    return true;
-                });
+                : Futures.all(open).handle((none, error) -> true);
+    }
+
+    private synchronized void throwLostFailure() {
+        for (final CompletableFuture<?> future : futures) {
+            try {
+                if (isLostFailure(future)) {
+                    future.join();
+                }
+            } catch (final CancellationException | CompletionException e) {
+                // The function may cancel a read that it no longer needs.
+                if (!(Futures.causeOf(e) instanceof CancellationException)) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Fails the open reads, so that a function that waits for one continues. */
@@ -83,7 +102,9 @@ final class OpenWork {
 
     private final class Stage<T extends @Nullable Object> extends GuardedFuture<T> {
         private final boolean isRead;
-        private volatile boolean isContinued;
+
+        /** Whether the function gets its outcome, in a further step or by asking. */
+        private volatile boolean isWatched;
 
         Stage(final boolean isRead) {
             super(client);
@@ -92,8 +113,21 @@ final class OpenWork {
 
         @Override
         public <U extends @Nullable Object> CompletableFuture<U> newIncompleteFuture() {
-            isContinued = true;
+            isWatched = true;
             return add(new Stage<>(false));
+        }
+
+        /** The JDK calls this for a stage that another future is composed or combined with. */
+        @Override
+        public CompletableFuture<T> toCompletableFuture() {
+            isWatched = true;
+            return this;
+        }
+
+        @Override
+        void beforeWait() {
+            super.beforeWait();
+            isWatched = true;
         }
     }
 }

@@ -168,6 +168,6 @@ public record Footprint(
     public Footprint withoutValues() {
         final NavigableMap<Key, byte @Nullable []> keys = new TreeMap<>(writes);
         keys.replaceAll((key, value) -> null);
-        return new Footprint(reads, keys, adds, clears);
+        return new Footprint(reads.within(Span.ALL), keys, adds, clears);
     }
 }

@@ -15,7 +15,7 @@ public enum RangeOperation {
     MIDDLE,
 
     /**
-     * {@link Lock}, [no clears, no adds] &rarr; [whether its scans still need a {@link #CHECK}]. Checks the reads, and stores the lock. Scans
+     * {@link Lock}, [no clears, no adds, further spans for its claim] &rarr; [whether its scans still need a {@link #CHECK}]. Checks the reads, and stores the lock. Scans
      * are left to the sender only if it has sent the fields of format 2.
      */
     PREPARE,

@@ -5,8 +5,11 @@ import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.protocol.Spans;
 import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.StateReader;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,20 +18,36 @@ import org.jspecify.annotations.Nullable;
  * version. A keeper has the rows deleted in steps.
  *
  * @param list in the order of their versions
+ * @param emptied some spans in which all keys are deleted. A log that is always trimmed from its start need not pass their rows again
  */
-record Clears(List<Clear> list) {
-    static final Clears NONE = new Clears(List.of());
+record Clears(List<Clear> list, List<Span> emptied) {
+    static final Clears NONE = new Clears(List.of(), List.of());
 
     /** Each read passes the list. With this many clears in it or in locks, further ones must wait. */
     static final int MAX_COUNT = 1024;
 
-    record Clear(Span span, Decision decision) {}
+    private static final int MAX_EMPTIED = 64;
+
+    record Clear(Span span, Decision decision) {
+        /** Returns the rest after a span that needs no work, if this clear begins in that span. */
+        Clear after(final Span done) {
+            return done.contains(span.from()) ? new Clear(new Span(done.until(), span.until()), decision) : this;
+        }
+    }
+
+    Clears {
+        list = list.stream().filter(clear -> !clear.span.isEmpty()).toList();
+        emptied = emptied.stream().filter(span -> !span.isEmpty()).toList();
+    }
 
     static Clears load(final StateReader state) {
         final byte[] stored = state.get(Layout.CLEARS);
-        return stored == null
-                ? NONE
-                : new Clears(new In(stored).list(in -> new Clear(in.span(), new Decision(in.number(), in.number()))));
+        if (stored == null) {
+            return NONE;
+        }
+        final In in = new In(stored);
+        return new Clears(
+                in.list(from -> new Clear(from.span(), new Decision(from.number(), from.number()))), in.list(In::span));
     }
 
     byte[] encode() {
@@ -36,11 +55,12 @@ record Clears(List<Clear> list) {
                 .list(list, (out, clear) -> out.span(clear.span)
                         .number(clear.decision.version())
                         .number(clear.decision.keepBelow()))
+                .list(emptied, Out::span)
                 .toBytes();
     }
 
     void store(final Batch batch) {
-        if (list.isEmpty()) {
+        if (equals(NONE)) {
             batch.delete(Layout.CLEARS);
         } else {
             batch.put(Layout.CLEARS, encode());
@@ -60,10 +80,64 @@ record Clears(List<Clear> list) {
         return null;
     }
 
+    /** Returns the oldest clear from a version on, or null. */
+    @Nullable
+    Clear first(final long fromVersion) {
+        return list.stream()
+                .filter(clear -> clear.decision.version() >= fromVersion)
+                .findFirst()
+                .orElse(null);
+    }
+
+    Clears with(final List<Span> spans, final Decision decision) {
+        final List<Clear> all = new ArrayList<>(list);
+        for (final Span span : spans) {
+            Clear clear = new Clear(span, decision);
+            for (final Span done : emptied) {
+                clear = clear.after(done);
+            }
+            all.add(clear);
+        }
+        // Commits with different keys may arrive in any order.
+        all.sort(Comparator.comparingLong(clear -> clear.decision.version()));
+        return new Clears(all, emptied);
+    }
+
+    /**
+     * Returns what is left when all cleared keys of a span are deleted. One walk thus serves all clears that overlap.
+     *
+     * @param remembers whether the span has no keys now, and enough rows to be worth a place
+     */
+    Clears after(final Span walked, final boolean remembers) {
+        final Spans joined = new Spans();
+        emptied.forEach(joined::add);
+        joined.add(remembers ? walked : Span.NONE);
+        final List<Span> kept = joined.list();
+        if (kept.size() > MAX_EMPTIED) {
+            kept.remove(Math.floorMod(walked.until().hashCode(), kept.size()));
+        }
+        return new Clears(list.stream().map(clear -> clear.after(walked)).toList(), kept);
+    }
+
+    /** Returns the same clears when a key gets a value. Only the keys below it stay known as deleted. */
+    Clears withValueAt(final Key key) {
+        for (final Span done : emptied) {
+            if (done.contains(key)) {
+                return new Clears(
+                        list,
+                        emptied.stream()
+                                .map(span -> span.contains(key) ? new Span(span.from(), key) : span)
+                                .toList());
+            }
+        }
+        return this;
+    }
+
     Clears within(final Span span) {
-        return new Clears(list.stream()
-                .map(clear -> new Clear(clear.span.within(span), clear.decision))
-                .filter(clear -> !clear.span.isEmpty())
-                .toList());
+        return new Clears(
+                list.stream()
+                        .map(clear -> new Clear(clear.span.within(span), clear.decision))
+                        .toList(),
+                emptied.stream().map(span::within).toList());
     }
 }

@@ -6,9 +6,15 @@ import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.Out;
+import java.util.Comparator;
 
 /** A lock or a claim in a range. Threading: any thread. */
 public final class Held {
+    /** A committed lock may become rows when it is the first on each of its keys. An open one follows all commits that it has seen. */
+    static final Comparator<Held> IN_TURN = Comparator.<Held>comparingLong(
+                    held -> held.isCommitted() ? 2 * held.decision.version() : 2 * held.floor() + 1)
+            .thenComparing(held -> held.lock.id());
+
     private final Lock lock;
 
     /** Its commit, if there is one, has a higher version. */
@@ -81,15 +87,28 @@ public final class Held {
 
     /** Returns whether its outcome is open, and it may get a version at or below the given one. */
     boolean mayCommitUntil(final long version) {
-        return !isCommitted() && Math.max(floor, lock.id().version()) < version;
+        return !isCommitted() && floor() < version;
+    }
+
+    private long floor() {
+        return Math.max(floor, lock.id().version());
+    }
+
+    /** Returns whether its commit is, or may be, before the given one. */
+    boolean mayPrecede(final long version) {
+        return isCommitted() ? decision.version() < version : floor() < version;
     }
 
     public boolean isInTheWay() {
         return isInTheWay;
     }
 
-    Key blocks(final Key key) {
+    void markInTheWay() {
         isInTheWay = true;
+    }
+
+    Key blocks(final Key key) {
+        markInTheWay();
         return key;
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *   0 'h'                    the {@link Head}
  *   0 'c' id of a call       its claim
  *   0 'l' id of an attempt   its lock
- *   0 'x'                    the {@link Clears}, if there are any
+ *   0 'x'                    the {@link Clears}, unless they are empty
  *   1 key 0 1                | version * 2, plus 1 if deleted: 8 | value |      the top row: the newest version of the key
  *   1 key 0 1 until: 8       the former value of the top row                    an old row: replaced by version `until`
  * </pre>

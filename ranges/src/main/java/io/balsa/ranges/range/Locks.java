@@ -1,5 +1,6 @@
 package io.balsa.ranges.range;
 
+import io.balsa.ranges.protocol.Decision;
 import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
@@ -9,13 +10,17 @@ import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.StateReader;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,19 +41,19 @@ public final class Locks {
 
     static final long MAX_BYTES = 32 << 20;
 
+    /** Locks with clears have no index, so each finish looks at all of them. */
+    private static final int MAX_CLEARERS = 64;
+
     private final NavigableMap<Id, Held> locks = new ConcurrentSkipListMap<>();
     private final NavigableMap<Id, Held> claims = new ConcurrentSkipListMap<>();
 
-    /** The locks that write or add to each key. Replicas may have them in different orders. */
-    private final NavigableMap<Key, List<Held>> writers = new TreeMap<>();
+    /** The locks that write or add to each key, {@linkplain Held#IN_TURN in turn}. */
+    private final NavigableMap<Key, NavigableSet<Held>> writers = new TreeMap<>();
 
     /** The locks with a key that is read, but not written. */
     private final NavigableMap<Id, Held> readers = new TreeMap<>();
 
     private final NavigableMap<Id, Held> clearers = new TreeMap<>();
-
-    /** The committed locks, by their versions. */
-    private final NavigableMap<Long, Held> waiting = new TreeMap<>();
 
     private long bytes;
 
@@ -79,7 +84,7 @@ public final class Locks {
     /** Returns the locks that change a key of a span. */
     Collection<Held> writersIn(final Span span) {
         if (clearers.isEmpty() && span.isPoint()) {
-            return writers.getOrDefault(span.from(), List.of());
+            return writersOf(span.from());
         }
         final Set<Held> found = new LinkedHashSet<>();
         span.of(writers).values().forEach(found::addAll);
@@ -91,18 +96,30 @@ public final class Locks {
         return found;
     }
 
-    /** Returns the other locks that change a key which the given one changes. */
-    Set<Held> sharersOf(final Held held) {
-        final Set<Held> found = new LinkedHashSet<>();
-        if (locks.size() > 1) {
-            final Footprint footprint = held.lock().footprint();
-            forChangedKeys(footprint, key -> found.addAll(writers.getOrDefault(key, List.of())));
-            for (final Held other : (footprint.clears().isEmpty() ? clearers : locks).values()) {
-                if (footprint.changeSharedWith(other.lock().footprint()) != null) {
-                    found.add(other);
-                }
+    private NavigableSet<Held> writersOf(final Key key) {
+        return writers.getOrDefault(key, Collections.emptyNavigableSet());
+    }
+
+    /**
+     * Returns the other locks that are first on the keys which a lock changes, and the locks that clear such a key. The work does not grow with
+     * the number of locks that share a key.
+     */
+    List<Held> firstSharers(final Held held) {
+        final List<Held> found = new ArrayList<>(0);
+        final Footprint footprint = held.lock().footprint();
+        final Consumer<NavigableSet<Held>> takeFirst = all -> {
+            final Held first = all.isEmpty() ? null : held.equals(all.first()) ? all.higher(held) : all.first();
+            if (first != null) {
+                found.add(first);
             }
-            found.remove(held);
+        };
+        forChangedKeys(footprint, key -> takeFirst.accept(writersOf(key)));
+        footprint.clears().list().forEach(span -> span.of(writers).values().forEach(takeFirst));
+        for (final Held clearer : clearers.values()) {
+            if (!clearer.equals(held)
+                    && footprint.changeSharedWith(clearer.lock().footprint()) != null) {
+                found.add(clearer);
+            }
         }
         return found;
     }
@@ -112,32 +129,63 @@ public final class Locks {
         footprint.adds().keySet().forEach(action);
     }
 
-    /** Returns whether no other lock on the keys of a commit can have a lower version. */
-    boolean isNext(final Held held, final long version) {
-        boolean isNext = true;
-        for (final Held other : sharersOf(held)) {
-            if (other.mayCommitUntil(version)) {
-                other.blocks(Key.FIRST);
-                isNext = false;
-            }
-            isNext &= !other.isCommitted() || other.decision().version() > version;
+    /**
+     * Ends a lock, and passes on the commits that no longer wait for another lock. Those of one key come in the order of their versions.
+     *
+     * @param onTurn gets each such lock after its removal
+     */
+    void finish(
+            final Batch batch,
+            final Head head,
+            final Held held,
+            final Decision decision,
+            final BiConsumer<Lock, Decision> onTurn) {
+        final NavigableSet<Held> next = new TreeSet<>(Held.IN_TURN);
+        // A committed lock needs no record, so a keeper may take it for one that has failed.
+        final Decision outcome = held.isCommitted() ? held.decision() : decision;
+        if (!tryEnd(batch, held, outcome, next, onTurn) && !held.isCommitted()) {
+            final Held committed = held.committed(outcome, head);
+            put(batch, Layout.LOCKS, committed);
+            next.addAll(firstSharers(committed));
         }
-        return isNext;
+        for (Held other = next.pollFirst(); other != null; other = next.pollFirst()) {
+            if (other.isCommitted()) {
+                tryEnd(batch, other, other.decision(), next, onTurn);
+            }
+        }
     }
 
-    /** Returns the committed locks, in the order of their versions. */
-    List<Held> waiting() {
-        return waiting.isEmpty() ? List.of() : List.copyOf(waiting.values());
+    private boolean tryEnd(
+            final Batch batch,
+            final Held held,
+            final Decision decision,
+            final Set<Held> next,
+            final BiConsumer<Lock, Decision> onTurn) {
+        final List<Held> sharers = locks.size() > 1 ? firstSharers(held) : List.of();
+        for (final Held other : sharers) {
+            if (other.mayPrecede(decision.version())) {
+                other.markInTheWay();
+                return false;
+            }
+        }
+        remove(batch, Layout.LOCKS, held.lock().id());
+        next.addAll(sharers);
+        if (decision.isCommit()) {
+            onTurn.accept(held.lock(), decision);
+        }
+        return true;
     }
 
     boolean hasRoom() {
         return locks.size() + claims.size() < MAX_COUNT && bytes < MAX_BYTES;
     }
 
-    int clearCount() {
-        return clearers.values().stream()
+    /** @param pendingCount number of cleared spans that wait for their deletion */
+    boolean hasRoomForClears(final int pendingCount) {
+        final int lockedCount = clearers.values().stream()
                 .mapToInt(held -> held.lock().footprint().clears().size())
                 .sum();
+        return clearers.size() < MAX_CLEARERS && pendingCount + lockedCount < Clears.MAX_COUNT;
     }
 
     /** Returns a key on which the lock conflicts with a stored one, or null. All replicas return the same key. */
@@ -150,7 +198,7 @@ public final class Locks {
         }
         for (final NavigableMap<Key, ?> changed : List.of(wanted.writes(), wanted.adds())) {
             for (final Key key : changed.keySet()) {
-                for (final Held writer : writers.getOrDefault(key, List.of())) {
+                for (final Held writer : writersOf(key)) {
                     if (!shares
                             || (!writer.isCommitted()
                                     && writer.lock().footprint().reads().contains(key))) {
@@ -160,7 +208,8 @@ public final class Locks {
             }
         }
         for (final Span span : wanted.reads().list()) {
-            for (final Map.Entry<Key, List<Held>> written : span.of(writers).entrySet()) {
+            for (final Map.Entry<Key, NavigableSet<Held>> written :
+                    span.of(writers).entrySet()) {
                 for (final Held writer : written.getValue()) {
                     if (!precedes(writer, lock)) {
                         return writer.blocks(written.getKey());
@@ -260,7 +309,7 @@ public final class Locks {
             return;
         }
         final Footprint footprint = held.lock().footprint();
-        forChangedKeys(footprint, key -> writers.computeIfAbsent(key, any -> new ArrayList<>(1))
+        forChangedKeys(footprint, key -> writers.computeIfAbsent(key, any -> new TreeSet<>(Held.IN_TURN))
                 .add(held));
         for (final Span span : footprint.reads().list()) {
             if (!span.isPoint() || !footprint.writes().containsKey(span.from())) {
@@ -269,9 +318,6 @@ public final class Locks {
         }
         if (!footprint.clears().isEmpty()) {
             clearers.put(name, held);
-        }
-        if (held.isCommitted()) {
-            waiting.put(held.decision().version(), held);
         }
     }
 
@@ -288,7 +334,6 @@ public final class Locks {
                             key, (same, all) -> all.remove(held) && all.isEmpty() ? null : all));
             readers.remove(name);
             clearers.remove(name);
-            waiting.remove(held.decision().version());
         }
         return true;
     }

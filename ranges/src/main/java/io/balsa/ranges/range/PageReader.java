@@ -86,7 +86,7 @@ final class PageReader {
             // finished.
             if (version != null
                     && version == Commit.NONE
-                    && !locks.sharersOf(writer).isEmpty()) {
+                    && !locks.firstSharers(writer).isEmpty()) {
                 return false;
             }
             if (version != null && version <= read.version()) {

@@ -38,7 +38,7 @@ public final class Range {
     private static final long LEAST_RECLAIMED_BYTES = 1 << 20;
 
     private final int groupId;
-    private final HeapLimit heapLimit;
+    private final RecentValues recent;
     private final int stepRows;
     private final Runnable onShrunk;
     private final Load load = new Load();
@@ -53,12 +53,12 @@ public final class Range {
      * @param stepRows rows in a step of a clear or a check; the same on all replicas. A simulation has few rows, and needs short steps
      * @param onShrunk called in a command that completes the deletion of a large part of the rows
      */
-    public Range(final int groupId, final HeapLimit heapLimit, final int stepRows, final Runnable onShrunk) {
+    public Range(final int groupId, final RecentValues recent, final int stepRows, final Runnable onShrunk) {
         this.stepRows = stepRows;
         this.onShrunk = onShrunk;
-        this.heapLimit = heapLimit;
+        this.recent = recent;
         this.groupId = groupId;
-        versions = new Versions(heapLimit, stepRows, Clears.NONE);
+        versions = new Versions(recent, stepRows, Clears.NONE);
     }
 
     public Head head() {
@@ -85,7 +85,7 @@ public final class Range {
                 ? Head.decode(stored, groupId)
                 : Head.empty(groupId == Route.FIRST_GROUP ? Span.ALL : Span.NONE);
         locks = Locks.load(state);
-        versions = new Versions(heapLimit, stepRows, Clears.load(state));
+        versions = new Versions(recent, stepRows, Clears.load(state));
         peakBytes = head.bytes();
     }
 
@@ -124,6 +124,7 @@ public final class Range {
         if (leavesScans) {
             lock.footprint().readMore(in);
         }
+        final List<Span> wanted = hasMore(in) ? in.list(In::span) : List.of();
         final Span hull = lock.footprint().hull();
         if (hull.isEmpty() || !head.serves(hull)) {
             return Out.of(Status.MOVED);
@@ -132,11 +133,15 @@ public final class Range {
         if (lock.id().version() < head.horizon()) {
             return Out.of(Status.TOO_OLD);
         }
-        if (!locks.hasRoom() || (!lock.footprint().clears().isEmpty() && !hasRoomForClears())) {
+        if (!locks.hasRoom()
+                || (!lock.footprint().clears().isEmpty()
+                        && !locks.hasRoomForClears(versions.clears().list().size()))) {
             return Out.of(Status.CONFLICT).key(hull.from()).number(0);
         }
         if (lock.claimMs() > 0) {
-            locks.put(batch, Layout.CLAIMS, Held.of(lock.with(lock.footprint().withoutValues()), head));
+            final Footprint claim = lock.footprint().withoutValues();
+            wanted.forEach(span -> claim.reads().add(span.within(head.span())));
+            locks.put(batch, Layout.CLAIMS, Held.of(lock.with(claim), head));
         }
         final List<Key> claimed = locks.claimedBefore(lock, head.hasFormatTwo());
         final Key conflict = claimed.isEmpty() ? conflictOf(batch, lock, leavesScans) : claimed.get(0);
@@ -145,10 +150,6 @@ public final class Range {
         }
         locks.put(batch, Layout.LOCKS, Held.of(lock, head));
         return leavesScans ? Out.of(Status.OK).flag(mayHaveChanged(lock)) : Out.of(Status.OK);
-    }
-
-    private boolean hasRoomForClears() {
-        return versions.clears().list().size() + locks.clearCount() < Clears.MAX_COUNT;
     }
 
     private boolean mayHaveChanged(final Lock lock) {
@@ -183,33 +184,21 @@ public final class Range {
             return Out.of(Status.MOVED);
         }
         final Held held = locks.find(id);
-        // A committed lock needs no record, so a keeper may take it for one that has failed.
-        Head written = held == null || held.isCommitted() ? head : decide(batch, held, decision);
-        for (final Held waiting : locks.waiting()) {
-            if (locks.isNext(waiting, waiting.decision().version())) {
-                written = write(batch, written, waiting, waiting.decision());
-            }
+        if (held == null) {
+            return Out.of(Status.OK);
         }
-        return store(batch, written);
-    }
-
-    private Head decide(final Batch batch, final Held held, final Decision decision) {
-        if (!decision.isCommit()) {
-            locks.remove(batch, Layout.LOCKS, held.lock().id());
-            return head;
+        final Head[] written = {head};
+        if (decision.isCommit()) {
+            locks.remove(batch, Layout.CLAIMS, held.lock().call());
+            written[0] = head.hasFormatTwo() ? head.grown(version, 0, 0) : head;
         }
-        locks.remove(batch, Layout.CLAIMS, held.lock().call());
-        final Head seen = head.hasFormatTwo() ? head.grown(decision.version(), 0, 0) : head;
-        if (locks.isNext(held, decision.version())) {
-            return write(batch, seen, held, decision);
-        }
-        locks.put(batch, Layout.LOCKS, held.committed(decision, head));
-        return seen;
-    }
-
-    private Head write(final Batch batch, final Head before, final Held held, final Decision decision) {
-        locks.remove(batch, Layout.LOCKS, held.lock().id());
-        return versions.apply(batch, before, held.lock().footprint(), decision);
+        locks.finish(
+                batch,
+                head,
+                held,
+                decision,
+                (lock, commit) -> written[0] = versions.apply(batch, written[0], lock.footprint(), commit));
+        return store(batch, written[0]);
     }
 
     private Out dropClaim(final Batch batch, final Id call, final Id attempt) {

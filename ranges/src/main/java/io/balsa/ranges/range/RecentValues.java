@@ -1,65 +1,88 @@
 package io.balsa.ranges.range;
 
 import io.balsa.ranges.protocol.Key;
+import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that recent commits have replaced, for the transactions that still read older versions. They are no replicated state. A replica
- * that lacks a value refuses the read, and the transaction runs again with a pin.
+ * The values that recent commits have replaced in all ranges of a host, for the transactions that still read older versions. At the limit, the
+ * oldest values go. They are no replicated state: a replica that lacks a value refuses the read, and the transaction runs again with a pin.
  *
- * <p>Threading: the state machine. The {@link HeapLimit} forgets values on any thread.
+ * <p>Threading: any thread.
  */
-final class RecentValues {
+public final class RecentValues {
     /** The objects of a value, without its bytes and those of its key. */
-    private static final int OBJECT_BYTES = 176;
+    private static final int OBJECT_BYTES = 200;
 
     private static final byte[] ABSENT = Layout.stamped(0, null);
 
-    private final HeapLimit limit;
-    private final Map<Key, Replaced> newest = new ConcurrentHashMap<>(0);
+    /** The keys of a user may all have one hash. A hash map then needs their order. */
+    private record Name(long owner, Key key) implements Comparable<Name> {
+        @Override
+        public int compareTo(final Name other) {
+            return owner != other.owner ? Long.compare(owner, other.owner) : key.compareTo(other.key);
+        }
+    }
 
-    RecentValues(final HeapLimit limit) {
-        this.limit = limit;
+    private static final class Replaced {
+        final Name name;
+        final long untilVersion;
+        byte @Nullable [] stamped;
+
+        @Nullable
+        Replaced earlier;
+
+        Replaced(final Name name, final byte[] stamped, final long untilVersion) {
+            this.name = name;
+            this.stamped = stamped;
+            this.untilVersion = untilVersion;
+        }
+
+        long bytes() {
+            return stamped == null ? 0 : (long) OBJECT_BYTES + name.key.bytes().length + stamped.length;
+        }
+    }
+
+    private final long maxBytes;
+    private final Map<Name, Replaced> newest = new HashMap<>();
+    private final ArrayDeque<Replaced> all = new ArrayDeque<>();
+    private long bytes;
+    private long lastOwner;
+
+    public RecentValues(final long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** Returns a name for the values of one replica. */
+    synchronized long newOwner() {
+        return ++lastOwner;
     }
 
     /** @param stamped the former top row, or null if the key had none */
-    void add(final Key key, final byte @Nullable [] stamped, final long untilVersion) {
-        final Replaced replaced = new Replaced(key, stamped == null ? ABSENT : stamped, untilVersion);
-        replaced.earlier = newest.put(key, replaced);
-        limit.add(replaced);
+    synchronized void add(final long owner, final Key key, final byte @Nullable [] stamped, final long untilVersion) {
+        final Replaced value = new Replaced(new Name(owner, key), stamped == null ? ABSENT : stamped, untilVersion);
+        value.earlier = newest.put(value.name, value);
+        all.add(value);
+        bytes += value.bytes();
+        while (bytes > maxBytes) {
+            final Replaced oldest = all.remove();
+            bytes -= oldest.bytes();
+            newest.remove(oldest.name, oldest);
+            oldest.stamped = null;
+            oldest.earlier = null;
+        }
     }
 
     /** Returns the stamped value that a key had at a version, or null if it is not known. */
-    byte @Nullable [] at(final Key key, final long version) {
-        for (Replaced value = newest.get(key); value != null && version < value.untilVersion; value = value.earlier) {
-            final byte[] stamped = value.stamped;
-            if (stamped != null && Layout.versionOf(stamped) <= version) {
-                return stamped;
+    synchronized byte @Nullable [] at(final long owner, final Key key, final long version) {
+        Replaced value = newest.get(new Name(owner, key));
+        for (; value != null && version < value.untilVersion; value = value.earlier) {
+            if (value.stamped != null && Layout.versionOf(value.stamped) <= version) {
+                return value.stamped;
             }
         }
         return null;
-    }
-
-    final class Replaced {
-        final int bytes;
-        private final Key key;
-        private final long untilVersion;
-        private volatile byte @Nullable [] stamped;
-        private volatile @Nullable Replaced earlier;
-
-        private Replaced(final Key key, final byte[] stamped, final long untilVersion) {
-            this.key = key;
-            this.stamped = stamped;
-            this.untilVersion = untilVersion;
-            bytes = OBJECT_BYTES + key.bytes().length + stamped.length;
-        }
-
-        void forget() {
-            newest.remove(key, this);
-            stamped = null;
-            earlier = null;
-        }
     }
 }

@@ -37,7 +37,7 @@ final class Reshaping {
         });
         final List<Map.Entry<byte[], byte[]>> rows = locks.split(batch, head, left, right);
         final Clears moved = versions.clears().within(right);
-        if (!moved.list().isEmpty()) {
+        if (!moved.equals(Clears.NONE)) {
             rows.add(Map.entry(Layout.CLEARS, moved.encode()));
         }
         versions.onSplit(batch, left);

@@ -20,12 +20,12 @@ public final class RocksRange extends RocksStateMachine {
     public RocksRange(
             final SharedDatabase database,
             final int groupId,
-            final HeapLimit heapLimit,
+            final RecentValues recent,
             final Consumer<Range> onClosed) {
         super(database, groupId);
         this.database = database;
         this.onClosed = onClosed;
-        range = new Range(groupId, heapLimit, Rows.STEP_ROWS, this::reclaimSpace);
+        range = new Range(groupId, recent, Rows.STEP_ROWS, this::reclaimSpace);
     }
 
     public Range range() {

@@ -40,15 +40,17 @@ final class Versions {
     }
 
     private final RecentValues recent;
+    private final long owner;
     private final int stepRows;
     private final Gaps gaps;
     private volatile Clears clears;
 
-    Versions(final HeapLimit limit, final int stepRows, final Clears clears) {
+    Versions(final RecentValues recent, final int stepRows, final Clears clears) {
         this.stepRows = stepRows;
         gaps = new Gaps(Math.max(2, stepRows / GAP_SHARE));
         this.clears = clears;
-        recent = new RecentValues(limit);
+        this.recent = recent;
+        owner = recent.newOwner();
     }
 
     Clears clears() {
@@ -112,7 +114,7 @@ final class Versions {
 
     /** Returns the stamped value that a key had at a version below its top row. Returns null if it had none, or if that value was dropped. */
     byte @Nullable [] earlier(final StateReader state, final Key key, final long version) {
-        final byte[] remembered = recent.at(key, version);
+        final byte[] remembered = recent.at(owner, key, version);
         return remembered != null ? remembered : Rows.oldValue(state, key, version);
     }
 
@@ -133,12 +135,7 @@ final class Versions {
 
     private Head clear(final Batch batch, final Head head, final Footprint footprint, final Decision decision) {
         final Clears stored = clears;
-        final List<Clear> all = new ArrayList<>(stored.list());
-        footprint.clears().list().forEach(span -> all.add(new Clear(span, decision)));
-        // Commits with different keys may arrive in any order.
-        all.sort((one, other) ->
-                Long.compare(one.decision().version(), other.decision().version()));
-        clears = new Clears(all);
+        clears = clears.with(footprint.clears().list(), decision);
         final Head written = deleteCleared(batch, head, decision.version(), stepRows / FIRST_CLEAR_SHARE, stored);
         for (final Clear left : clears.list()) {
             if (left.decision().equals(decision)) {
@@ -159,14 +156,9 @@ final class Versions {
      */
     private Head deleteCleared(
             final Batch batch, final Head head, final long fromVersion, final int mostRows, final Clears stored) {
-        final List<Clear> left = new ArrayList<>();
         final int[] rows = {mostRows};
         Head written = head;
-        for (final Clear clear : clears.list()) {
-            if (rows[0] <= 0 || clear.decision().version() < fromVersion) {
-                left.add(clear);
-                continue;
-            }
+        for (Clear clear = clears.first(fromVersion); clear != null && rows[0] > 0; clear = clears.first(fromVersion)) {
             rows[0] -= CURSOR_ROWS;
             final Deque<Map.Entry<Key, byte[]>> seen = new ArrayDeque<>();
             final boolean isDone = Rows.visitTops(batch, clear.span(), false, (row, stamped) -> {
@@ -174,21 +166,21 @@ final class Versions {
                 rows[0] -= Rows.weightOf(stamped);
                 return rows[0] > 0;
             });
+            boolean isEmpty = true;
             for (final Map.Entry<Key, byte[]> top : seen) {
                 final Decision cleared = clears.of(top.getKey(), top.getValue());
-                written = cleared == null
-                        ? written
-                        : replace(batch, written, top.getKey(), top.getValue(), null, cleared);
+                if (cleared != null) {
+                    written = replace(batch, written, top.getKey(), top.getValue(), null, cleared);
+                }
+                isEmpty &= cleared != null || Layout.isDeleted(top.getValue());
             }
-            final Span rest = isDone
-                    ? Span.NONE
-                    : new Span(seen.getLast().getKey().next(), clear.span().until());
-            if (!rest.isEmpty()) {
-                left.add(new Clear(rest, clear.decision()));
-            }
+            final Span walked =
+                    isDone ? clear.span() : clear.span().through(seen.getLast().getKey(), false);
+            clears = clears.after(walked, isEmpty && seen.size() >= gaps.leastRows);
         }
+        final Clears left = clears;
         clears = stored;
-        store(batch, new Clears(left));
+        store(batch, left);
         return written;
     }
 
@@ -215,8 +207,9 @@ final class Versions {
         }
         if (value != null) {
             gaps.onWritten(key);
+            store(batch, clears.withValueAt(key));
         }
-        recent.add(key, before, decision.version());
+        recent.add(owner, key, before, decision.version());
         return Rows.replace(batch, head, key, before, value, decision);
     }
 

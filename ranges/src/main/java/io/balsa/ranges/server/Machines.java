@@ -5,8 +5,8 @@ import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftHost;
 import io.balsa.ranges.keeper.Keeper;
 import io.balsa.ranges.protocol.Route;
-import io.balsa.ranges.range.HeapLimit;
 import io.balsa.ranges.range.Range;
+import io.balsa.ranges.range.RecentValues;
 import io.balsa.ranges.range.RocksRange;
 import io.balsa.ranges.register.Register;
 import io.balsa.rocksdb.SharedDatabase;
@@ -21,21 +21,20 @@ import org.jspecify.annotations.Nullable;
 /** Creates the state machines of a host, and shows them to its keeper. Threading: any thread. */
 public final class Machines {
     private final SharedDatabase database;
-    private final HeapLimit heapLimit;
+    private final RecentValues recent;
     private final Map<Integer, Range> ranges = new ConcurrentHashMap<>();
 
     /** @param memoryBytes the memory of the database. A sixteenth of that, or of the heap, is for the values that commits have replaced */
     public Machines(final SharedDatabase database, final long memoryBytes) {
         this.database = database;
-        heapLimit = new HeapLimit(Math.min(memoryBytes, Runtime.getRuntime().maxMemory()) / 16);
+        recent = new RecentValues(Math.min(memoryBytes, Runtime.getRuntime().maxMemory()) / 16);
     }
 
     public StateMachine create(final int groupId) {
         if (groupId == Route.REGISTER_GROUP) {
             return new Register();
         }
-        final RocksRange machine =
-                new RocksRange(database, groupId, heapLimit, closed -> ranges.remove(groupId, closed));
+        final RocksRange machine = new RocksRange(database, groupId, recent, closed -> ranges.remove(groupId, closed));
         ranges.put(groupId, machine.range());
         return machine;
     }

@@ -17,7 +17,9 @@ import io.balsa.ranges.protocol.RangeOperation;
 import io.balsa.ranges.protocol.Read;
 import io.balsa.ranges.protocol.Span;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -31,7 +33,7 @@ class RowsTest {
     private static final int KEYS = 2 * Rows.STEP_ROWS + 10;
 
     private final MemoryRows rows = new MemoryRows((groupId, child) -> {});
-    private final Versions versions = new Versions(new HeapLimit(0), Rows.STEP_ROWS, Clears.NONE);
+    private final Versions versions = new Versions(new RecentValues(0), Rows.STEP_ROWS, Clears.NONE);
     private Head head = Head.empty(Span.ALL);
 
     private static Key key(final int number) {
@@ -132,6 +134,50 @@ class RowsTest {
     }
 
     @Test
+    void shouldTrimALogFromItsStartInFewRowsHoweverManyKeysAreDeleted() {
+        for (int i = 0; i < KEYS; i++) {
+            write(key(i), new byte[1], 1);
+        }
+        for (int i = 1; i < KEYS; i++) {
+            final long before = rows.moves();
+            final Key cutoff = key(i);
+
+            commit(i + 1, footprint -> footprint.clear(new Span(Key.FIRST, cutoff)));
+
+            assertThat(rows.moves() - before).isLessThan(200);
+            assertThat(versions.clears().list()).isEmpty();
+        }
+        write(key(5), new byte[1], KEYS + 1);
+        commit(KEYS + 2, footprint -> footprint.clear(new Span(Key.FIRST, key(9))));
+        assertThat(firstKey(false, KEYS + 2)).isEqualTo(key(KEYS - 1));
+    }
+
+    /** All wait for the lock that comes first. With work for each pair of them, this would not end within the timeout of a test. */
+    @Test
+    void shouldWriteTheCommitsOfAKeyInOrderHoweverManyLocksShareIt() {
+        final Locks locks = new Locks();
+        final List<Long> written = new ArrayList<>();
+        head = head.identified(1);
+        for (int i = 1; i < Locks.MAX_COUNT; i++) {
+            final Footprint footprint = Footprint.empty();
+            footprint.add(key(0), 1);
+            locks.put(rows, Layout.LOCKS, Held.of(new Lock(new Id(0, i), new Id(0, i), 0, footprint), head));
+        }
+
+        for (int i = Locks.MAX_COUNT - 1; i > 0; i--) {
+            assertThat(written).isEmpty();
+            locks.finish(
+                    rows,
+                    head,
+                    locks.find(new Id(0, i)),
+                    Decision.keepingAll(i),
+                    (lock, commit) -> written.add(commit.version()));
+        }
+
+        assertThat(written).hasSize(Locks.MAX_COUNT - 1).isSorted();
+    }
+
+    @Test
     void shouldSweepInBoundedSteps() {
         writeAndDelete();
         int steps = 0;
@@ -189,7 +235,7 @@ class RowsTest {
     void shouldRefuseALaterFormat() {
         rows.put(Layout.HEAD, new Out().number(Format.VERSION + 1).toBytes());
 
-        assertThatThrownBy(() -> new Range(5, new HeapLimit(0), Rows.STEP_ROWS, () -> {}).reload(rows))
+        assertThatThrownBy(() -> new Range(5, new RecentValues(0), Rows.STEP_ROWS, () -> {}).reload(rows))
                 .hasMessageContaining("groupId=5, found=3, expected=1 to 2");
     }
 }

@@ -64,6 +64,9 @@ final class ModelRun {
     /** How long the search for the middle of a range takes. */
     long middleNs;
 
+    /** Requests to this group get no answer before their timeout. */
+    int silentGroupId = -1;
+
     private double faultShare;
     private long index;
     private long clockOffsetMs;
@@ -322,7 +325,7 @@ final class ModelRun {
             }
             scheduler.after(delayNs(), () -> {
                 final StateMachine machine = machines.get(groupId);
-                if (machine == null && areRemovedSilent) {
+                if (machine == null ? areRemovedSilent : groupId == silentGroupId) {
                     deliver(timeoutNs(), () -> answer.completeExceptionally(new NoLeaderException("silent")));
                     return;
                 }

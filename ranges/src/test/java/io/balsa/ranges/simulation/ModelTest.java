@@ -3,18 +3,19 @@ package io.balsa.ranges.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.ranges.protocol.Out;
-import io.balsa.ranges.protocol.Route;
-import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.LimitExceededException;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.protocol.Key;
+import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.RegisterOperation;
+import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Runs the {@link ModelRun}. {@code -Dbalsa.seed=N} repeats one run, and {@code -Dbalsa.runs=N} tries more. */
@@ -89,7 +90,8 @@ class ModelTest {
         final Steps steps = run.caller(0).steps();
         run.upgradeNs.put(Route.FIRST_GROUP, isLeftOlder ? Long.MAX_VALUE : 0);
         run.caller(0).put(right, 1);
-        run.sendToRegister(Out.of(RegisterOperation.BEGIN_SPLIT).number(Route.FIRST_GROUP).key(right));
+        run.sendToRegister(
+                Out.of(RegisterOperation.BEGIN_SPLIT).number(Route.FIRST_GROUP).key(right));
         run.overseer.judge.await(10, () -> run.overseer.serving().size() == 2 ? null : "no split");
         final long startNs = run.scheduler().nowNs();
         final CompletableFuture<Void> merged = new CompletableFuture<>();
@@ -108,6 +110,56 @@ class ModelTest {
     void shouldMergeDuringATransactionUnlessTheLeftRangeHasAnOlderFormat() {
         assertThat(mergeAfterARead(false)).isOne();
         assertThat(mergeAfterARead(true)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldLetASlowConsumerWinAnItemOfAQueue() {
+        final ModelRun run = new ModelRun(2);
+        final Steps steps = run.caller(0).steps();
+        Futures.ignore(run.caller(0)
+                .run(IntStream.range(0, 350)
+                        .mapToObj(i ->
+                                steps.put(Key.of(new byte[] {(byte) (i / 100), (byte) (i % 100 + 1)}), new byte[0]))
+                        .toArray(Steps.Step[]::new)));
+        run.scheduler().runUntil(SECOND_NS);
+        final CompletableFuture<?> slow = run.caller(0).run(steps.takeFirst(), attempt -> pause(run, SECOND_NS / 10));
+        for (int i = 1; i <= 3; i++) {
+            final Caller quick = run.caller(i);
+            Futures.ignore(Futures.repeat(() -> quick.run(steps.takeFirst())
+                    .thenCompose(none -> pause(run, SECOND_NS / 30))
+                    .thenApply(none -> !slow.isDone())));
+        }
+
+        run.scheduler().runUntil(4 * SECOND_NS);
+
+        assertThat(slow).isCompleted();
+    }
+
+    private static CompletableFuture<Void> pause(final ModelRun run, final long durationNs) {
+        final CompletableFuture<Void> pause = new CompletableFuture<>();
+        run.scheduler().after(durationNs, () -> pause.complete(null));
+        return pause;
+    }
+
+    @Test
+    void shouldCommitToOtherRangesWhileManyBytesWaitForASilentOne() {
+        final ModelRun run = new ModelRun(2);
+        final Key right = Key.FIRST.next();
+        final Caller caller = run.caller(0);
+        caller.put(right, 1);
+        run.sendToRegister(
+                Out.of(RegisterOperation.BEGIN_SPLIT).number(Route.FIRST_GROUP).key(right));
+        run.overseer.judge.await(10, () -> run.overseer.serving().size() == 2 ? null : "no split");
+        caller.put(right, 1);
+        run.scheduler().runUntil(run.scheduler().nowNs() + SECOND_NS / 4);
+        run.silentGroupId = 2;
+        IntStream.range(0, 10).forEach(i -> caller.put(right, 250_000));
+        IntStream.range(0, 100).forEach(i -> caller.put(right, 1));
+
+        final CompletableFuture<?> other = caller.run(caller.steps().put(Key.FIRST, new byte[4]));
+        run.scheduler().runUntil(run.scheduler().nowNs() + 2 * SECOND_NS);
+
+        assertThat(other).isCompleted();
     }
 
     /** The range is too large all the time, and no search finds a key to split it at. */

@@ -8,10 +8,10 @@ import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.range.Head;
-import io.balsa.ranges.range.HeapLimit;
 import io.balsa.ranges.range.Held;
 import io.balsa.ranges.range.MemoryRows;
 import io.balsa.ranges.range.Range;
+import io.balsa.ranges.range.RecentValues;
 import io.balsa.simulation.SimScheduler;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ final class Overseer {
     final boolean isRoomy;
 
     /** The ranges of a run share it. */
-    final HeapLimit heapLimit;
+    final RecentValues recent;
 
     private final Map<Applied, Integer> responseHashes = new HashMap<>();
     private final Map<Integer, State> ranges = new TreeMap<>();
@@ -61,7 +61,7 @@ final class Overseer {
 
     Overseer(final SimScheduler scheduler, final long seed) {
         // With little heap, transactions lose the values of their versions, and need pins.
-        heapLimit = new HeapLimit(seed % 5 < 2 ? 1_000 : 1 << 20);
+        recent = new RecentValues(seed % 5 < 2 ? 1_000 : 1 << 20);
         isRoomy = seed % 7 % 2 == 0;
         judge = new Judge(scheduler);
         store = new SerialStore(judge);

@@ -62,6 +62,16 @@ record Steps(SerialStore store) {
         });
     }
 
+    /** Takes the lowest key, as the consumer of a queue does. */
+    Step takeFirst() {
+        return attempt -> attempt.transaction
+                .withoutConflicts()
+                .scanAsync(new byte[0], null, 1)
+                .thenApply(found -> Key.of(found.get(0).getKey()))
+                .thenCompose(key ->
+                        get(key).apply(attempt).thenCompose(none -> delete(key).apply(attempt)));
+    }
+
     Step put(final Key key, final byte[] value) {
         return attempt -> {
             attempt.transaction.put(key.bytes(), value);

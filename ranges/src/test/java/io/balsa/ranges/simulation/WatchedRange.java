@@ -34,7 +34,7 @@ final class WatchedRange implements StateMachine {
     WatchedRange(final int groupId, final Overseer overseer) {
         this.groupId = groupId;
         this.overseer = overseer;
-        range = new Range(groupId, overseer.heapLimit, STEP_ROWS, () -> {});
+        range = new Range(groupId, overseer.recent, STEP_ROWS, () -> {});
         range.reload(rows);
     }
 
