@@ -115,6 +115,10 @@ final class Leader {
         return Math.min(heartbeatAtTick + config.heartbeatTicks(), quorumAtTick + config.electionTicks());
     }
 
+    void ping() {
+        replication.oweHeartbeats();
+    }
+
     boolean isHeartbeatDue() {
         return replication.areHeartbeatsOwed();
     }
@@ -161,19 +165,38 @@ final class Leader {
 
     private boolean isTooMuch(final int entryCount, final long bytes) {
         final RaftConfig config = state.config();
-        return state.lastIndex() - state.commitIndex() + entryCount > config.maxUncommittedEntries()
-                || (uncommitted != null
-                        && uncommitted.total() > 0
-                        && bytes > 0
-                        && uncommitted.total() + bytes > config.maxUncommittedBytes());
+        // The followers can commit without this leader's disk. The entries then stay in its memory.
+        final long releasedIndex = Math.min(state.commitIndex(), state.persistedIndex());
+        if (state.lastIndex() - releasedIndex + entryCount > config.maxUncommittedEntries()) {
+            return true;
+        }
+        if (uncommitted == null) {
+            return false;
+        }
+        uncommitted.onCommitted(releasedIndex);
+        return uncommitted.total() > 0 && bytes > 0 && uncommitted.total() + bytes > config.maxUncommittedBytes();
+    }
+
+    void onApplied(final long index) {
+        if (hasByteLimit()) {
+            uncommitted().onApplied(index);
+        }
+    }
+
+    private boolean hasByteLimit() {
+        return state.config().maxUncommittedBytes() != Long.MAX_VALUE;
+    }
+
+    private UncommittedBytes uncommitted() {
+        if (uncommitted == null) {
+            uncommitted = new UncommittedBytes();
+        }
+        return uncommitted;
     }
 
     private long append(final int entryCount, final long bytes) {
-        if (state.config().maxUncommittedBytes() != Long.MAX_VALUE) {
-            if (uncommitted == null) {
-                uncommitted = new UncommittedBytes();
-            }
-            uncommitted.add(state.lastIndex() + entryCount, bytes);
+        if (hasByteLimit()) {
+            uncommitted().add(state.lastIndex() + entryCount, bytes);
         }
         return state.terms().append(entryCount, state.term());
     }
@@ -268,6 +291,14 @@ final class Leader {
         progress.onReadRoundAcked(readRound);
         if (rejected && index == 0 && hintIndex == PeerReplies.RECEIVING_HINT) {
             progress.onReceiving();
+        }
+        if (rejected && progress.contradictsMatch(index)) {
+            if (progress.doubtRound() == 0) {
+                progress.doubt(reads.rounds().begin(false));
+            }
+            if (readRound < progress.doubtRound()) {
+                return;
+            }
         }
         if (rejected) {
             progress.onAppendRejected(index, highestMatchIndex(hintIndex, hintTerm));
@@ -412,9 +443,6 @@ final class Leader {
         final long quorumIndex = tracker.committedIndex();
         if (quorumIndex >= termStartIndex) {
             state.onLeaderCommitted(quorumIndex);
-            if (uncommitted != null) {
-                uncommitted.onCommitted(quorumIndex);
-            }
         }
     }
 

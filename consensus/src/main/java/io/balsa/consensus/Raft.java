@@ -188,6 +188,13 @@ public class Raft {
         return isLeader() ? roles.leader().transferTo(targetId, true) : Refusal.NOT_LEADER;
     }
 
+    /** If this node is the leader, the next drain sends a heartbeat to each member. */
+    public void ping() {
+        if (isLeader()) {
+            roles.leader().ping();
+        }
+    }
+
     /** If this node is the leader, it becomes a follower. Used, for example, when its disk is too slow. */
     public void stepDown() {
         if (isLeader()) {
@@ -211,12 +218,12 @@ public class Raft {
      * Gives one member its own {@link RaftConfig#maxInflightAppends}, for example because it is far away. The limit holds whenever this node
      * leads, until the member is removed or {@link #configure} changes a limit of appends in flight.
      *
-     * @param maxAppends at least 1
+     * @param maxAppends at least 0. With 0, the member gets heartbeats, but no entries and no snapshot
      * @return false if the node is not a member
      */
     public boolean limitInflightAppends(final int peerId, final int maxAppends) {
-        if (maxAppends < 1) {
-            throw new IllegalArgumentException("maxAppends must be at least 1: found=" + maxAppends);
+        if (maxAppends < 0) {
+            throw new IllegalArgumentException("maxAppends must be at least 0: found=" + maxAppends);
         }
         final int slot = tracker.slotOf(peerId);
         if (slot >= 0) {
@@ -273,6 +280,24 @@ public class Raft {
      */
     public void onMembershipEntry(final long index) {
         state.onMembershipEntry(index);
+    }
+
+    /**
+     * Like {@link #onMembershipEntry(long)}, for a leader of another library that does not always wait for the previous membership entry.
+     *
+     * @param committedIndex index that must be committed because this entry exists, 0 for none
+     * @hidden only {@code RawNode} uses it
+     */
+    public void onMembershipEntry(final long index, final long committedIndex) {
+        state.onMembershipEntry(index, committedIndex);
+    }
+
+    /**
+     * Reports how far the state machine has applied the log. From the first call on, a proposal counts toward
+     * {@link RaftConfig#maxUncommittedBytes} until it is applied.
+     */
+    public void onApplied(final long index) {
+        roles.leader().onApplied(index);
     }
 
     /**
@@ -428,8 +453,10 @@ public class Raft {
             final int priority,
             final long lastIndex,
             final long lastTerm) {
-        if (roles.hearCandidate(from, term, preVote, leadershipTransfer)) {
-            roles.voter().onRequest(from, term, preVote, roles.outranks(priority), lastIndex, lastTerm);
+        if (roles.hearCandidate(from, term, preVote, leadershipTransfer, lastIndex, lastTerm)) {
+            // The request of a transfer has already deposed the leader. A rejection would leave the group without one.
+            final boolean outranked = !leadershipTransfer && roles.outranks(priority);
+            roles.voter().onRequest(from, term, preVote, outranked, lastIndex, lastTerm);
         }
     }
 
@@ -501,6 +528,14 @@ public class Raft {
         final int slot = roles.slotOfFollower(from, term);
         if (slot >= 0) {
             roles.leader().onAppendReply(slot, rejected, index, hintIndex, hintTerm, readRound);
+        }
+    }
+
+    /** Records the {@link RaftStatus#commitIndexForLeader} in a follower's answer. Optional: only {@link RaftStatus#progressAt} shows it. */
+    public void onFollowerCommit(final int from, final long term, final long commitIndex) {
+        final int slot = roles.slotOfFollower(from, term);
+        if (slot >= 0) {
+            tracker.progressAt(slot).onCommitReported(commitIndex);
         }
     }
 

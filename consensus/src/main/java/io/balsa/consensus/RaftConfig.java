@@ -15,16 +15,16 @@ package io.balsa.consensus;
  *     does not disturb the others (dissertation, 9.6)
  * @param checkQuorum whether a leader steps down if it hears from no majority for {@code electionTicks}. With this setting, a node also
  *     refuses to vote while it hears from a leader (dissertation, 6.2 and 4.2.3)
- * @param priority priority of this node. A voter rejects a candidate whose priority is lower than its own, unless the candidate's log is
- *     longer. A voter that cannot become leader ignores priorities
+ * @param priority priority of this node, which may be negative. A voter rejects a candidate whose priority is lower than its own, unless
+ *     the candidate's log is longer, or the leader has chosen it in a transfer. A voter that cannot become leader ignores priorities
  * @param maxEntriesPerAppend maximum number of entries in one append message, from 1 to {@link Taken#MAX_ENTRIES}
  * @param maxInflightAppends maximum number of unacknowledged append messages to one follower, at least 1
  * @param maxInflightBytes limit for the unacknowledged bytes sent to one follower, at least 1; at this limit, the leader sends no further
  *     append
- * @param maxUncommittedEntries maximum number of proposed entries that are not committed, at least 1; above it, proposals return
- *     {@link Refusal#BACK_PRESSURED}
- * @param maxUncommittedBytes maximum number of proposed bytes that are not committed, at least 1; above it, proposals return
- *     {@link Refusal#BACK_PRESSURED}. A proposal of any size is accepted if no other proposal is uncommitted
+ * @param maxUncommittedEntries maximum number of proposed entries that are not committed, or not durable on the leader, at least 1; above
+ *     it, proposals return {@link Refusal#BACK_PRESSURED}
+ * @param maxUncommittedBytes the same limit in bytes, at least 1. With {@link Raft#onApplied}, bytes count until they are applied. A
+ *     proposal of any size is accepted if no other proposal counts
  * @param eagerCommit whether followers learn about a new commit index immediately, instead of with the next append or heartbeat
  * @param maxApplyAheadEntries maximum number of committed entries that a leader applies before they are durable on its own disk; 0 for none
  * @param leaseDurationNs duration of a lease, 0 for no lease; see {@link Raft#requestLeaseRead}. The lease starts with a heartbeat that a
@@ -73,7 +73,6 @@ public record RaftConfig(
                 maxElectionTicks > electionTicks,
                 "maxElectionTicks must be greater than electionTicks=" + electionTicks,
                 maxElectionTicks);
-        require(priority >= 0, "priority must be at least 0", priority);
         require(maxEntriesPerAppend >= 1, "maxEntriesPerAppend must be at least 1", maxEntriesPerAppend);
         require(
                 maxEntriesPerAppend <= Taken.MAX_ENTRIES,

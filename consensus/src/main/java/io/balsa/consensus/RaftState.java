@@ -212,11 +212,16 @@ final class RaftState {
      * entries. So all earlier membership entries are committed.
      */
     void onMembershipEntry(final long index) {
+        onMembershipEntry(index, memberships.newest());
+    }
+
+    /** Handles a new membership entry that proves a commit only up to {@code committedIndex}. */
+    void onMembershipEntry(final long index, final long committedIndex) {
         if (!terms.contains(index)) {
             throw new InvariantViolation("the reported membership entry is not in the log: index=" + index
                     + ", baseIndex=" + terms.baseIndex() + ", lastIndex=" + terms.lastIndex());
         }
-        commitTo(memberships.newest());
+        commitTo(committedIndex);
         memberships.add(index);
     }
 

@@ -137,6 +137,14 @@ public final class RaftStatus {
         return state.memberships().newest();
     }
 
+    /**
+     * Returns the commit index that this node may put into its answers, for {@link Raft#onFollowerCommit}. It stays below a membership
+     * entry until that entry is applied. So the leader also learns which members this node would use after a crash.
+     */
+    public long commitIndexForLeader() {
+        return Math.min(state.commitIndex(), state.memberships().firstAfter(0) - 1);
+    }
+
     /** Returns the last index of the snapshot that this node is receiving, 0 for none. */
     public long pendingSnapshotIndex() {
         return state.pendingSnapshotIndex();
@@ -210,8 +218,15 @@ public final class RaftStatus {
     /**
      * Returns what the leader knows about the member in a slot of {@link #membership}. The result is valid only on a leader, and
      * must not be changed.
+     *
+     * @throws IllegalStateException if this node has never been leader, or if no member has this slot
      */
     public Progress progressAt(final int slot) {
+        if (!tracker.hasProgressAt(slot)) {
+            throw new IllegalStateException("only a leader knows the progress, and only of its members: slot=" + slot
+                    + ", role=" + role() + ", leaderId=" + leaderId() + ", " + membership()
+                    + "; ask the leader about a member");
+        }
         return tracker.progressAt(slot);
     }
 

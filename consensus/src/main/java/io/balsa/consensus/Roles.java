@@ -369,7 +369,13 @@ final class Roles {
      *
      * @return false if the request must not be handled. The candidate then gets no answer, or only this node's current term
      */
-    boolean hearCandidate(final int from, final long term, final boolean preVote, final boolean leadershipTransfer) {
+    boolean hearCandidate(
+            final int from,
+            final long term,
+            final boolean preVote,
+            final boolean leadershipTransfer,
+            final long lastIndex,
+            final long lastTerm) {
         // A pre-vote request contains the term that its sender would start, so the sender's current term is one lower.
         tellerTerm = preVote ? term - 1 : term;
         tellerSharedIndex = state.origins().lastSharedIndex(from);
@@ -392,6 +398,9 @@ final class Roles {
         if (isStarting() || (!leadershipTransfer && (keepsLease() || (term > state.term() && isLeaderHeard())))) {
             return false;
         }
+        if (term > state.term() && isRemovedCandidate(from, leadershipTransfer, lastIndex, lastTerm)) {
+            return false;
+        }
         if (preVote && term > state.term() && from != state.votedFor() && mayVoteDecide()) {
             return false;
         }
@@ -399,6 +408,28 @@ final class Roles {
             becomeFollower(term, 0);
         }
         return true;
+    }
+
+    /**
+     * Returns whether a candidate is no member, and would depose a working leader. This rule also holds without {@code checkQuorum}, and for
+     * a late transfer. It spares a candidate that may have joined in an entry that this node does not know or has not applied.
+     */
+    private boolean isRemovedCandidate(
+            final int from, final boolean leadershipTransfer, final long lastIndex, final long lastTerm) {
+        if (tracker.slotOf(from) >= 0 || state.leaderId() == 0 || lastTerm > state.term()) {
+            return false;
+        }
+        final boolean mayHaveJoined = lastTerm > state.lastTerm()
+                || lastIndex > state.lastIndex()
+                || !state.memberships().isEmpty();
+        return isLeader() || (timer.isWithinLeastTimeout() && !(leadershipTransfer && mayHaveJoined));
+    }
+
+    /** Handles a higher term in an answer or a request to the leader. A removed node raises its term alone, so that term is ignored. */
+    private void followTermOf(final int from, final long term) {
+        if (tracker.slotOf(from) >= 0) {
+            becomeFollower(term, 0);
+        }
     }
 
     /** Returns whether this node can become leader and has a higher priority than a candidate. Otherwise its vote ignores priorities. */
@@ -416,7 +447,7 @@ final class Roles {
             return;
         }
         if (term > state.term() && !preVoteGranted) {
-            becomeFollower(term, 0);
+            followTermOf(from, term);
             return;
         }
         final Role asker = preVote ? Role.PRE_CANDIDATE : Role.CANDIDATE;
@@ -533,13 +564,13 @@ final class Roles {
         }
     }
 
-    /** Returns whether this node is the leader in the term of a message. If the message has a higher term, this node becomes a follower. */
+    /** Returns whether this node is the leader in the term of a message. If a member has a higher term, this node becomes a follower. */
     boolean isLeaderFor(final int from, final long term) {
         if (state.origins().isForeign(from)) {
             return false;
         }
         if (term > state.term()) {
-            becomeFollower(term, 0);
+            followTermOf(from, term);
         }
         return term == state.term() && isLeader();
     }

@@ -1,8 +1,8 @@
 package io.balsa.consensus;
 
 /**
- * Counts the proposed bytes that are not committed yet. A ring buffer contains the index and the length of each proposal, so each commit
- * can subtract the right number.
+ * Counts the proposed bytes for {@link RaftConfig#maxUncommittedBytes}. A ring buffer contains the index and the length of each
+ * proposal, so each commit can subtract the right number.
  *
  * <p>If the ring buffer is full, the two newest proposals are combined. Their bytes are then subtracted together, which is later than
  * necessary but never too early.
@@ -17,6 +17,7 @@ final class UncommittedBytes {
     private int first;
     private int count;
     private long total;
+    private long appliedIndex = Long.MAX_VALUE;
 
     /** Returns the number of uncommitted bytes. */
     long total() {
@@ -39,9 +40,14 @@ final class UncommittedBytes {
         total += proposedBytes;
     }
 
-    /** Removes all proposals that are completely committed. */
+    /** See {@link Raft#onApplied}. */
+    void onApplied(final long index) {
+        appliedIndex = index;
+    }
+
+    /** Removes all proposals that are completely committed, unless they are known to be unapplied. */
     void onCommitted(final long commitIndex) {
-        while (count > 0 && lastIndexes[first] <= commitIndex) {
+        while (count > 0 && lastIndexes[first] <= Math.min(commitIndex, appliedIndex)) {
             total -= bytes[first];
             first = (first + 1) % CAPACITY;
             count--;

@@ -259,4 +259,24 @@ class FlowControlTest {
         }
         return sent;
     }
+
+    /** Nodes and hosts set the first limit. The followers commit each entry without the leader's disk. */
+    @Test
+    void shouldRefuseProposalsAtEitherLimitWhileItsOwnDiskIsStuck() {
+        for (final ScriptedRaft leader : new ScriptedRaft[] {
+            ScriptedRaft.settledLeader(3, s -> s.maxUncommittedEntries(4).maxApplyAheadEntries(Integer.MAX_VALUE)),
+            ScriptedRaft.settledLeader(3, s -> s.maxUncommittedBytes(40))
+        }) {
+            for (long index = 2; index <= 5; index++) {
+                assertThat(leader.raft().propose(1, 10)).isEqualTo(index);
+                leader.drain();
+                leader.accept(2, index).accept(3, index).drain();
+            }
+            assertThat(leader.raft().commitIndex()).isEqualTo(5);
+
+            assertThat(leader.raft().propose(1, 10)).isEqualTo(Refusal.BACK_PRESSURED);
+            leader.sync();
+            assertThat(leader.raft().propose(1, 10)).isEqualTo(6);
+        }
+    }
 }

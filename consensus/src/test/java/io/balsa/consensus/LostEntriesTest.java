@@ -432,12 +432,35 @@ class LostEntriesTest {
         leader.raft().onPeerUnreachable(2);
         assertThat(leader.drain("append to=2"))
                 .containsExactly("append to=2 term=1 prev=6/1 entries=none commit=6 round=0");
-        leader.raft().onAppendReply(2, 1, true, 6, 2, 1, 0);
+        rejectTwice(leader);
 
         assertThat(leader.progress(2).matchIndex()).isEqualTo(2);
         assertThat(leader.drain("append to=2"))
-                .containsExactly("append to=2 term=1 prev=2/1 entries=3..6@1 commit=6 round=0");
+                .containsExactly("append to=2 term=1 prev=2/1 entries=3..6@1 commit=6 round=1");
         assertThat(leader.raft().commitIndex()).isEqualTo(6);
+    }
+
+    @Test
+    void shouldKeepTheMatchIndexHoweverOftenAnOldRejectionArrives() {
+        final ScriptedRaft leader = ScriptedRaft.settledLeader(3).commit(5);
+        for (long oldRound = 0; oldRound < 3; oldRound++) {
+            leader.disconnect(2).settle();
+            for (int i = 0; i < 5; i++) {
+                leader.raft().onAppendReply(2, 1, true, 6, 2, 1, oldRound);
+                leader.tick(1).settle();
+
+                assertThat(leader.progress(2).matchIndex()).isEqualTo(6);
+            }
+            leader.acceptAll().settle();
+        }
+    }
+
+    /** Node 2 rejects entry 6, which it has acknowledged. Only the answer to the repeated probe is surely newer than that. */
+    private static void rejectTwice(final ScriptedRaft leader) {
+        leader.raft().onAppendReply(2, 1, true, 6, 2, 1, 0);
+        assertThat(leader.drain("append to=2"))
+                .containsExactly("append to=2 term=1 prev=6/1 entries=none commit=6 round=1");
+        leader.raft().onAppendReply(2, 1, true, 6, 2, 1, 1);
     }
 
     @Test
@@ -446,9 +469,9 @@ class LostEntriesTest {
 
         leader.raft().onPeerUnreachable(2);
         leader.settle();
-        leader.raft().onAppendReply(2, 1, true, 6, 2, 1, 0);
+        rejectTwice(leader);
 
-        assertThat(leader.drain("heartbeat to=2")).containsExactly("heartbeat to=2 term=1 commit=6 round=0");
+        assertThat(leader.drain("heartbeat to=2")).containsExactly("heartbeat to=2 term=1 commit=6 round=1");
         leader.raft().onAppendReply(2, 1, false, 3, 0, 0, 0);
         leader.tick(ELECTION_TICKS - 1);
         assertThat(leader.drain("heartbeat to=2"))
@@ -464,12 +487,12 @@ class LostEntriesTest {
         leader.raft().onPeerUnreachable(2);
         leader.settle();
 
-        leader.raft().onAppendReply(2, 1, true, 6, 2, 1, 0);
+        rejectTwice(leader);
 
         assertThat(leader.drain())
                 .containsExactly(
-                        "heartbeat to=2 term=1 commit=6 round=0",
-                        "append to=2 term=1 prev=2/1 entries=3..6@1 commit=6 round=0");
+                        "heartbeat to=2 term=1 commit=6 round=1",
+                        "append to=2 term=1 prev=2/1 entries=3..6@1 commit=6 round=1");
     }
 
     /**

@@ -22,6 +22,8 @@ class PriorityTest {
         "6, 3, 2, true",
         "4, 3, 2, false",
         "0, 3, 2, false",
+        "-1, 3, 2, false",
+        "-1, 4, 2, true",
         "4, 4, 2, true",
         "4, 3, 3, true",
         "4, 1, 3, true",
@@ -40,14 +42,14 @@ class PriorityTest {
         }
     }
 
-    /** A leadership transfer has no special rule: priorities apply in the same way. */
+    /** The request has already deposed the leader, so a rejection would leave the group without one. */
     @Test
-    void shouldRejectALowerPriorityDuringALeadershipTransfer() {
+    void shouldIgnorePrioritiesDuringALeadershipTransfer() {
         final ScriptedRaft node = ScriptedRaft.recovered(3, 2, 0, settings -> settings.priority(5), 1, 1, 2);
 
         node.raft().onVoteRequest(2, 4, false, true, 4, 3, 2);
 
-        assertThat(node.settle()).contains("vote-reply to=2 term=4 refused");
+        assertThat(node.settle()).contains("vote-reply to=2 term=4 granted");
     }
 
     /** A node that cannot become leader must not block other candidates. With equal logs, no node could be elected. */

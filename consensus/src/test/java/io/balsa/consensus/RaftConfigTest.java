@@ -39,7 +39,6 @@ class RaftConfigTest {
                                 "maxElectionTicks must be greater than electionTicks=10: found=10",
                                 s -> s.ticks(10, 10, 1),
                                 s -> s.ticks(10, 11, 1)),
-                        relation("priority must be at least 0: found=-1", s -> s.priority(-1), s -> s.priority(0)),
                         relation(
                                 "maxEntriesPerAppend must be at least 1: found=0",
                                 s -> s.maxEntriesPerAppend(0),

@@ -1,6 +1,7 @@
 package io.balsa.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;
@@ -10,6 +11,19 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the status that a core shows. */
 class RaftStatusTest {
+
+    @Test
+    void shouldSayWhyThereIsNoProgress() {
+        final RaftStatus follower = ScriptedRaft.ofNew(3).raft().status();
+        final RaftStatus leader = ScriptedRaft.settledLeader(3).raft().status();
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> follower.progressAt(1))
+                .withMessageContaining("role=FOLLOWER");
+        assertThatIllegalStateException()
+                .isThrownBy(() -> leader.progressAt(leader.membership().slotOf(9)))
+                .withMessageContaining("only of its members");
+    }
 
     @Test
     void shouldShowTheRecoveredStateAfterTheStart() {

@@ -41,6 +41,11 @@ final class Inflights {
         return count >= maxCount || totalBytes >= maxBytes;
     }
 
+    /** Returns whether the follower must get no entries at all. */
+    boolean isClosed() {
+        return maxCount == 0;
+    }
+
     void clear() {
         first = 0;
         count = 0;

@@ -1,11 +1,13 @@
 package io.balsa.consensus.progress;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What a leader knows about one member: the entries in its log, and the next entry to send.
  *
  * <p>Invariant: {@code 0 <= matchIndex < nextIndex}. Entries up to {@code matchIndex} are durable on the member and match the leader's log.
- * The only exception is a member that has lost entries after it acknowledged them. Such a member reports the loss, or rejects an append.
- * Entries from {@code nextIndex} on were not sent yet.
+ * The only exception is a member that has lost entries after it acknowledged them. Such a member reports the loss, or rejects an append
+ * that was sent after the acknowledgement. Entries from {@code nextIndex} on were not sent yet.
  *
  * <p>In {@link ProgressState#PROBE}, at most one append is unacknowledged. In {@link ProgressState#REPLICATE}, the configured limits apply.
  * In {@link ProgressState#SNAPSHOT}, the leader sends no appends.
@@ -19,6 +21,12 @@ package io.balsa.consensus.progress;
 public final class Progress {
     private static final long NO_REQUEST = -1;
 
+    /** Values that most members never need. They are created at their first use, because a process can have many groups. */
+    private static final class Extras {
+        private long commitIndex;
+        private long doubtRound;
+    }
+
     private final Inflights inflights;
     private ProgressState state = ProgressState.PROBE;
     private long matchIndex;
@@ -29,6 +37,7 @@ public final class Progress {
     private long sentCommitIndex;
     private long sentReadRound;
     private long ackedReadRound;
+    private @Nullable Extras extras;
     /** Whether the member rejected the last offered snapshot, for example because its disk is full. */
     private boolean snapshotRefused;
 
@@ -63,6 +72,7 @@ public final class Progress {
         sentCommitIndex = 0;
         sentReadRound = 0;
         ackedReadRound = 0;
+        extras = null;
         paused = false;
         active = false;
         receiving = false;
@@ -94,6 +104,25 @@ public final class Progress {
         return matchIndex < acknowledgedIndex;
     }
 
+    /** Returns the highest commit index that the member has reported, 0 for none; see {@code Raft.onFollowerCommit}. */
+    public long commitIndex() {
+        return extras == null ? 0 : extras.commitIndex;
+    }
+
+    /** Records the commit index of the member. */
+    public void onCommitReported(final long index) {
+        if (index > commitIndex()) {
+            extras().commitIndex = index;
+        }
+    }
+
+    private Extras extras() {
+        if (extras == null) {
+            extras = new Extras();
+        }
+        return extras;
+    }
+
     /** Returns whether the member has acknowledged the whole log on its current connection, and wants no snapshot. */
     public boolean hasAll(final long lastIndex) {
         return state == ProgressState.REPLICATE && matchIndex == lastIndex && requestedSnapshotIndex == NO_REQUEST;
@@ -119,7 +148,7 @@ public final class Progress {
 
     /** Returns whether the leader must wait for an answer from the member before it sends the next append. */
     public boolean isPaused() {
-        return state == ProgressState.SNAPSHOT || paused;
+        return state == ProgressState.SNAPSHOT || paused || inflights.isClosed();
     }
 
     /** Returns the number of unacknowledged appends. */
@@ -176,12 +205,12 @@ public final class Progress {
         if (appendOwed) {
             return true;
         }
-        return !paused && (nextIndex <= lastIndex || canBumpCommit(commitIndex));
+        return !paused && (nextIndex <= lastIndex || canBumpCommit(commitIndex)) && !inflights.isClosed();
     }
 
     /** Returns whether the next append may contain entries. If not, the append is sent without entries. */
     public boolean mayCarryEntries() {
-        return state == ProgressState.PROBE || !inflights.isFull();
+        return !inflights.isFull();
     }
 
     /**
@@ -231,7 +260,8 @@ public final class Progress {
         }
         switch (state) {
             case PROBE -> {
-                if (index == matchIndex) {
+                // A member that has ignored a snapshot repeats its old index. That must not end the pause.
+                if (index == matchIndex && matchIndex + 1 >= firstIndexInLog) {
                     becomeReplicate();
                 }
             }
@@ -250,8 +280,34 @@ public final class Progress {
         return advanced;
     }
 
+    /** Returns whether a rejection concerns the current probe, although the member has acknowledged the rejected entry. */
+    public boolean contradictsMatch(final long rejectedPrevIndex) {
+        return state == ProgressState.PROBE
+                && matchIndex > 0
+                && rejectedPrevIndex == matchIndex
+                && nextIndex - 1 == matchIndex;
+    }
+
     /**
-     * Handles a rejected append: the member does not have the entry that precedes the append's entries.
+     * Repeats the probe after a rejection that {@link #contradictsMatch}. The rejection may be older than the acknowledgement, so only an
+     * answer to a new round proves a loss.
+     *
+     * @param readRound a round that no sent message contains
+     */
+    public void doubt(final long readRound) {
+        extras().doubtRound = readRound;
+        paused = false;
+        appendOwed = true;
+    }
+
+    /** Returns the argument of {@link #doubt}, or 0 if the member has accepted an append since then. */
+    public long doubtRound() {
+        return extras == null ? 0 : extras.doubtRound;
+    }
+
+    /**
+     * Handles a rejected append: the member does not have the entry that precedes the append's entries. If the rejection
+     * {@link #contradictsMatch}, the caller must know that it is newer than the acknowledgement.
      *
      * @param rejectedPrevIndex index of that entry. A rejection with the value 0 is ignored, because all logs match at index 0
      * @param highestMatchIndex highest index at which the logs might match
@@ -320,6 +376,7 @@ public final class Progress {
     public boolean needsSnapshot(final long baseIndex) {
         return state != ProgressState.SNAPSHOT
                 && active
+                && !inflights.isClosed()
                 && !(state == ProgressState.PROBE && paused)
                 && (nextIndex <= baseIndex || requestedSnapshotIndex != NO_REQUEST);
     }
@@ -422,6 +479,11 @@ public final class Progress {
         appendOwed = false;
     }
 
+    @Override
+    public String toString() {
+        return state + " matchIndex=" + matchIndex + " nextIndex=" + nextIndex + " commitIndex=" + commitIndex();
+    }
+
     private void becomeProbe() {
         state = ProgressState.PROBE;
         inflights.clear();
@@ -433,6 +495,9 @@ public final class Progress {
 
     private void becomeReplicate() {
         state = ProgressState.REPLICATE;
+        if (extras != null) {
+            extras.doubtRound = 0;
+        }
         inflights.clear();
         nextIndex = matchIndex + 1;
         pendingSnapshotIndex = 0;

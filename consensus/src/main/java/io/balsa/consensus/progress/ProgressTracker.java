@@ -151,6 +151,11 @@ public final class ProgressTracker {
         return progressBySlot[slot];
     }
 
+    /** Returns whether {@link #progressAt} has a result for a slot. */
+    public boolean hasProgressAt(final int slot) {
+        return slot >= 0 && slot < progressBySlot.length;
+    }
+
     /**
      * Resets all progress for a new leader. The progress objects are allocated here and not in the constructor, because in a process with
      * many groups, most nodes never become leader.

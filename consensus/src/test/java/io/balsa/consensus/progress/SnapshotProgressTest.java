@@ -40,6 +40,20 @@ class SnapshotProgressTest {
     }
 
     @Test
+    void shouldStayPausedWhenTheMemberIgnoresTheSnapshotAndRepeatsItsIndex() {
+        for (final boolean hasArrived : new boolean[] {true, false}) {
+            final Progress progress = offered();
+            progress.onSnapshotReport(hasArrived);
+
+            progress.onHeard();
+            progress.onAppendAccepted(0, 9);
+
+            assertThat(progress.needsSnapshot(8)).isFalse();
+            assertThat(progress.needsAppend(20, COMMIT_INDEX)).isFalse();
+        }
+    }
+
+    @Test
     void shouldReplicateWhenAnOlderSnapshotIsSufficient() {
         final Progress progress = offered();
 
