@@ -45,8 +45,8 @@ func (n *node) run(command string, args []string) {
 	switch command {
 	case "found":
 		var voters []uint64
-		for id := uint64(1); id <= number(args[0]); id++ {
-			voters = append(voters, id)
+		for _, id := range args {
+			voters = append(voters, number(id))
 		}
 		found(n.storage, voters)
 	case "start":

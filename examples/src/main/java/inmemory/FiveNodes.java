@@ -2,7 +2,6 @@ package inmemory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
@@ -17,20 +16,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Five nodes in one thread replicate a list of words. Nodes 4 and 5 join as learners, and then replace 1 and 2. */
 public final class FiveNodes {
     record Node(RawNode raft, MemoryStorage storage, List<String> words) {}
 
     final Map<Integer, Node> nodes = new TreeMap<>();
+    final Set<Integer> stopped = new TreeSet<>();
     private final Queue<Message> network = new ArrayDeque<>();
 
     FiveNodes() {
         for (int id = 1; id <= 5; id++) {
             // Nodes that join later also start with the first members. The log brings them up to date.
             final MemoryStorage storage = new MemoryStorage(Membership.ofVoters(1, 2, 3));
-            final RawNode raft = new RawNode(RaftConfig.builder(id).build(), storage);
+            final RawNode raft = RawNode.builder(id).build(storage);
             nodes.put(id, new Node(raft, storage, new ArrayList<>()));
         }
     }
@@ -58,6 +60,15 @@ public final class FiveNodes {
         raft.proposeConfChange(ConfChange.of(swap.build()));
         settle("replaced", raft);
 
+        // The others may need the vote of a removed node until they know of the removal. So ask the leader.
+        final RawNode leader = nodes.get(raft.status().leaderId()).raft;
+        for (final int id : List.of(1, 2)) {
+            if (leader.mayStop(id)) {
+                stopped.add(id);
+                System.out.println("stopped node " + id);
+            }
+        }
+
         raft.propose("three".getBytes(UTF_8));
         settle("written", raft);
         nodes.forEach((id, node) -> System.out.println("node " + id + " has " + node.words));
@@ -66,15 +77,19 @@ public final class FiveNodes {
     /** Runs for several election timeouts. A real program ticks every 100 ms, and repeats proposals that get lost. */
     private void settle(final String step, final RawNode observer) {
         for (int tick = 0; tick < 100; tick++) {
-            for (final Node node : nodes.values()) {
-                node.raft.tick();
-                handleReady(node);
-            }
+            nodes.forEach((id, node) -> {
+                if (!stopped.contains(id)) {
+                    node.raft.tick();
+                    handleReady(node);
+                }
+            });
             while (!network.isEmpty()) {
                 final Message message = network.remove();
-                final Node receiver = nodes.get(message.to());
-                receiver.raft.step(message);
-                handleReady(receiver);
+                if (!stopped.contains(message.to())) {
+                    final Node receiver = nodes.get(message.to());
+                    receiver.raft.step(message);
+                    handleReady(receiver);
+                }
             }
         }
         final RaftStatus status = observer.status();

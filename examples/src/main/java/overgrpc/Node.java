@@ -2,7 +2,6 @@ package overgrpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.raw.Entry;
 import io.balsa.consensus.raw.Message;
@@ -47,11 +46,10 @@ public final class Node implements Transport.Listener {
 
     private Node(final int id, final FileStorage storage) {
         this.storage = storage;
-        final RaftConfig config = RaftConfig.builder(id)
-                .maxInflightAppends(Transport.MAX_QUEUED_MESSAGES / 8)
-                .maxUncommittedBytes(16 << 20)
-                .build();
-        raft = new RawNode(config, storage);
+        raft = RawNode.builder(id)
+                .raft(config -> config.maxInflightAppends(Transport.MAX_QUEUED_MESSAGES / 8)
+                        .maxUncommittedBytes(16 << 20))
+                .build(storage);
         load(storage.snapshot(1), "its file");
     }
 

@@ -27,6 +27,7 @@ final class NodeProcess {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-XX:TieredStopAtLevel=1"); // A short run is faster without the optimizing compiler.
+        command.add("-Djava.util.logging.SimpleFormatter.format=%5$s%n"); // One line for each event of the log.
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(Node.class.getName(), Integer.toString(id), directory.toString()));
         ports.forEach(port -> command.add(port.toString()));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.balsa.consensus.membership.Membership;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FiveNodesTest {
@@ -18,6 +19,7 @@ class FiveNodesTest {
             assertEquals(List.of("one", "two", "three"), node.words());
             assertEquals(Membership.ofVoters(3, 4, 5), node.raft().status().membership());
         }
+        assertEquals(Set.of(1, 2), example.stopped);
         assertEquals(List.of("one", "two"), example.nodes.get(1).words());
         assertEquals(List.of("one", "two"), example.nodes.get(2).words());
     }

@@ -81,11 +81,11 @@ final class ChangeLayout {
         return format == WireFormat.ERAFTPB ? RAFT_RS_OPERATIONS : ETCD_OPERATIONS;
     }
 
-    private record Step(Operation operation, int nodeId) {
+    private record Step(Operation operation, long nodeId) {
         static final Step EMPTY = new Step(Operation.ADD_VOTER, 0);
 
         static Step of(final MembershipChange change, final int i) {
-            return new Step(change.operation(i), change.nodeId(i));
+            return new Step(change.operation(i), change.idAt(i));
         }
 
         /** Only version 1 has a context here. The fields are in ascending order, so the data equals that of generated code. */
@@ -104,12 +104,12 @@ final class ChangeLayout {
 
         Step withField(final FieldReader in, final WireFormat format, final int firstField) throws IOException {
             if (format == WireFormat.ERAFTPB && in.field() == UPDATED_NODE_FIELD) {
-                return new Step(Operation.UPDATE, in.nodeId());
+                return new Step(Operation.UPDATE, in.number());
             }
             if (in.field() == firstField) {
                 return new Step(in.oneOf("operation", operationsOf(format)), nodeId);
             }
-            return in.field() == firstField + 1 ? new Step(operation, in.nodeId()) : this;
+            return in.field() == firstField + 1 ? new Step(operation, in.number()) : this;
         }
     }
 }

@@ -64,19 +64,15 @@ final class FieldReader {
         return values.get((int) number);
     }
 
-    int nodeId() throws IOException {
-        return checkedId(number());
-    }
-
     /** Returns the earlier ids of a list, and those of this field. The field is one id, or several packed ones. */
-    int[] moreNodeIds(final int[] earlier) throws IOException {
+    long[] moreNodeIds(final long[] earlier) throws IOException {
         if (getTagWireType(tag) == WIRETYPE_VARINT) {
-            return with(earlier, nodeId());
+            return with(earlier, number());
         }
         return nested(packed -> {
-            int[] ids = earlier;
+            long[] ids = earlier;
             while (!in.isAtEnd()) {
-                ids = with(ids, checkedId(in.readUInt64()));
+                ids = with(ids, in.readUInt64());
             }
             return ids;
         });
@@ -103,19 +99,11 @@ final class FieldReader {
         tag = 0;
     }
 
-    private static int checkedId(final long id) {
-        if (id < 0 || id > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("a node id is too large: nodeId=" + Long.toUnsignedString(id) + ", max="
-                    + Integer.MAX_VALUE + "; give all nodes of the group smaller ids");
-        }
-        return (int) id;
-    }
-
-    private static int[] with(final int[] ids, final int id) {
+    private static long[] with(final long[] ids, final long id) {
         if (ids.length == Membership.MAX_MEMBERS) {
             throw new IllegalArgumentException("too many members: max=" + Membership.MAX_MEMBERS);
         }
-        final int[] more = Arrays.copyOf(ids, ids.length + 1);
+        final long[] more = Arrays.copyOf(ids, ids.length + 1);
         more[ids.length] = id;
         return more;
     }

@@ -60,8 +60,8 @@ final class FieldWriter {
         number(field, value ? 1 : 0);
     }
 
-    void nodeIds(final int field, final int[] ids) throws IOException {
-        for (final int id : ids) {
+    void nodeIds(final int field, final long[] ids) throws IOException {
+        for (final long id : ids) {
             numberEvenIfZero(field, id);
         }
     }

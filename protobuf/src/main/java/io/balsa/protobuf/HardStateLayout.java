@@ -9,18 +9,18 @@ final class HardStateLayout {
 
     static void write(final FieldWriter out, final HardState state) throws IOException {
         out.number(1, state.term());
-        out.number(2, state.vote());
+        out.number(2, state.voteId());
         out.number(3, state.commit());
     }
 
     static HardState read(final FieldReader in) throws IOException {
         long term = 0;
-        int vote = 0;
+        long vote = 0;
         long commit = 0;
         while (in.next()) {
             switch (in.field()) {
                 case 1 -> term = in.number();
-                case 2 -> vote = in.nodeId();
+                case 2 -> vote = in.number();
                 case 3 -> commit = in.number();
                 default -> {}
             }

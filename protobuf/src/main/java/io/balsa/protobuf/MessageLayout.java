@@ -15,8 +15,8 @@ final class MessageLayout {
     private MessageLayout() {}
 
     static void write(final FieldWriter out, final WireFormat format, final Message m) throws IOException {
-        out.number(2, m.to());
-        out.number(3, m.from());
+        out.number(2, m.toId());
+        out.number(3, m.fromId());
         out.number(4, m.term());
         out.number(5, m.logTerm());
         out.number(6, m.index());
@@ -55,8 +55,8 @@ final class MessageLayout {
         while (in.next()) {
             switch (in.field()) {
                 case 1 -> type = in.number();
-                case 2 -> m.to(in.nodeId());
-                case 3 -> m.from(in.nodeId());
+                case 2 -> m.to(in.number());
+                case 3 -> m.from(in.number());
                 case 4 -> m.term(in.number());
                 case 5 -> m.logTerm(in.number());
                 case 6 -> m.index(in.number());

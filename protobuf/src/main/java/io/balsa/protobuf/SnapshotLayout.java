@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The fields of a {@link Snapshot}, which are the same in both formats. An instance holds the fields that were read. */
 final class SnapshotLayout {
-    private static final int[] NO_IDS = {};
+    private static final long[] NO_IDS = {};
 
     private byte[] data = FieldReader.NO_BYTES;
     private Membership membership = Membership.NONE;
@@ -26,10 +26,10 @@ final class SnapshotLayout {
     }
 
     private static void writeMembership(final FieldWriter out, final Membership members) throws IOException {
-        out.nodeIds(1, members.voters());
-        out.nodeIds(2, members.learners());
-        out.nodeIds(3, members.outgoingVoters());
-        out.nodeIds(4, members.learnersNext());
+        out.nodeIds(1, members.voterIds());
+        out.nodeIds(2, members.learnerIds());
+        out.nodeIds(3, members.outgoingVoterIds());
+        out.nodeIds(4, members.learnerNextIds());
         out.flag(5, members.autoLeave());
     }
 
@@ -58,10 +58,10 @@ final class SnapshotLayout {
     }
 
     private static Membership readMembership(final FieldReader in) throws IOException {
-        int[] voters = NO_IDS;
-        int[] learners = NO_IDS;
-        int[] outgoingVoters = NO_IDS;
-        int[] learnersNext = NO_IDS;
+        long[] voters = NO_IDS;
+        long[] learners = NO_IDS;
+        long[] outgoingVoters = NO_IDS;
+        long[] learnersNext = NO_IDS;
         boolean autoLeave = false;
         while (in.next()) {
             switch (in.field()) {

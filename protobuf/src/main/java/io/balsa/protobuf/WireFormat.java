@@ -14,8 +14,8 @@ import java.io.IOException;
  * of the members. The bytes also have no length and no checksum: the transport or the storage adds them.
  *
  * <p>Threading: thread-safe. Ownership: results share no array with arguments. Errors: decoding throws an
- * {@link IllegalArgumentException} for malformed bytes, for a node id above 2<sup>31</sup> - 1, and for a type of message that must not
- * leave its node. It skips unknown fields.
+ * {@link IllegalArgumentException} for malformed bytes, and for a type of message that must not leave its node. It skips unknown
+ * fields.
  */
 public enum WireFormat implements MessageCodec {
     /** The format of raft-rs. */

@@ -57,10 +57,10 @@ final class RandomValues {
                 ? Membership.ofVoters(IntStream.rangeClosed(1, oneOf(List.of(1, 3, Membership.MAX_MEMBERS)))
                         .toArray())
                 : Membership.of(
-                        new int[] {1, 300},
-                        new int[] {1, 2, 3},
-                        new int[] {4, Integer.MAX_VALUE},
-                        new int[] {3},
+                        new long[] {1, 300, 1L << 53},
+                        new long[] {1, 2, -3},
+                        new long[] {4, Integer.MAX_VALUE, Long.MIN_VALUE},
+                        new long[] {-3},
                         random.nextBoolean());
         return new Snapshot(Math.max(1, number()), number(), members, bytes());
     }
@@ -81,8 +81,8 @@ final class RandomValues {
         return oneOf(List.of(Operation.ADD_VOTER, Operation.ADD_LEARNER, Operation.REMOVE, Operation.UPDATE));
     }
 
-    private int nodeId() {
-        return (int) number() & Integer.MAX_VALUE;
+    private long nodeId() {
+        return random.nextBoolean() ? number() : ~number();
     }
 
     private long number() {

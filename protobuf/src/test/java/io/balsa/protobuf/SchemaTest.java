@@ -69,19 +69,19 @@ class SchemaTest {
     @ParameterizedTest
     @EnumSource
     void shouldDescribeHardState(final WireFormat format) throws IOException {
-        assertThat(format.encodeHardState(new HardState(7, 8, 9)))
-                .isEqualTo(
-                        parse(format, "HardState", "term: 7 vote: 8 commit: 9").toByteArray());
+        assertThat(format.encodeHardState(new HardState(7, -1L, 9)))
+                .isEqualTo(parse(format, "HardState", "term: 7 vote: 18446744073709551615 commit: 9")
+                        .toByteArray());
     }
 
     private static String textOf(final WireFormat format, final Message m) throws IOException {
-        final StringBuilder text =
-                new StringBuilder("type: " + m.type() + " to: " + m.to() + " from: " + m.from() + " term: " + m.term()
-                        + " log_term: " + m.logTerm() + " index: " + m.index() + " commit: " + m.commit()
-                        + " commit_term: " + m.commitTerm()
-                        + " reject: " + m.reject() + " reject_hint: " + m.rejectHint() + " request_snapshot: "
-                        + m.requestSnapshot()
-                        + " priority: " + m.priority() + " context: " + quoted(m.context()));
+        final StringBuilder text = new StringBuilder("type: " + m.type() + " to: " + Long.toUnsignedString(m.toId())
+                + " from: " + Long.toUnsignedString(m.fromId()) + " term: " + m.term()
+                + " log_term: " + m.logTerm() + " index: " + m.index() + " commit: " + m.commit()
+                + " commit_term: " + m.commitTerm()
+                + " reject: " + m.reject() + " reject_hint: " + m.rejectHint() + " request_snapshot: "
+                + m.requestSnapshot()
+                + " priority: " + m.priority() + " context: " + quoted(m.context()));
         if (format == WireFormat.ERAFTPB && m.priority() > 0) {
             text.append(" old_priority: ").append(m.priority());
         }
@@ -118,17 +118,21 @@ class SchemaTest {
         final Membership members = snapshot.membership();
         return " snapshot { data: " + quoted(snapshot.data()) + " metadata { index: " + snapshot.index() + " term: "
                 + snapshot.term()
-                + " membership { voters: " + Arrays.toString(members.voters()) + " learners: "
-                + Arrays.toString(members.learners())
-                + " outgoing_voters: " + Arrays.toString(members.outgoingVoters()) + " learners_next: "
-                + Arrays.toString(members.learnersNext())
+                + " membership { voters: " + textOf(members.voterIds()) + " learners: "
+                + textOf(members.learnerIds())
+                + " outgoing_voters: " + textOf(members.outgoingVoterIds()) + " learners_next: "
+                + textOf(members.learnerNextIds())
                 + " auto_leave: " + members.autoLeave() + " }}}";
+    }
+
+    private static String textOf(final long[] ids) {
+        return Arrays.stream(ids).mapToObj(Long::toUnsignedString).toList().toString();
     }
 
     private static String stepOf(final WireFormat format, final MembershipChange change, final int i) {
         return format == WireFormat.ERAFTPB && change.operation(i) == Operation.UPDATE
-                ? " updated_node_id: " + change.nodeId(i)
-                : " operation: " + change.operation(i) + " node_id: " + change.nodeId(i);
+                ? " updated_node_id: " + Long.toUnsignedString(change.idAt(i))
+                : " operation: " + change.operation(i) + " node_id: " + Long.toUnsignedString(change.idAt(i));
     }
 
     private static String quoted(final byte[] bytes) {

@@ -73,10 +73,6 @@ class WireFormatTest {
             RAFTPB  | 1001                                | local to its node: type=0
             ERAFTPB | 080a                                | local to its node: type=10
             RAFTPB  | 0813                                | local to its node: type=19
-            RAFTPB  | 0803 108080808008                   | nodeId=2147483648, max=2147483647
-            ERAFTPB | 0803 18ffffffffffffffffff01         | nodeId=18446744073709551615
-            ERAFTPB | 0807 4a0b 1209 0a07 0a05 8180808010 | nodeId=4294967297
-            RAFTPB  | 0803 3a0a 0801 2206 188180808010    | nodeId=4294967297
             RAFTPB  | 0803 3a02 0803                      | unknown type of entry: number=3
             ERAFTPB | 0803 3a06 0801 2202 1003            | unknown operation: number=3
             RAFTPB  | 0803 3a06 0802 2202 0803            | unknown transition: number=3
@@ -97,6 +93,8 @@ class WireFormatTest {
             empty snapshot   | RAFTPB  | 0808 2005 4a0a 1208 0a022800 1000 1800 5000 | HEARTBEAT 0->0 term=5
             unknown fields   | ERAFTPB | 0808 a00107 aa010107 b50107070707 2005      | HEARTBEAT 0->0 term=5
             local fields     | RAFTPB  | 0804 6807 72020804                          | APPEND_RESPONSE 0->0 term=0
+            id above an int  | RAFTPB  | 0803 108080808008                           | APPEND 0->2147483648 term=0
+            largest id       | ERAFTPB | 0803 18ffffffffffffffffff01                 | APPEND 18446744073709551615->0 term=0
             old priority     | ERAFTPB | 0805 7007                                   | VOTE 0->0 term=0 priority=7
             both priorities  | ERAFTPB | 0805 800103 7007                            | VOTE 0->0 term=0 priority=3
             highest priority | ERAFTPB | 0805 70ffffffffffffffffff01                 | VOTE 0->0 term=0 priority=2147483647

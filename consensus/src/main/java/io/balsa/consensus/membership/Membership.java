@@ -38,6 +38,9 @@ package io.balsa.consensus.membership;
  * ({@link MembershipChange.Transition#IMPLICIT}). Otherwise that voter might become leader during the change, and commit its own removal
  * with acknowledgements only from witnesses. The remaining full voters would lack that entry, so the witnesses would never vote for them.
  *
+ * <p>An id is any unsigned 64-bit number except 0. Only {@code RawNode} takes ids above 2<sup>31</sup> - 1. A method that returns an id as
+ * an {@code int} throws an {@link IllegalStateException} for such an id.
+ *
  * <p>Threading: immutable. Ownership: array arguments and results are copies.
  */
 public final class Membership {
@@ -47,26 +50,26 @@ public final class Membership {
     /** No members. A node uses this until it knows the membership of its cluster. */
     public static final Membership NONE = ofVoters();
 
-    private final int[] voters;
-    private final int[] outgoingVoters;
-    private final int[] learners;
-    private final int[] learnersNext;
-    private final int[] witnesses;
+    private final long[] voters;
+    private final long[] outgoingVoters;
+    private final long[] learners;
+    private final long[] learnersNext;
+    private final long[] witnesses;
     private final boolean autoLeave;
     private final boolean needsTwoZones;
 
-    private final int[] members;
+    private final long[] members;
     private final long incomingMask;
     private final long outgoingMask;
     private final long witnessMask;
 
     /** Creates a membership from sorted sets, which must not change afterwards. */
     Membership(
-            final int[] voters,
-            final int[] outgoingVoters,
-            final int[] learners,
-            final int[] learnersNext,
-            final int[] witnesses,
+            final long[] voters,
+            final long[] outgoingVoters,
+            final long[] learners,
+            final long[] learnersNext,
+            final long[] witnesses,
             final boolean autoLeave,
             final boolean needsTwoZones) {
         this.voters = voters;
@@ -90,6 +93,11 @@ public final class Membership {
      * @throws IllegalArgumentException if an id is out of range or a duplicate, or if there are too many members
      */
     public static Membership ofVoters(final int... voters) {
+        return ofVoters(NodeIds.widened("voter", voters));
+    }
+
+    /** Like {@link #ofVoters(int...)}, for 64-bit ids. */
+    public static Membership ofVoters(final long... voters) {
         return of(voters, NodeIds.NONE, NodeIds.NONE, NodeIds.NONE, false);
     }
 
@@ -107,6 +115,21 @@ public final class Membership {
             final int[] outgoingVoters,
             final int[] learners,
             final int[] learnersNext,
+            final boolean autoLeave) {
+        return of(
+                NodeIds.widened("voter", voters),
+                NodeIds.widened("outgoingVoter", outgoingVoters),
+                NodeIds.widened("learner", learners),
+                NodeIds.widened("learnerNext", learnersNext),
+                autoLeave);
+    }
+
+    /** Like {@link #of(int[], int[], int[], int[], boolean)}, for 64-bit ids. */
+    public static Membership of(
+            final long[] voters,
+            final long[] outgoingVoters,
+            final long[] learners,
+            final long[] learnersNext,
             final boolean autoLeave) {
         return new Membership(
                 NodeIds.of("voter", voters),
@@ -131,9 +154,23 @@ public final class Membership {
                 outgoingVoters,
                 learners,
                 learnersNext,
-                NodeIds.of("witness", witnesses),
+                NodeIds.of("witness", NodeIds.widened("witness", witnesses)),
                 autoLeave,
                 needsTwoZones);
+    }
+
+    /**
+     * Returns an id as an {@code int}.
+     *
+     * @throws IllegalStateException if it is above 2<sup>31</sup> - 1
+     * @hidden only the values of {@code RawNode} use it
+     */
+    public static int smallId(final long id) {
+        if (id >>> Integer.SIZE - 1 != 0) {
+            throw new IllegalStateException("a node id does not fit into an int: nodeId=" + Long.toUnsignedString(id)
+                    + ", max=" + Integer.MAX_VALUE + "; use a RawNode, and the methods that return ids as long");
+        }
+        return (int) id;
     }
 
     /** Returns this membership with the two-zone rule turned on or off. With the rule, a commit needs voters in two zones. */
@@ -158,6 +195,11 @@ public final class Membership {
 
     /** Returns whether the node is a voter or an outgoing voter. */
     public boolean isVoter(final int nodeId) {
+        return isVoter((long) nodeId);
+    }
+
+    /** Like {@link #isVoter(int)}, for a 64-bit id. */
+    public boolean isVoter(final long nodeId) {
         return NodeIds.contains(voters, nodeId) || NodeIds.contains(outgoingVoters, nodeId);
     }
 
@@ -171,11 +213,21 @@ public final class Membership {
 
     /** Returns whether the node is already a learner. False for a voter that will become a learner. */
     public boolean isLearner(final int nodeId) {
+        return isLearner((long) nodeId);
+    }
+
+    /** Like {@link #isLearner(int)}, for a 64-bit id. */
+    public boolean isLearner(final long nodeId) {
         return NodeIds.contains(learners, nodeId);
     }
 
     /** Returns whether the node is a member with any role. */
     public boolean contains(final int nodeId) {
+        return contains((long) nodeId);
+    }
+
+    /** Like {@link #contains(int)}, for a 64-bit id. */
+    public boolean contains(final long nodeId) {
         return NodeIds.contains(members, nodeId);
     }
 
@@ -190,7 +242,7 @@ public final class Membership {
      * @param slot slot, from 0 to {@link #memberCount()} exclusive
      */
     public int memberAt(final int slot) {
-        return members[slot];
+        return smallId(members[slot]);
     }
 
     /** Returns the slot of a member, or a negative number if the node is not a member. */
@@ -233,32 +285,57 @@ public final class Membership {
 
     /** Returns the ids of all members, sorted. This is the order of their slots. The array is a copy. */
     public int[] members() {
-        return members.clone();
+        return NodeIds.narrowed(members);
     }
 
     /** Returns the ids of the voters, sorted. The array is a copy. */
     public int[] voters() {
-        return voters.clone();
+        return NodeIds.narrowed(voters);
     }
 
     /** Returns the ids of the outgoing voters, sorted. The array is a copy, and it is empty if the membership is not joint. */
     public int[] outgoingVoters() {
-        return outgoingVoters.clone();
+        return NodeIds.narrowed(outgoingVoters);
     }
 
     /** Returns the ids of the learners, sorted. The array is a copy. */
     public int[] learners() {
-        return learners.clone();
+        return NodeIds.narrowed(learners);
     }
 
     /** Returns the ids of the outgoing voters that will become learners, sorted. The array is a copy. */
     public int[] learnersNext() {
-        return learnersNext.clone();
+        return NodeIds.narrowed(learnersNext);
     }
 
     /** Returns the ids of the witnesses, sorted. The array is a copy. */
     public int[] witnesses() {
-        return witnesses.clone();
+        return NodeIds.narrowed(witnesses);
+    }
+
+    /** Like {@link #members}, with 64-bit ids. */
+    public long[] memberIds() {
+        return members.clone();
+    }
+
+    /** Like {@link #voters}, with 64-bit ids. */
+    public long[] voterIds() {
+        return voters.clone();
+    }
+
+    /** Like {@link #outgoingVoters}, with 64-bit ids. */
+    public long[] outgoingVoterIds() {
+        return outgoingVoters.clone();
+    }
+
+    /** Like {@link #learners}, with 64-bit ids. */
+    public long[] learnerIds() {
+        return learners.clone();
+    }
+
+    /** Like {@link #learnersNext}, with 64-bit ids. */
+    public long[] learnerNextIds() {
+        return learnersNext.clone();
     }
 
     @Override
@@ -312,31 +389,31 @@ public final class Membership {
      * Returns the sorted set itself, not a copy. It is meant for {@link MembershipChanger}, and must not be changed. The same applies to
      * the getters of the other sets below.
      */
-    int[] voterSet() {
+    long[] voterSet() {
         return voters;
     }
 
-    int[] learnerSet() {
+    long[] learnerSet() {
         return learners;
     }
 
-    int[] learnerNextSet() {
+    long[] learnerNextSet() {
         return learnersNext;
     }
 
-    int[] witnessSet() {
+    long[] witnessSet() {
         return witnesses;
     }
 
     /** Returns whether each majority of these voters contains at least one voter that stores payloads (a non-witness). */
-    static boolean storesPayload(final int[] voters, final int[] witnesses) {
+    static boolean storesPayload(final long[] voters, final long[] witnesses) {
         return 2 * NodeIds.sharedCount(voters, witnesses) <= voters.length;
     }
 
-    private long maskOf(final int[] ids) {
+    private long maskOf(final long[] ids) {
         long mask = 0;
-        for (final int id : ids) {
-            mask |= 1L << slotOf(id);
+        for (final long id : ids) {
+            mask |= 1L << NodeIds.search(members, id);
         }
         return mask;
     }
@@ -345,15 +422,19 @@ public final class Membership {
         require(members.length <= MAX_MEMBERS, "too many members: count=" + members.length + ", max=" + MAX_MEMBERS);
         require(voters.length > 0 || !isJoint(), "a joint membership needs both incoming and outgoing voters");
         require(isJoint() || !autoLeave, "autoLeave requires a joint membership");
-        for (final int id : learners) {
-            require(!isVoter(id), "a learner cannot be a voter: nodeId=" + id);
+        for (final long id : learners) {
+            require(!isVoter(id), "a learner cannot be a voter: nodeId=" + Long.toUnsignedString(id));
         }
-        for (final int id : learnersNext) {
-            require(NodeIds.contains(outgoingVoters, id), "only an outgoing voter can become a learner: nodeId=" + id);
-            require(!NodeIds.contains(voters, id), "an incoming voter cannot become a learner: nodeId=" + id);
+        for (final long id : learnersNext) {
+            require(
+                    NodeIds.contains(outgoingVoters, id),
+                    "only an outgoing voter can become a learner: nodeId=" + Long.toUnsignedString(id));
+            require(
+                    !NodeIds.contains(voters, id),
+                    "an incoming voter cannot become a learner: nodeId=" + Long.toUnsignedString(id));
         }
-        for (final int id : witnesses) {
-            require(isVoter(id), "only a voter can be a witness: nodeId=" + id);
+        for (final long id : witnesses) {
+            require(isVoter(id), "only a voter can be a witness: nodeId=" + Long.toUnsignedString(id));
         }
         require(
                 storesPayload(voters, witnesses) && storesPayload(outgoingVoters, witnesses),

@@ -52,12 +52,12 @@ public final class MembershipChange {
             new MembershipChange(new Operation[0], NodeIds.NONE, Transition.AUTO, ZoneRule.LIFT);
 
     private final Operation[] operations;
-    private final int[] nodeIds;
+    private final long[] nodeIds;
     private final Transition transition;
     private final ZoneRule zoneRule;
 
     private MembershipChange(
-            final Operation[] operations, final int[] nodeIds, final Transition transition, final ZoneRule zoneRule) {
+            final Operation[] operations, final long[] nodeIds, final Transition transition, final ZoneRule zoneRule) {
         this.operations = operations;
         this.nodeIds = nodeIds;
         this.transition = transition;
@@ -87,6 +87,11 @@ public final class MembershipChange {
         return builder().add(operation, nodeId).build();
     }
 
+    /** Like {@link #of(Operation, int)}, for a 64-bit id; see {@link Membership}. */
+    public static MembershipChange of(final Operation operation, final long nodeId) {
+        return builder().add(operation, nodeId).build();
+    }
+
     /** Returns the number of operations. */
     public int operationCount() {
         return operations.length;
@@ -107,6 +112,11 @@ public final class MembershipChange {
      * @param i position of the operation, from 0 to {@link #operationCount()} exclusive
      */
     public int nodeId(final int i) {
+        return Membership.smallId(nodeIds[i]);
+    }
+
+    /** Like {@link #nodeId}, for a 64-bit id. */
+    public long idAt(final int i) {
         return nodeIds[i];
     }
 
@@ -165,7 +175,7 @@ public final class MembershipChange {
     public int hashCode() {
         int hash = 31 * zoneRule.ordinal() + transition.ordinal();
         for (int i = 0; i < operations.length; i++) {
-            hash = 31 * (31 * hash + operations[i].ordinal()) + nodeIds[i];
+            hash = 31 * (31 * hash + operations[i].ordinal()) + Long.hashCode(nodeIds[i]);
         }
         return hash;
     }
@@ -178,7 +188,10 @@ public final class MembershipChange {
         }
         final StringBuilder out = new StringBuilder();
         for (int i = 0; i < operations.length; i++) {
-            out.append(operations[i]).append('(').append(nodeIds[i]).append(") ");
+            out.append(operations[i])
+                    .append('(')
+                    .append(Long.toUnsignedString(nodeIds[i]))
+                    .append(") ");
         }
         return out.append(transition).toString();
     }
@@ -186,7 +199,7 @@ public final class MembershipChange {
     /** Collects the operations of a change. */
     public static final class Builder {
         private Operation[] operations = {};
-        private int[] nodeIds = {};
+        private long[] nodeIds = {};
         private int count;
         private Transition transition = Transition.AUTO;
 
@@ -194,6 +207,11 @@ public final class MembershipChange {
 
         /** Adds {@link Operation#ADD_VOTER}. */
         public Builder addVoter(final int nodeId) {
+            return add(Operation.ADD_VOTER, nodeId);
+        }
+
+        /** Like {@link #addVoter(int)}, for a 64-bit id. */
+        public Builder addVoter(final long nodeId) {
             return add(Operation.ADD_VOTER, nodeId);
         }
 
@@ -207,13 +225,28 @@ public final class MembershipChange {
             return add(Operation.ADD_LEARNER, nodeId);
         }
 
+        /** Like {@link #addLearner(int)}, for a 64-bit id. */
+        public Builder addLearner(final long nodeId) {
+            return add(Operation.ADD_LEARNER, nodeId);
+        }
+
         /** Adds {@link Operation#REMOVE}. */
         public Builder remove(final int nodeId) {
             return add(Operation.REMOVE, nodeId);
         }
 
+        /** Like {@link #remove(int)}, for a 64-bit id. */
+        public Builder remove(final long nodeId) {
+            return add(Operation.REMOVE, nodeId);
+        }
+
         /** Adds {@link Operation#UPDATE}. */
         public Builder update(final int nodeId) {
+            return add(Operation.UPDATE, nodeId);
+        }
+
+        /** Like {@link #update(int)}, for a 64-bit id. */
+        public Builder update(final long nodeId) {
             return add(Operation.UPDATE, nodeId);
         }
 
@@ -226,6 +259,11 @@ public final class MembershipChange {
             if (nodeId < 0) {
                 throw new IllegalArgumentException("node id out of range: nodeId=" + nodeId + ", min=0");
             }
+            return add(operation, (long) nodeId);
+        }
+
+        /** Like {@link #add(Operation, int)}, for a 64-bit id; see {@link Membership}. */
+        public Builder add(final Operation operation, final long nodeId) {
             if (count == operations.length) {
                 resize(2 * count + 1);
             }
@@ -249,7 +287,7 @@ public final class MembershipChange {
 
         private void resize(final int capacity) {
             final Operation[] newOperations = new Operation[capacity];
-            final int[] newNodeIds = new int[capacity];
+            final long[] newNodeIds = new long[capacity];
             System.arraycopy(operations, 0, newOperations, 0, count);
             System.arraycopy(nodeIds, 0, newNodeIds, 0, count);
             operations = newOperations;

@@ -80,8 +80,8 @@ public final class MembershipChanger {
      */
     public static Membership leaveJoint(final Membership current) {
         refuseIf(!current.isJoint(), Reason.NOT_JOINT, current, MembershipChange.leaveJoint());
-        final int[] learners = NodeIds.union(current.learnerSet(), current.learnerNextSet());
-        final int[] witnesses = NodeIds.shared(current.witnessSet(), current.voterSet());
+        final long[] learners = NodeIds.union(current.learnerSet(), current.learnerNextSet());
+        final long[] witnesses = NodeIds.shared(current.witnessSet(), current.voterSet());
         return new Membership(
                 current.voterSet(), NodeIds.NONE, learners, NodeIds.NONE, witnesses, false, current.needsTwoZones());
     }
@@ -95,13 +95,13 @@ public final class MembershipChanger {
 
     /** The sets of node ids while the operations of a change are applied. */
     private static final class Draft {
-        private int[] voters;
-        private final int[] outgoing;
-        private int[] learners;
-        private int[] learnersNext = NodeIds.NONE;
-        private int[] witnesses;
+        private long[] voters;
+        private final long[] outgoing;
+        private long[] learners;
+        private long[] learnersNext = NodeIds.NONE;
+        private long[] witnesses;
 
-        Draft(final Membership current, final int[] outgoing) {
+        Draft(final Membership current, final long[] outgoing) {
             this.outgoing = outgoing;
             voters = current.voterSet();
             learners = current.learnerSet();
@@ -110,7 +110,7 @@ public final class MembershipChanger {
 
         void apply(final MembershipChange change) {
             for (int i = 0; i < change.operationCount(); i++) {
-                final int nodeId = change.nodeId(i);
+                final long nodeId = change.idAt(i);
                 if (nodeId == 0) {
                     continue;
                 }
@@ -135,7 +135,7 @@ public final class MembershipChanger {
         }
 
         /** Adds a learner. A node that is still in the old set of voters becomes a learner only when the joint membership ends. */
-        private void addLearner(final int nodeId) {
+        private void addLearner(final long nodeId) {
             if (NodeIds.contains(outgoing, nodeId)) {
                 learnersNext = NodeIds.with(learnersNext, nodeId);
             } else {
@@ -143,7 +143,7 @@ public final class MembershipChanger {
             }
         }
 
-        private void remove(final int nodeId) {
+        private void remove(final long nodeId) {
             voters = NodeIds.without(voters, nodeId);
             learners = NodeIds.without(learners, nodeId);
             learnersNext = NodeIds.without(learnersNext, nodeId);
@@ -155,7 +155,7 @@ public final class MembershipChanger {
             refuseIf(members > Membership.MAX_MEMBERS, Reason.TOO_MANY_MEMBERS, current, change);
             refuseIf(changesKind(current), Reason.WITNESS, current, change);
             refuseIf(!Membership.storesPayload(voters, witnesses), Reason.TOO_MANY_WITNESSES, current, change);
-            final int[] outgoingWitnesses = NodeIds.shared(current.witnessSet(), outgoing);
+            final long[] outgoingWitnesses = NodeIds.shared(current.witnessSet(), outgoing);
             return new Membership(
                     voters,
                     outgoing,
@@ -168,7 +168,7 @@ public final class MembershipChanger {
 
         /** Returns whether a witness would become another kind of member, or a voter would become a witness. */
         private boolean changesKind(final Membership current) {
-            for (final int id : current.witnessSet()) {
+            for (final long id : current.witnessSet()) {
                 final boolean stays = NodeIds.contains(voters, id)
                         || NodeIds.contains(learners, id)
                         || NodeIds.contains(learnersNext, id);
@@ -176,8 +176,8 @@ public final class MembershipChanger {
                     return true;
                 }
             }
-            for (final int id : witnesses) {
-                if (current.isVoter(id) && !current.isWitness(id)) {
+            for (final long id : witnesses) {
+                if (current.isVoter(id) && !NodeIds.contains(current.witnessSet(), id)) {
                     return true;
                 }
             }

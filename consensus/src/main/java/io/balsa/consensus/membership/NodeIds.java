@@ -1,12 +1,12 @@
 package io.balsa.consensus.membership;
 
 /**
- * Sets of node ids. They are sorted arrays without duplicates, usually small, and never change.
+ * Sets of node ids. They are sorted arrays of unsigned numbers without duplicates, usually small, and never change.
  *
  * <p>Threading: stateless.
  */
 final class NodeIds {
-    static final int[] NONE = {};
+    static final long[] NONE = {};
 
     private NodeIds() {}
 
@@ -14,23 +14,43 @@ final class NodeIds {
      * Returns a set of the given ids, which may be in any order.
      *
      * @param what description of the ids for error messages
-     * @throws IllegalArgumentException if an id is below 1 or a duplicate
+     * @throws IllegalArgumentException if an id is 0 or a duplicate
      */
-    static int[] of(final String what, final int... ids) {
-        int[] set = NONE;
-        for (final int id : ids) {
-            if (id < 1) {
+    static long[] of(final String what, final long... ids) {
+        long[] set = NONE;
+        for (final long id : ids) {
+            if (id == 0) {
                 throw new IllegalArgumentException("node id out of range: " + what + "=" + id + ", min=1");
             }
             if (contains(set, id)) {
-                throw new IllegalArgumentException("node id given twice: " + what + "=" + id);
+                throw new IllegalArgumentException("node id given twice: " + what + "=" + Long.toUnsignedString(id));
             }
             set = with(set, id);
         }
         return set;
     }
 
-    static boolean contains(final int[] set, final int id) {
+    /** Converts ids of the small kind, which must not be negative. */
+    static long[] widened(final String what, final int... ids) {
+        final long[] wide = new long[ids.length];
+        for (int i = 0; i < ids.length; i++) {
+            if (ids[i] < 0) {
+                throw new IllegalArgumentException("node id out of range: " + what + "=" + ids[i] + ", min=1");
+            }
+            wide[i] = ids[i];
+        }
+        return wide;
+    }
+
+    static int[] narrowed(final long[] ids) {
+        final int[] small = new int[ids.length];
+        for (int i = 0; i < ids.length; i++) {
+            small[i] = Membership.smallId(ids[i]);
+        }
+        return small;
+    }
+
+    static boolean contains(final long[] set, final long id) {
         return search(set, id) >= 0;
     }
 
@@ -38,9 +58,9 @@ final class NodeIds {
      * Returns the position of an id in the set. If the set does not contain it, returns {@code -1 - p}, where {@code p} is the position at
      * which it would be inserted.
      */
-    static int search(final int[] set, final int id) {
+    static int search(final long[] set, final long id) {
         // Try position id - 1 first: ids are usually numbered from 1, and this lookup happens for each message.
-        final int likely = id - 1;
+        final int likely = (int) id - 1;
         if (likely >= 0 && likely < set.length && set[likely] == id) {
             return likely;
         }
@@ -48,9 +68,9 @@ final class NodeIds {
         int high = set.length - 1;
         while (low <= high) {
             final int middle = (low + high) >>> 1;
-            if (set[middle] < id) {
+            if (Long.compareUnsigned(set[middle], id) < 0) {
                 low = middle + 1;
-            } else if (set[middle] > id) {
+            } else if (set[middle] != id) {
                 high = middle - 1;
             } else {
                 return middle;
@@ -59,42 +79,42 @@ final class NodeIds {
         return -1 - low;
     }
 
-    static int[] with(final int[] set, final int id) {
+    static long[] with(final long[] set, final long id) {
         final int position = search(set, id);
         if (position >= 0) {
             return set;
         }
         final int insertAt = -1 - position;
-        final int[] result = new int[set.length + 1];
+        final long[] result = new long[set.length + 1];
         System.arraycopy(set, 0, result, 0, insertAt);
         result[insertAt] = id;
         System.arraycopy(set, insertAt, result, insertAt + 1, set.length - insertAt);
         return result;
     }
 
-    static int[] without(final int[] set, final int id) {
+    static long[] without(final long[] set, final long id) {
         final int position = search(set, id);
         if (position < 0) {
             return set;
         }
-        final int[] result = new int[set.length - 1];
+        final long[] result = new long[set.length - 1];
         System.arraycopy(set, 0, result, 0, position);
         System.arraycopy(set, position + 1, result, position, result.length - position);
         return result;
     }
 
-    static int[] union(final int[] left, final int[] right) {
-        int[] result = left;
-        for (final int id : right) {
+    static long[] union(final long[] left, final long[] right) {
+        long[] result = left;
+        for (final long id : right) {
             result = with(result, id);
         }
         return result;
     }
 
     /** Returns the number of ids that are in both sets. */
-    static int sharedCount(final int[] left, final int[] right) {
+    static int sharedCount(final long[] left, final long[] right) {
         int shared = 0;
-        for (final int id : left) {
+        for (final long id : left) {
             if (contains(right, id)) {
                 shared++;
             }
@@ -103,39 +123,39 @@ final class NodeIds {
     }
 
     /** Returns the ids that are in both sets. */
-    static int[] shared(final int[] left, final int[] right) {
-        int[] result = NONE;
-        for (final int id : left) {
+    static long[] shared(final long[] left, final long[] right) {
+        long[] result = NONE;
+        for (final long id : left) {
             result = contains(right, id) ? with(result, id) : result;
         }
         return result;
     }
 
     /** Returns the number of ids that are in exactly one of the two sets. */
-    static int differenceCount(final int[] left, final int[] right) {
+    static int differenceCount(final long[] left, final long[] right) {
         return left.length + right.length - 2 * sharedCount(left, right);
     }
 
-    static boolean same(final int[] left, final int[] right) {
+    static boolean same(final long[] left, final long[] right) {
         return differenceCount(left, right) == 0;
     }
 
-    static int hash(final int[] set) {
+    static int hash(final long[] set) {
         int hash = 1;
-        for (final int id : set) {
-            hash = 31 * hash + id;
+        for (final long id : set) {
+            hash = 31 * hash + Long.hashCode(id);
         }
         return hash;
     }
 
     /** Appends the ids in the form {@code (1 2 3)}. */
-    static void print(final int[] set, final StringBuilder out) {
+    static void print(final long[] set, final StringBuilder out) {
         out.append('(');
         for (int i = 0; i < set.length; i++) {
             if (i > 0) {
                 out.append(' ');
             }
-            out.append(set[i]);
+            out.append(Long.toUnsignedString(set[i]));
         }
         out.append(')');
     }

@@ -6,20 +6,24 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Reports changes of the members to the core, except a repeated end of a joint membership, which has no effect.
+ * Reports changes of the members to the core. The core takes each change as proof that the previous one is committed.
  *
- * <p>A leader of etcd 3.4 repeats that entry until the first one is applied. But the core takes each change as proof that the previous one
- * is committed. If it saw the repetitions, it would apply entries that are not committed.
+ * <p>But a leader of etcd 3.4 repeats the end of a joint membership until the first such entry is applied. So a repetition proves nothing,
+ * and the next change proves only the first entry. If the state machine rejects that entry and applies a repetition, this node may campaign
+ * with the joint membership for longer. That is safe: a joint quorum contains a quorum of the new voters.
  */
 final class ChangeReports {
-    private record Leave(long term, boolean isRepeated) {}
+    /** @param firstIndex index of the entry that this one repeats, or its own; 0 if that entry is already applied */
+    private record Leave(long term, long firstIndex) {}
 
     private final Raft raft;
+    private final Aliases ids;
     /** The unapplied ends of joint memberships, by index. If the term differs from that in the log, the entry was replaced. */
     private final NavigableMap<Long, Leave> leaves = new TreeMap<>();
 
-    ChangeReports(final Raft raft) {
+    ChangeReports(final Raft raft, final Aliases ids) {
         this.raft = raft;
+        this.ids = ids;
     }
 
     /** Handles any entry that was received or recovered, in the order of the log. */
@@ -27,31 +31,22 @@ final class ChangeReports {
         if (entry.confChange() == null) {
             return;
         }
-        if (entry.confChange().change().leavesJoint()) {
-            leaves.put(entry.index(), new Leave(entry.term(), hasLeftJoint()));
+        final long previousIndex = raft.status().unappliedMembershipIndex();
+        final Leave previous = leaves.get(previousIndex);
+        final boolean followsLeave =
+                previous != null && previous.term == raft.status().termAt(previousIndex);
+        final long provenIndex = previous != null && followsLeave ? previous.firstIndex : previousIndex;
+        final boolean isLeave = entry.confChange().change().leavesJoint();
+        final boolean isRepeated =
+                isLeave && (previousIndex == 0 ? !raft.membership().isJoint() : followsLeave);
+        if (isLeave) {
+            leaves.put(entry.index(), new Leave(entry.term(), isRepeated ? provenIndex : entry.index()));
         }
-        if (!isRepeated(entry)) {
-            raft.onMembershipEntry(entry.index());
-        }
+        raft.onMembershipEntry(entry.index(), isRepeated ? 0 : provenIndex);
     }
 
     void onApplied(final Entry entry, final Membership members) {
-        if (!isRepeated(entry)) {
-            raft.applyMembership(entry.index(), members);
-        }
+        raft.applyMembership(entry.index(), ids.toCore(members));
         leaves.headMap(entry.index(), true).clear();
-    }
-
-    private boolean hasLeftJoint() {
-        final long index = raft.status().unappliedMembershipIndex();
-        if (index == 0) {
-            return !raft.membership().isJoint();
-        }
-        final Leave leave = leaves.get(index);
-        return leave != null && leave.term == raft.status().termAt(index);
-    }
-
-    private boolean isRepeated(final Entry entry) {
-        return new Leave(entry.term(), true).equals(leaves.get(entry.index()));
     }
 }

@@ -11,19 +11,41 @@ import java.util.Queue;
 final class Deliveries {
     private record Change(long index, MembershipChange change) {}
 
+    private record Batch(long lastIndex, long bytes) {}
+
     private final ChangeReports changes;
     private final EntryLog log;
     private final MemberHistory history;
     private final Queue<Change> unapplied = new ArrayDeque<>(1);
+    private final Removals removals;
+    private final Aliases ids;
+    private final long maxBatchBytes;
+    private final long maxUnappliedBytes;
+    /** The batches that wait for {@link RawNode#onApplied}. */
+    private final Queue<Batch> deferred = new ArrayDeque<>(0);
+
+    private long deferredBytes;
+    private long appliedIndex;
     private long committedIndex;
     private long deliveredIndex;
     private long snapshotIndex;
 
-    Deliveries(final ChangeReports changes, final EntryLog log, final MemberHistory history) {
+    Deliveries(
+            final ChangeReports changes,
+            final EntryLog log,
+            final MemberHistory history,
+            final Removals removals,
+            final Aliases ids,
+            final RawNodeBuilder settings) {
         this.changes = changes;
         this.log = log;
         this.history = history;
+        this.removals = removals;
+        this.ids = ids;
+        maxBatchBytes = settings.maxCommittedBytesPerReady;
+        maxUnappliedBytes = settings.maxUnappliedBytes;
         deliveredIndex = history.firstIndex();
+        appliedIndex = deliveredIndex;
     }
 
     void onCommit(final long index) {
@@ -34,6 +56,7 @@ final class Deliveries {
         snapshotIndex = snapshot.index();
         deliveredIndex = snapshot.index();
         history.put(snapshotIndex, snapshot.membership());
+        removals.onApplied(snapshotIndex);
     }
 
     /** Returns the highest index that the state machine can have applied. */
@@ -42,21 +65,61 @@ final class Deliveries {
     }
 
     boolean hasNext() {
-        return deliveredIndex < committedIndex;
+        return deliveredIndex < committedIndex
+                && deferredBytes < maxUnappliedBytes
+                && !removals.holds(deliveredIndex + 1);
     }
 
     List<Entry> next() {
         if (!hasNext()) {
             return EntrySlice.EMPTY;
         }
-        final List<Entry> entries = log.readToApply(deliveredIndex + 1, committedIndex);
-        deliveredIndex += entries.size();
+        final long maxBytes = Math.min(maxBatchBytes, maxUnappliedBytes - deferredBytes);
+        List<Entry> entries = log.readToApply(deliveredIndex + 1, committedIndex, maxBytes);
         for (final Entry entry : entries) {
             if (entry.confChange() != null) {
-                unapplied.add(new Change(entry.index(), entry.confChange().change()));
+                final MembershipChange change = entry.confChange().change();
+                if (removals.tryHold(entry.index(), ids.toCore(change))) {
+                    entries = entries.subList(0, (int) (entry.index() - deliveredIndex - 1));
+                    break;
+                }
+                unapplied.add(new Change(entry.index(), change));
             }
         }
+        deliveredIndex += entries.size();
         return entries;
+    }
+
+    /** Handles the end of a {@link Ready} with these entries. */
+    void onAdvanced(final List<Entry> entries, final boolean areApplied) {
+        final long lastIndex =
+                entries.isEmpty() ? 0 : entries.get(entries.size() - 1).index();
+        if (areApplied || maxUnappliedBytes == Long.MAX_VALUE) {
+            release(lastIndex);
+        } else if (lastIndex > appliedIndex) {
+            final long bytes = EntryLog.sizeOf(entries);
+            deferred.add(new Batch(lastIndex, bytes));
+            deferredBytes += bytes;
+        }
+    }
+
+    void onApplied(final long index) {
+        if (index > maxAppliedIndex()) {
+            throw new IllegalStateException("this entry cannot be applied yet: index=" + index + ", max="
+                    + maxAppliedIndex() + "; report only delivered entries, and call applyConfChange first");
+        }
+        release(index);
+    }
+
+    private void release(final long index) {
+        appliedIndex = Math.max(appliedIndex, index);
+        while (!deferred.isEmpty() && deferred.element().lastIndex <= index) {
+            deferredBytes -= deferred.remove().bytes;
+        }
+    }
+
+    long appliedIndex() {
+        return appliedIndex;
     }
 
     /** Returns the index of the oldest change that was delivered but not applied, 0 for none. */
@@ -70,10 +133,6 @@ final class Deliveries {
                     + ", expected index=" + (unapplied.isEmpty() ? "none" : unappliedIndex())
                     + "; pass each change in committedEntries once, in order");
         }
-        if (!isAccepted && unapplied.element().change.leavesJoint()) {
-            throw new IllegalStateException("the end of a joint membership cannot be rejected: index=" + entry.index()
-                    + "; pass it to applyConfChange");
-        }
         final Change next = unapplied.remove();
         final Membership before = history.at(next.index - 1);
         final Membership members = isAccepted ? MembershipChanger.applyIfAllowed(before, next.change) : before;
@@ -81,6 +140,7 @@ final class Deliveries {
         // After a snapshot from the leader, the core is ahead of a slow state machine.
         if (next.index > snapshotIndex) {
             changes.onApplied(entry, members);
+            removals.onApplied(next.index);
         }
         return members;
     }

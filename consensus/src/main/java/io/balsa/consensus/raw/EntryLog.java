@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class EntryLog {
-    private static final long MAX_APPLY_BYTES = 4 << 20;
-
     private final Storage storage;
     private final RaftStatus status;
     private final MemberHistory history;
@@ -33,6 +31,14 @@ final class EntryLog {
 
     static IllegalStateException broken(final String problem) {
         return new IllegalStateException(problem + "; test the storage with StorageContract");
+    }
+
+    static long sizeOf(final List<Entry> entries) {
+        long bytes = 0;
+        for (final Entry entry : entries) {
+            bytes += entry.sizeBytes();
+        }
+        return bytes;
     }
 
     /** Adds an entry of this leader. */
@@ -91,8 +97,8 @@ final class EntryLog {
         return entries;
     }
 
-    List<Entry> readToApply(final long fromIndex, final long lastIndex) {
-        final List<Entry> entries = read(fromIndex, lastIndex, MAX_APPLY_BYTES);
+    List<Entry> readToApply(final long fromIndex, final long lastIndex, final long maxBytes) {
+        final List<Entry> entries = read(fromIndex, lastIndex, maxBytes);
         if (entries.isEmpty()) {
             throw deletedTooEarly(fromIndex - 1);
         }
@@ -124,8 +130,8 @@ final class EntryLog {
     }
 
     @Nullable
-    Snapshot snapshot(final long minIndex) {
-        final Snapshot snapshot = storage.snapshot(minIndex);
+    Snapshot snapshot(final long minIndex, final long receiverId) {
+        final Snapshot snapshot = storage.snapshot(minIndex, receiverId);
         if (snapshot == null || snapshot.index() < minIndex) {
             return null;
         }

@@ -14,6 +14,8 @@ final class Inbox {
     private final ChangeReports changes;
     private final Reads reads;
     private final ReadyCollector output;
+    private final Aliases ids;
+    private boolean isSnapshotRequested;
 
     Inbox(
             final Raft raft,
@@ -26,6 +28,7 @@ final class Inbox {
         this.changes = changes;
         this.reads = reads;
         this.output = output;
+        ids = output.ids;
     }
 
     /** Returns the index of the new entry, or a {@link Refusal}. */
@@ -33,7 +36,7 @@ final class Inbox {
         final ConfChange change = proposal.confChange();
         final long index = change == null
                 ? raft.propose(1, proposal.sizeBytes())
-                : raft.proposeMembership(change.change(), proposal.sizeBytes());
+                : raft.proposeMembership(ids.toCore(change.change()), proposal.sizeBytes());
         if (index > 0) {
             log.add(new Entry(index, raft.term(), proposal.data(), proposal.context(), change));
         } else if (index == Refusal.TERM_STARTING) {
@@ -43,16 +46,26 @@ final class Inbox {
         return index;
     }
 
+    /**
+     * A snapshot replaces the whole stored log, so it must contain each entry that this node has acknowledged. The log therefore stops
+     * growing until the snapshot arrives. But it first takes an entry of the current term: older entries might never be committed.
+     */
+    void requestSnapshot() {
+        isSnapshotRequested = true;
+        raft.requestSnapshot();
+    }
+
     /** See {@link RawNode#step}. */
     boolean step(final Message m) {
+        final int from = ids.toCore(m.fromId());
         boolean isAccepted = true;
         switch (m.type()) {
-            case APPEND -> onAppend(m);
-            case APPEND_RESPONSE -> onAppendResponse(m);
+            case APPEND -> onAppend(from, m);
+            case APPEND_RESPONSE -> onAppendResponse(from, m);
             case VOTE, PRE_VOTE -> {
                 final boolean isTransfer = Arrays.equals(m.context(), Outbox.TRANSFER_CONTEXT);
                 raft.onVoteRequest(
-                        m.from(),
+                        from,
                         m.term(),
                         m.type() == MessageType.PRE_VOTE,
                         isTransfer,
@@ -62,33 +75,50 @@ final class Inbox {
                 raft.onCommitTold(m.commit(), m.commitTerm());
             }
             case VOTE_RESPONSE, PRE_VOTE_RESPONSE -> {
-                raft.onVoteReply(m.from(), m.term(), m.type() == MessageType.PRE_VOTE_RESPONSE, !m.reject());
+                raft.onVoteReply(from, m.term(), m.type() == MessageType.PRE_VOTE_RESPONSE, !m.reject());
                 raft.onCommitTold(m.commit(), m.commitTerm());
             }
-            case SNAPSHOT -> onSnapshot(m, Objects.requireNonNull(m.snapshot()));
+            case SNAPSHOT -> onSnapshot(from, m, Objects.requireNonNull(m.snapshot()));
             case HEARTBEAT -> {
-                raft.onHeartbeat(m.from(), m.term(), m.commit(), 0);
+                raft.onHeartbeat(from, m.term(), m.commit(), 0);
                 reads.onHeartbeat(m.term(), m.context());
             }
-            case HEARTBEAT_RESPONSE ->
-                raft.onHeartbeatReply(m.from(), m.term(), Math.max(0, reads.roundOf(m.context())));
-            case TIMEOUT_NOW -> raft.onTimeoutNow(m.from(), m.term());
+            case HEARTBEAT_RESPONSE -> {
+                raft.onHeartbeatReply(from, m.term(), roundOf(m));
+                raft.onFollowerCommit(from, m.term(), m.commit());
+            }
+            case TIMEOUT_NOW -> raft.onTimeoutNow(from, m.term());
             case READ_INDEX_RESPONSE ->
                 raft.onReadReply(
-                        m.from(), m.term(), reads.readIdOf(m.entries().get(0).data()), m.index());
-            case READ_INDEX -> isAccepted = onReadIndex(m);
+                        from, m.term(), reads.readIdOf(m.entries().get(0).data()), m.index());
+            case READ_INDEX -> isAccepted = onReadIndex(from, m);
             case PROPOSE ->
-                isAccepted = raft.membership().contains(m.from())
+                isAccepted = raft.membership().contains(from)
                         && m.entries().stream().allMatch(proposal -> propose(proposal) > 0);
             case TRANSFER_LEADER ->
-                isAccepted = (m.term() == 0 || m.term() == raft.term()) && raft.transferLeadership(m.from()) == 0;
+                isAccepted = (m.term() == 0 || m.term() == raft.term()) && raft.transferLeadership(from) == 0;
         }
         return isAccepted;
     }
 
-    /** The other libraries mix terms in one message, but the core takes the entries of one term at a time. */
-    private void onAppend(final Message m) {
+    private long roundOf(final Message m) {
+        return Math.max(0, reads.roundOf(m.context()));
+    }
+
+    private void onAppend(final int from, final Message m) {
+        reads.onAppend(m.term(), m.context());
         final EntrySlice entries = EntrySlice.of(m.entries());
+        if (!isSnapshotRequested || raft.status().lastTerm() != m.term() || entries.isEmpty()) {
+            append(from, m, entries);
+        } else if (m.index() < raft.lastIndex()) {
+            append(from, m, entries.subList(0, (int) Math.min(entries.size(), raft.lastIndex() - m.index())));
+        } else {
+            raft.onAppendWithoutRoom(from, m.term(), m.index(), m.logTerm(), m.commit(), 0);
+        }
+    }
+
+    /** The other libraries mix terms in one message, but the core takes the entries of one term at a time. */
+    private void append(final int from, final Message m, final EntrySlice entries) {
         long prevTerm = m.logTerm();
         int start = 0;
         do {
@@ -97,8 +127,8 @@ final class Inbox {
             while (end < entries.size() && entries.get(end).term() == term) {
                 end++;
             }
-            final long firstIndex = raft.onAppendRequest(
-                    m.from(), m.term(), m.index() + start, prevTerm, term, end - start, m.commit(), 0);
+            final long firstIndex =
+                    raft.onAppendRequest(from, m.term(), m.index() + start, prevTerm, term, end - start, m.commit(), 0);
             if (firstIndex != 0) {
                 store(entries.subList((int) (firstIndex - m.index() - 1), end));
             }
@@ -120,34 +150,42 @@ final class Inbox {
         }
     }
 
-    private void onAppendResponse(final Message m) {
+    private void onAppendResponse(final int from, final Message m) {
         if (m.requestSnapshot() > 0) {
             // raft-rs also answers heartbeats with this request, and a paused leader waits for such an answer.
             // Without a snapshot, the leader must stay paused: each append would cause the next request.
             if (raft.isLeader()
-                    && log.snapshot(Math.max(m.requestSnapshot(), raft.status().baseIndex())) != null) {
-                raft.onHeartbeatReply(m.from(), m.term(), 0);
+                    && output.offers.hasNext(
+                            from, Math.max(m.requestSnapshot(), raft.status().baseIndex()))) {
+                raft.onHeartbeatReply(from, m.term(), 0);
             }
-            raft.onSnapshotRequest(m.from(), m.term(), m.requestSnapshot());
+            raft.onSnapshotRequest(from, m.term(), m.requestSnapshot());
         } else {
-            raft.onAppendReply(m.from(), m.term(), m.reject(), m.index(), m.rejectHint(), m.logTerm(), 0);
+            raft.onAppendReply(from, m.term(), m.reject(), m.index(), m.rejectHint(), m.logTerm(), roundOf(m));
         }
+        raft.onFollowerCommit(from, m.term(), m.commit());
     }
 
-    private void onSnapshot(final Message m, final Snapshot snapshot) {
-        if (raft.onSnapshotOffer(m.from(), m.term(), snapshot.index(), snapshot.term()) == SnapshotVerdict.WANTED
-                && raft.installSnapshot(snapshot.index(), snapshot.term(), snapshot.membership())) {
+    private void onSnapshot(final int from, final Message m, final Snapshot snapshot) {
+        if (isSnapshotRequested
+                && snapshot.index() < raft.lastIndex()
+                && (snapshot.index() <= raft.commitIndex() || hasEntry(snapshot.index(), snapshot.term()))) {
+            return;
+        }
+        if (raft.onSnapshotOffer(from, m.term(), snapshot.index(), snapshot.term()) == SnapshotVerdict.WANTED
+                && raft.installSnapshot(snapshot.index(), snapshot.term(), ids.toCore(snapshot.membership()))) {
+            isSnapshotRequested = false;
             output.onSnapshotInstalled(snapshot);
         }
     }
 
-    private boolean onReadIndex(final Message m) {
-        if (!raft.isLeader() || m.from() == m.to() || !raft.membership().contains(m.from())) {
+    private boolean onReadIndex(final int from, final Message m) {
+        if (!raft.isLeader() || m.fromId() == m.toId() || !raft.membership().contains(from)) {
             return false;
         }
-        final long readId = reads.addForwarded(m.from(), m.entries().get(0).data());
+        final long readId = reads.addForwarded(from, m.entries().get(0).data());
         if (readId != 0) {
-            raft.onReadRequest(m.from(), raft.term(), readId, false);
+            raft.onReadRequest(from, raft.term(), readId, false);
         }
         return readId != 0;
     }

@@ -18,6 +18,7 @@ public final class MemoryStorage implements Storage {
     private long baseTerm;
     private HardState hardState = HardState.EMPTY;
     private @Nullable Snapshot snapshot;
+    private long wantedIndex;
 
     /** Creates an empty storage. All nodes of a group need the same first members, also the nodes that join later. */
     public MemoryStorage(final Membership firstMembers) {
@@ -123,6 +124,17 @@ public final class MemoryStorage implements Storage {
     @Override
     public synchronized @Nullable Snapshot snapshot(final long minIndex) {
         return appliedIndex() >= minIndex ? snapshot : null;
+    }
+
+    @Override
+    public synchronized @Nullable Snapshot snapshot(final long minIndex, final long receiverId) {
+        wantedIndex = Math.max(wantedIndex, minIndex);
+        return snapshot(minIndex);
+    }
+
+    /** Returns whether a follower waits for a newer snapshot. Call {@link #saveSnapshot} then, as soon as a newer entry is applied. */
+    public synchronized boolean isSnapshotWanted() {
+        return wantedIndex > appliedIndex();
     }
 
     private static void checkRange(final String problem, final long index, final long min, final long max) {

@@ -1,6 +1,7 @@
 package io.balsa.consensus.raw;
 
 import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.membership.Membership;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -8,12 +9,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message between two nodes, with the fields of raft-rs. A transport needs only {@code to} and {@code type}. It may lose, repeat and
+ * A message between two nodes, with the fields of raft-rs. A transport needs only {@code toId} and {@code type}. It may lose, repeat and
  * reorder messages. {@link MessageType} says which fields each kind uses; the others are 0, empty or null.
  *
  * @param type the kind
- * @param from id of the sender, except in {@link MessageType#TRANSFER_LEADER}
- * @param to id of the receiver
+ * @param fromId 64-bit id of the sender, except in {@link MessageType#TRANSFER_LEADER}
+ * @param toId 64-bit id of the receiver
  * @param term term of the sender
  * @param index an index in the log
  * @param logTerm term of an entry
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Message(
         MessageType type,
-        int from,
-        int to,
+        long fromId,
+        long toId,
         long term,
         long index,
         long logTerm,
@@ -48,6 +49,51 @@ public record Message(
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(context, "context");
         entries = EntrySlice.of(entries);
+    }
+
+    /** Creates a message with small ids. A negative one counts as 0, which no node has. */
+    public Message(
+            final MessageType type,
+            final int from,
+            final int to,
+            final long term,
+            final long index,
+            final long logTerm,
+            final List<Entry> entries,
+            final long commit,
+            final long commitTerm,
+            final @Nullable Snapshot snapshot,
+            final boolean reject,
+            final long rejectHint,
+            final long requestSnapshot,
+            final int priority,
+            final byte[] context) {
+        this(
+                type,
+                Math.max(0L, from),
+                Math.max(0L, to),
+                term,
+                index,
+                logTerm,
+                entries,
+                commit,
+                commitTerm,
+                snapshot,
+                reject,
+                rejectHint,
+                requestSnapshot,
+                priority,
+                context);
+    }
+
+    /** Returns {@link #fromId} in a group with small ids; see {@link Membership}. */
+    public int from() {
+        return Membership.smallId(fromId);
+    }
+
+    /** Returns {@link #toId} in a group with small ids; see {@link Membership}. */
+    public int to() {
+        return Membership.smallId(toId);
     }
 
     /** Returns a builder whose other fields are 0, empty or null. */
@@ -68,8 +114,8 @@ public record Message(
     private List<@Nullable Object> fields() {
         return Arrays.asList(
                 type,
-                from,
-                to,
+                fromId,
+                toId,
                 term,
                 index,
                 logTerm,
@@ -87,7 +133,8 @@ public record Message(
     /** Returns one short line without payloads. */
     @Override
     public String toString() {
-        return type + " " + from + "->" + to + " term=" + term + field("index", index) + field("logTerm", logTerm)
+        return type + " " + Long.toUnsignedString(fromId) + "->" + Long.toUnsignedString(toId) + " term=" + term
+                + field("index", index) + field("logTerm", logTerm)
                 + field("entries", entries.size()) + field("commit", commit) + field("commitTerm", commitTerm)
                 + (reject ? " reject" : "") + field("rejectHint", rejectHint)
                 + field("requestSnapshot", requestSnapshot)
@@ -102,8 +149,8 @@ public record Message(
     /** Builds a message, for example in a {@link MessageCodec}. */
     public static final class Builder {
         private MessageType type = MessageType.PROPOSE;
-        private int from;
-        private int to;
+        private long from;
+        private long to;
         private long term;
         private long index;
         private long logTerm;
@@ -125,14 +172,24 @@ public record Message(
             return this;
         }
 
-        /** Sets {@link Message#from}. */
+        /** Sets {@link Message#from}. A negative id counts as 0, which no node has. */
         public Builder from(final int value) {
+            return from(Math.max(0L, value));
+        }
+
+        /** Sets {@link Message#fromId}. */
+        public Builder from(final long value) {
             from = value;
             return this;
         }
 
-        /** Sets {@link Message#to}. */
+        /** Sets {@link Message#to}. A negative id counts as 0, which no node has. */
         public Builder to(final int value) {
+            return to(Math.max(0L, value));
+        }
+
+        /** Sets {@link Message#toId}. */
+        public Builder to(final long value) {
             to = value;
             return this;
         }

@@ -18,10 +18,12 @@ final class MessageCheck {
 
     private final RaftStatus status;
     private final Reads reads;
+    private final Aliases ids;
 
-    MessageCheck(final RaftStatus status, final Reads reads) {
+    MessageCheck(final RaftStatus status, final Reads reads, final Aliases ids) {
         this.status = status;
         this.reads = reads;
+        this.ids = ids;
     }
 
     void check(final Message m) {
@@ -76,12 +78,12 @@ final class MessageCheck {
                 type == MessageType.PROPOSE || type == MessageType.READ_INDEX || type == MessageType.TRANSFER_LEADER;
         final long numbers =
                 m.term() | m.index() | m.logTerm() | m.commit() | m.commitTerm() | m.rejectHint() | m.requestSnapshot();
+        require(m.toId() == ids.ownId(), m, "the message is for another node", "check the addresses of the nodes");
         require(
-                m.to() == status.config().nodeId(),
+                m.fromId() != 0 && (m.fromId() != m.toId() || isRequest),
                 m,
-                "the message is for another node",
-                "check the addresses of the nodes");
-        require(m.from() > 0 && (m.from() != m.to() || isRequest), m, "the sender is not another node", CHECK_GROUP);
+                "the sender is not another node",
+                CHECK_GROUP);
         require(numbers >>> NUMBER_BITS == 0, m, "a term or an index is out of range", CHECK_CODEC);
         require(
                 m.term() > 0 || isRequest || type == MessageType.PRE_VOTE_RESPONSE,
@@ -122,7 +124,7 @@ final class MessageCheck {
             require(
                     voters.length == 0
                             ? m.entries().get(0).confChange() != null
-                            : voters.length > 1 || voters[0] != m.to(),
+                            : voters.length > 1 || voters[0] != status.config().nodeId(),
                     m,
                     "this node does not know the group's first members",
                     "create the storage of this node with them");
@@ -155,7 +157,7 @@ final class MessageCheck {
 
     private void checkLeader(final Message m) {
         require(
-                m.term() != status.term() || status.leaderId() == 0 || status.leaderId() == m.from(),
+                m.term() != status.term() || status.leaderId() == 0 || ids.fromCore(status.leaderId()) == m.fromId(),
                 m,
                 "the term already has another leader",
                 CHECK_GROUP);
@@ -173,8 +175,7 @@ final class MessageCheck {
 
     private IllegalArgumentException rejection(final Message m, final String problem, final String advice) {
         return new IllegalArgumentException(
-                problem + ": message=[" + m + "], nodeId=" + status.config().nodeId() + ", term="
-                        + status.term() + ", leaderId=" + status.leaderId() + ", commitIndex=" + status.commitIndex()
+                problem + ": message=[" + m + "], " + ids.describe(status) + ", commitIndex=" + status.commitIndex()
                         + ", lastIndex="
                         + status.lastIndex() + "; " + advice);
     }

@@ -4,11 +4,15 @@ package io.balsa.consensus.raw;
 public enum MessageType {
     /** A follower forwards {@code entries} to the leader. The term is 0. */
     PROPOSE,
-    /** The leader sends {@code commit}, and the {@code entries} after the entry with {@code index} and {@code logTerm}. */
+    /**
+     * The leader sends {@code commit}, and the {@code entries} after the entry with {@code index} and {@code logTerm}. It adds a
+     * {@code context} if it must tell a new rejection from a late one.
+     */
     APPEND,
     /**
      * A follower has the log up to {@code index}. With {@code reject}, it lacks the entry at {@code index}, and its log may match at
-     * {@code rejectHint}, where it has {@code logTerm}. With {@code requestSnapshot}, it asks for a snapshot instead.
+     * {@code rejectHint}, where it has {@code logTerm}. With {@code requestSnapshot}, it asks for a snapshot instead. It adds its
+     * {@code commit}, and a rejection repeats the {@code context}.
      */
     APPEND_RESPONSE,
     /**
@@ -26,7 +30,7 @@ public enum MessageType {
     SNAPSHOT,
     /** The leader sends {@code commit}, and a {@code context} to confirm reads. */
     HEARTBEAT,
-    /** A follower repeats the {@code context}. */
+    /** A follower repeats the {@code context}, and adds its {@code commit}. */
     HEARTBEAT_RESPONSE,
     /** A follower asks for a transfer of leadership. Here, {@code from} names the next leader instead of the sender. */
     TRANSFER_LEADER,

@@ -14,22 +14,31 @@ abstract class Outbox implements RaftOutput {
     /** The context with which raft-rs and etcd mark the vote request of a transfer. */
     static final byte[] TRANSFER_CONTEXT = "CampaignTransfer".getBytes(US_ASCII);
 
-    /** Well below the 4 MiB that gRPC accepts by default. */
-    private static final long MAX_APPEND_BYTES = 1 << 20;
-
     final RaftStatus status;
     final EntryLog log;
     final Reads reads;
+    final Aliases ids;
+    final Journal journal;
+    final SnapshotOffers offers;
     final List<Message> messages = new ArrayList<>();
+    private final long maxMessageBytes;
 
-    Outbox(final RaftStatus status, final EntryLog log, final Reads reads) {
-        this.status = status;
+    Outbox(final Journal journal, final EntryLog log, final Reads reads, final long maxMessageBytes) {
+        this.journal = journal;
         this.log = log;
         this.reads = reads;
+        this.maxMessageBytes = maxMessageBytes;
+        status = journal.status();
+        ids = journal.ids();
+        offers = new SnapshotOffers(status, log, ids);
     }
 
     private Message.Builder message(final MessageType type, final int peerId, final long term) {
-        return Message.builder(type).from(status.config().nodeId()).to(peerId).term(term);
+        return Message.builder(type).from(ids.ownId()).to(ids.fromCore(peerId)).term(term);
+    }
+
+    private Message.Builder answer(final MessageType type, final int peerId, final long term) {
+        return message(type, peerId, term).commit(status.commitIndexForLeader());
     }
 
     private boolean send(final Message.Builder message) {
@@ -40,7 +49,7 @@ abstract class Outbox implements RaftOutput {
         send(message(MessageType.PROPOSE, status.leaderId(), 0).entries(List.of(proposal)));
     }
 
-    void forwardTransfer(final int targetId) {
+    void forwardTransfer(final long targetId) {
         send(message(MessageType.TRANSFER_LEADER, status.leaderId(), status.term())
                 .from(targetId));
     }
@@ -61,7 +70,8 @@ abstract class Outbox implements RaftOutput {
                 .logTerm(lastTerm)
                 .commit(commitIndex)
                 .commitTerm(commitTerm)
-                .priority(priority)
+                // raft-rs also compares priorities in a transfer.
+                .priority(leadershipTransfer ? Integer.MAX_VALUE : priority)
                 .context(leadershipTransfer ? TRANSFER_CONTEXT : Entry.NO_BYTES));
     }
 
@@ -89,30 +99,32 @@ abstract class Outbox implements RaftOutput {
             final int entryCount,
             final long commitIndex,
             final long readRound) {
-        final long maxBytes = Math.min(MAX_APPEND_BYTES, status.config().maxInflightBytes());
+        final long maxBytes = Math.min(maxMessageBytes, status.config().maxInflightBytes());
         final List<Entry> entries =
                 entryCount == 0 ? EntrySlice.EMPTY : log.read(prevIndex + 1, prevIndex + entryCount, maxBytes);
         if (entries.isEmpty() && entryCount > 0) {
             return Taken.NOTHING;
         }
+        final boolean isInDoubt = readRound > 0 && progressOf(peerId).doubtRound() != 0;
         send(message(MessageType.APPEND, peerId, term)
                 .index(prevIndex)
                 .logTerm(prevTerm)
                 .entries(entries)
-                .commit(commitIndex));
+                .commit(commitIndex)
+                .context(isInDoubt ? reads.roundContext(readRound) : Entry.NO_BYTES));
         if (readRound > 0) {
             sendRound(peerId, term, readRound);
         }
-        long bytes = 0;
-        for (final Entry entry : entries) {
-            bytes += entry.sizeBytes();
-        }
-        return Taken.of(entries.size(), bytes);
+        return Taken.of(entries.size(), EntryLog.sizeOf(entries));
     }
 
-    /** The core lets an append carry a new read round, and then omits the heartbeat. Here, only a heartbeat has a context. */
+    private Progress progressOf(final int peerId) {
+        return status.progressAt(status.membership().slotOf(peerId));
+    }
+
+    /** The core lets an append carry a new read round, and then omits the heartbeat. Here, only a heartbeat confirms reads. */
     private void sendRound(final int peerId, final long term, final long readRound) {
-        final Progress progress = status.progressAt(status.membership().slotOf(peerId));
+        final Progress progress = progressOf(peerId);
         if (progress.needsHeartbeat(readRound) && !progress.needsHeartbeat(0)) {
             sendHeartbeat(peerId, term, 0, readRound);
         }
@@ -127,11 +139,12 @@ abstract class Outbox implements RaftOutput {
             final long hintIndex,
             final long hintTerm,
             final long readRound) {
-        return send(message(MessageType.APPEND_RESPONSE, peerId, term)
+        return send(answer(MessageType.APPEND_RESPONSE, peerId, term)
                 .reject(rejected)
                 .index(index)
                 .rejectHint(hintIndex)
-                .logTerm(hintTerm));
+                .logTerm(hintTerm)
+                .context(rejected ? reads.rejectionContext(term) : Entry.NO_BYTES));
     }
 
     @Override
@@ -144,7 +157,7 @@ abstract class Outbox implements RaftOutput {
     @Override
     public boolean sendHeartbeatReply(final int peerId, final long term, final long readRound) {
         reads.endHeartbeats(context ->
-                send(message(MessageType.HEARTBEAT_RESPONSE, peerId, term).context(context)));
+                send(answer(MessageType.HEARTBEAT_RESPONSE, peerId, term).context(context)));
         return true;
     }
 
@@ -155,12 +168,25 @@ abstract class Outbox implements RaftOutput {
 
     @Override
     public long sendSnapshotOffer(final int peerId, final long term, final long minIndex) {
-        final Snapshot snapshot = log.snapshot(minIndex);
+        final Snapshot snapshot = offers.next(peerId, minIndex);
         if (snapshot == null) {
             return 0;
         }
         send(message(MessageType.SNAPSHOT, peerId, term).snapshot(snapshot));
+        journal.log("sent a snapshot", () -> "peerId=" + ids.nameOf(peerId) + ", " + snapshot);
         return snapshot.index();
+    }
+
+    /** Asks for a snapshot with the whole log of this node, once that log has stopped growing; see {@link Inbox#requestSnapshot}. */
+    @Override
+    public boolean sendSnapshotRequest(final int peerId, final long term, final long minIndex) {
+        return status.lastTerm() == term
+                && send(answer(MessageType.APPEND_RESPONSE, peerId, term)
+                        .reject(true)
+                        .index(status.lastIndex())
+                        .rejectHint(status.lastIndex())
+                        .logTerm(term)
+                        .requestSnapshot(status.lastIndex()));
     }
 
     @Override

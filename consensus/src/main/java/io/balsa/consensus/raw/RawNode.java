@@ -6,7 +6,9 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.progress.Progress;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>An id is any unsigned 64-bit number except 0. With ids above 2<sup>31</sup> - 1, use the methods that take and return a {@code long}.
+ *
  * <p>Threading: one thread at a time. Errors: {@link RefusedException} for a request that is not possible now,
  * {@link IllegalArgumentException} for a damaged message, and {@link IllegalStateException} for a wrong order of calls or a wrong answer of
  * the storage. None of them changes the node.
@@ -45,23 +49,47 @@ public final class RawNode {
     private final ReadyCollector output;
     private final MessageCheck check;
     private final Inbox inbox;
+    private final Aliases ids;
+    private final Removals removals;
+    private final Journal journal;
+    private final boolean forwardsProposals;
     private boolean isDrained;
     private long advancedNumber;
     private @Nullable Ready openReady;
 
-    /** Creates a follower that continues from the storage. All that the storage contains must be durable. */
+    /**
+     * Like {@link #builder}, with two other defaults: the node logs at level DEBUG, and has no {@link RawNodeBuilder#maxUnappliedBytes}. So
+     * it needs no {@link #onApplied}, but a slow state machine on another thread has no brake.
+     */
     public RawNode(final RaftConfig config, final Storage storage) {
-        final RecoveredState recovered = Recovery.stateOf(storage);
-        raft = new Raft(config, recovered);
+        this(new RawNodeBuilder(config), storage);
+    }
+
+    RawNode(final RawNodeBuilder settings, final Storage storage) {
+        ids = new Aliases(settings.nodeId);
+        final RecoveredState recovered = Recovery.stateOf(storage, ids);
+        final long appliedIndex = recovered.appliedIndex();
+        raft = new Raft(settings.config, recovered);
+        raft.onApplied(appliedIndex);
+        journal = new Journal(settings.logger, settings.logLevel, ids, raft.status());
+        forwardsProposals = settings.forwardProposals;
         final MemberHistory history = new MemberHistory();
-        history.put(recovered.appliedIndex(), recovered.membership());
+        history.put(appliedIndex, ids.fromCore(recovered.membership()));
         log = new EntryLog(storage, raft.status(), history);
-        final ChangeReports changes = Recovery.reportConfChanges(raft, log, recovered.appliedIndex());
+        final ChangeReports changes =
+                Recovery.reportConfChanges(raft, log, ids, appliedIndex, settings.maxCommittedBytesPerReady);
         writes = new Writes(storage, raft.status());
-        deliveries = new Deliveries(changes, log, history);
-        output = new ReadyCollector(raft, log, reads, deliveries, recovered.commitIndex());
-        check = new MessageCheck(raft.status(), reads);
+        removals = new Removals(raft.status(), appliedIndex);
+        deliveries = new Deliveries(changes, log, history, removals, ids, settings);
+        output = new ReadyCollector(
+                raft, log, reads, deliveries, removals, journal, settings.maxMessageBytes, recovered.commitIndex());
+        check = new MessageCheck(raft.status(), reads, ids);
         inbox = new Inbox(raft, log, changes, reads, output);
+    }
+
+    /** Returns the default settings for the node with this id. */
+    public static RawNodeBuilder builder(final long nodeId) {
+        return new RawNodeBuilder(nodeId);
     }
 
     // ---- Inputs
@@ -69,6 +97,39 @@ public final class RawNode {
     /** Counts a tick. With the default settings, 100 ms is a usual interval. */
     public void tick() {
         changed().tick();
+        removals.tick();
+        output.offers.tick();
+    }
+
+    /** Makes a leader send heartbeats now. */
+    public void ping() {
+        changed().ping();
+    }
+
+    /** Makes a leader a follower. */
+    public void stepDown() {
+        changed().stepDown();
+    }
+
+    /** Makes a follower forget its leader, so that it votes at once. Returns false if it has no leader, or if leases are on. */
+    public boolean forgetLeader() {
+        return changed().forgetLeader();
+    }
+
+    /**
+     * Asks the leader for a snapshot, for example because the state machine is damaged. It will contain the whole log of this node. Until it
+     * comes in a {@link Ready}, or the node restarts, the node stores no further entries, delivers none, and cannot become leader. A leader
+     * of etcd's Raft never answers.
+     *
+     * @throws RefusedException if no other node is known as the leader
+     */
+    public void requestSnapshot() {
+        if (raft.isLeader()) {
+            throw refused(Refusal.NO_LEADER);
+        }
+        requireLeader();
+        changed();
+        inbox.requestSnapshot();
     }
 
     /** Starts an election without waiting for the timeout, if this node can become leader. */
@@ -90,7 +151,8 @@ public final class RawNode {
     }
 
     /**
-     * Proposes a command. A follower forwards it to its leader. It has succeeded when it appears in {@link Ready#committedEntries}.
+     * Proposes a command. A follower forwards it to its leader, if {@link RawNodeBuilder#forwardProposals} is on. It has succeeded when it
+     * appears in {@link Ready#committedEntries}.
      *
      * <p>A proposal can be lost, so the caller needs a timeout. After a retry or a repeated message, the log can contain it twice.
      *
@@ -109,7 +171,12 @@ public final class RawNode {
 
     /** Like {@link #propose(byte[])}, for a change of the members. A leader accepts one change at a time. */
     public long proposeConfChange(final ConfChange change) {
-        return propose(Entry.of(0, 0, Objects.requireNonNull(change, "change")));
+        return proposeConfChange(Entry.NO_BYTES, change);
+    }
+
+    /** Like {@link #proposeConfChange(ConfChange)}, with an {@link Entry#context}. */
+    public long proposeConfChange(final byte[] context, final ConfChange change) {
+        return propose(new Entry(0, 0, Entry.NO_BYTES, context, Objects.requireNonNull(change, "change")));
     }
 
     private long propose(final Entry proposal) {
@@ -117,6 +184,9 @@ public final class RawNode {
             return accepted(inbox.propose(proposal));
         }
         requireLeader();
+        if (!forwardsProposals) {
+            throw refused(Refusal.NOT_LEADER);
+        }
         output.forward(proposal);
         return 0;
     }
@@ -145,37 +215,57 @@ public final class RawNode {
     }
 
     /**
-     * Tries to make a voter the leader. A follower forwards the request.
+     * Tries to make a voter the leader, whatever its priority. A follower forwards the request.
      *
      * @throws RefusedException if there is no leader, or if the target is not a voter
      */
     public void transferLeader(final int targetId) {
+        transferLeader((long) targetId);
+    }
+
+    /** Like {@link #transferLeader(int)}, for a 64-bit id. */
+    public void transferLeader(final long targetId) {
         requireLeader();
         if (raft.isLeader()) {
-            accepted(changed().transferLeadership(targetId));
-        } else if (raft.membership().isVoter(targetId)) {
+            accepted(changed().transferLeadership(ids.toCore(targetId)));
+        } else if (raft.membership().isVoter(ids.toCore(targetId))) {
             output.forwardTransfer(targetId);
         } else {
-            throw new RefusedException(Refusal.NOT_A_VOTER, status());
+            throw refused(Refusal.NOT_A_VOTER);
         }
     }
 
     /** Reports that a message could not be sent. A leader then sends to that peer one append at a time, until it gets an answer. */
     public void reportUnreachable(final int peerId) {
-        changed().onPeerUnreachable(peerId);
+        reportUnreachable((long) peerId);
+    }
+
+    /** Like {@link #reportUnreachable(int)}, for a 64-bit id. */
+    public void reportUnreachable(final long peerId) {
+        changed().onPeerUnreachable(ids.toCore(peerId));
     }
 
     /** Reports whether a {@link MessageType#SNAPSHOT} has arrived. Without this call, a peer whose snapshot is lost never catches up. */
     public void reportSnapshot(final int peerId, final boolean succeeded) {
-        changed().onSnapshotReport(peerId, succeeded);
+        reportSnapshot((long) peerId, succeeded);
+    }
+
+    /** Like {@link #reportSnapshot(int, boolean)}, for a 64-bit id. */
+    public void reportSnapshot(final long peerId, final boolean succeeded) {
+        changed().onSnapshotReport(ids.toCore(peerId), succeeded);
     }
 
     /** Sets the limit of unacknowledged appends for one member; see {@link Raft#limitInflightAppends}. */
     public boolean limitInflightAppends(final int peerId, final int maxAppends) {
-        return changed().limitInflightAppends(peerId, maxAppends);
+        return limitInflightAppends((long) peerId, maxAppends);
     }
 
-    /** Changes the settings; see {@link Raft#configure}. */
+    /** Like {@link #limitInflightAppends(int, int)}, for a 64-bit id. */
+    public boolean limitInflightAppends(final long peerId, final int maxAppends) {
+        return changed().limitInflightAppends(ids.toCore(peerId), maxAppends);
+    }
+
+    /** Changes the settings; see {@link Raft#configure}. Start from {@code status().config().toBuilder()}. */
     public void configure(final RaftConfig config) {
         changed().configure(config);
     }
@@ -217,15 +307,29 @@ public final class RawNode {
             }
             completeWrites(ready.number());
         }
-        advanceAsync(ready);
+        close(ready, true);
     }
 
-    /** Reports that a batch will be stored and applied later. If it has {@link Ready#mustSync}, {@link #onPersisted} must follow. */
+    /**
+     * Reports that a batch will be stored and applied later. If it has {@link Ready#mustSync}, {@link #onPersisted} must follow. If it has
+     * committed entries, {@link #onApplied} must follow.
+     */
     public void advanceAsync(final Ready ready) {
         requireOpen(ready);
+        close(ready, false);
+    }
+
+    private void close(final Ready ready, final boolean isApplied) {
         advancedNumber = ready.number();
         openReady = null;
-        changed();
+        deliveries.onAdvanced(ready.committedEntries(), isApplied);
+        changed().onApplied(deliveries.appliedIndex());
+    }
+
+    /** Reports that the state machine has applied the log up to an index; see {@link RawNodeBuilder#maxUnappliedBytes}. */
+    public void onApplied(final long index) {
+        deliveries.onApplied(index);
+        changed().onApplied(deliveries.appliedIndex());
     }
 
     /** Reports that the writes of all batches up to this {@link Ready#number} are durable. */
@@ -242,16 +346,29 @@ public final class RawNode {
         changed();
         final Membership members = deliveries.apply(entry, true);
         reads.trimForwarded(status());
+        journal.log("applied a change of the members", () -> entry + ", " + members);
         return members;
     }
 
     /**
-     * Replaces {@link #applyConfChange} if the state machine rejects the change. All nodes must decide alike, from the log alone. The end of
-     * a joint membership cannot be rejected.
+     * Replaces {@link #applyConfChange} if the state machine rejects the change. All nodes must decide alike, from the log alone. If a
+     * joint membership ends automatically, the leader repeats that entry until one is applied.
      */
     public void rejectConfChange(final Entry entry) {
         changed();
         deliveries.apply(entry, false);
+        journal.log("rejected a change of the members", entry::toString);
+    }
+
+    /**
+     * Returns whether the group no longer needs a node that was removed, because a quorum of the remaining voters knows of the removal. Until
+     * then, they may need its vote, so keep it running and connected.
+     *
+     * <p>Ask the current leader, after it has applied the removal. Other nodes return false, except that a removed leader usually knows the
+     * answer about itself. With followers of etcd's Raft, the answer may need one more committed entry.
+     */
+    public boolean mayStop(final long nodeId) {
+        return removals.mayStop(ids.toCore(nodeId));
     }
 
     /**
@@ -263,9 +380,40 @@ public final class RawNode {
         return deliveries.createSnapshot(lastApplied, data);
     }
 
-    /** Returns the role, the indexes and the progress of the followers. The object always shows the current values. */
+    /**
+     * Returns the role, the indexes and the settings. The object always shows the current values. If the group has ids above 2<sup>31</sup> -
+     * 1, it shows aliases instead of ids. Use {@link #leaderId}, {@link #membership}, {@link #progress} and {@link #idOf} then.
+     */
     public RaftStatus status() {
         return raft.status();
+    }
+
+    /** Returns the id for which a number in {@link #status} stands. */
+    public long idOf(final int statusId) {
+        return ids.fromCore(statusId);
+    }
+
+    /** Returns the leader of the current term, 0 if not known. */
+    public long leaderId() {
+        return idOf(raft.leaderId());
+    }
+
+    /** Returns the current members. */
+    public Membership membership() {
+        return ids.fromCore(raft.membership());
+    }
+
+    /** Returns what this leader knows about a member; do not change it. Empty if this node does not lead, or that node is no member. */
+    public Optional<Progress> progress(final long nodeId) {
+        final int slot = raft.membership().slotOf(ids.toCore(nodeId));
+        if (slot < 0 || !raft.isLeader()) {
+            return Optional.empty();
+        }
+        final Progress progress = status().progressAt(slot);
+        if (nodeId == ids.ownId()) {
+            progress.onCommitReported(raft.commitIndex());
+        }
+        return Optional.of(progress);
     }
 
     /** Returns the core for an input, after which it must be drained again. */
@@ -297,7 +445,7 @@ public final class RawNode {
 
     private void requireLeader() {
         if (raft.leaderId() == 0) {
-            throw new RefusedException(Refusal.NO_LEADER, status());
+            throw refused(Refusal.NO_LEADER);
         }
     }
 
@@ -305,13 +453,17 @@ public final class RawNode {
         Objects.requireNonNull(context, "context");
         requireLeader();
         if (reads.isFull()) {
-            throw new RefusedException(Refusal.BACK_PRESSURED, status());
+            throw refused(Refusal.BACK_PRESSURED);
         }
+    }
+
+    private RefusedException refused(final long reason) {
+        return new RefusedException(reason, status(), ids);
     }
 
     private long accepted(final long result) {
         if (result < 0) {
-            throw new RefusedException(result, status());
+            throw refused(result);
         }
         return result;
     }

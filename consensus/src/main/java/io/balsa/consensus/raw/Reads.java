@@ -29,6 +29,8 @@ final class Reads {
     private final List<byte[]> heartbeatContexts = new ArrayList<>();
     private long forwardedCount;
     private long heartbeatTerm;
+    private long appendTerm;
+    private byte[] appendContext = Entry.NO_BYTES;
     private long newestRound;
     private long startId;
     private long requestCount;
@@ -93,7 +95,19 @@ final class Reads {
                 read -> status.role() != Role.LEADER || !status.membership().contains(read.peerId));
     }
 
-    // ---- Heartbeats
+    // ---- Heartbeats, and appends with a round
+
+    void onAppend(final long term, final byte[] context) {
+        if (context.length > 0 && term >= appendTerm) {
+            appendTerm = term;
+            appendContext = context;
+        }
+    }
+
+    /** Returns the context that shows the leader how new a rejection is. */
+    byte[] rejectionContext(final long term) {
+        return term == appendTerm ? appendContext : Entry.NO_BYTES;
+    }
 
     byte[] roundContext(final long round) {
         newestRound = round;

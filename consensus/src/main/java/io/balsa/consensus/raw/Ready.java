@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param entries entries to store, after the snapshot. They replace all stored entries from the index of the first one on
  * @param mustSync whether the node waits until these writes are durable. If false, at most the commit index has changed, and the
  *     storage may skip the batch
- * @param committedEntries entries to apply. Pass each change of the members to {@link RawNode#applyConfChange}
+ * @param committedEntries entries to apply. Pass each change of the members to {@link RawNode#applyConfChange} or
+ *     {@link RawNode#rejectConfChange}
  * @param readStates reads that are confirmed
  * @param droppedReads contexts of the reads that will never be confirmed, because the leader has changed; ask again
  * @param softState the role and the leader, or null if neither they nor the term have changed

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadyCollector extends Outbox {
     private final Raft raft;
     private final Deliveries deliveries;
+    private final Removals removals;
     private final List<ReadState> readStates = new ArrayList<>();
     private final List<byte[]> droppedReads = new ArrayList<>();
     private @Nullable SoftState softState;
@@ -24,8 +25,12 @@ final class ReadyCollector extends Outbox {
             final EntryLog log,
             final Reads reads,
             final Deliveries deliveries,
+            final Removals removals,
+            final Journal journal,
+            final long maxMessageBytes,
             final long storedCommitIndex) {
-        super(raft.status(), log, reads);
+        super(journal, log, reads, maxMessageBytes);
+        this.removals = removals;
         this.raft = raft;
         this.deliveries = deliveries;
         this.storedCommitIndex = storedCommitIndex;
@@ -56,7 +61,9 @@ final class ReadyCollector extends Outbox {
         final Ready ready = new Ready(
                 number,
                 take(messages),
-                isHardStateChanged ? new HardState(status.term(), status.votedFor(), storedCommitIndex) : null,
+                isHardStateChanged
+                        ? new HardState(status.term(), ids.fromCore(status.votedFor()), storedCommitIndex)
+                        : null,
                 log.issueSnapshot(),
                 log.issueEntries(),
                 writeSequence > issuedSequence,
@@ -84,16 +91,21 @@ final class ReadyCollector extends Outbox {
         log.replaceWith(snapshot);
         deliveries.onSnapshot(snapshot);
         writeSequence = raft.holdMessages();
+        journal.log("accepted a snapshot", snapshot::toString);
     }
 
     @Override
     public void onHardState(final long sequence, final long term, final int votedFor) {
         isHardStateChanged = true;
         writeSequence = sequence;
+        if (votedFor != 0) {
+            journal.log("voted", () -> "candidateId=" + ids.nameOf(votedFor));
+        }
     }
 
     @Override
     public void onTermStart(final long index, final long term) {
+        removals.onTermStart(index);
         log.add(Entry.of(index, term, Entry.NO_BYTES));
     }
 
@@ -140,8 +152,15 @@ final class ReadyCollector extends Outbox {
     }
 
     @Override
+    public void onTransferEnded(final int targetId, final boolean succeeded) {
+        journal.log("a transfer has ended", () -> "targetId=" + ids.nameOf(targetId) + ", succeeded=" + succeeded);
+    }
+
+    @Override
     public void onRoleChange(final Role role, final long term, final int leaderId) {
-        softState = new SoftState(role, leaderId);
+        softState = new SoftState(role, ids.fromCore(leaderId));
+        journal.log("the role or the leader has changed", () -> "role=" + role);
+        offers.clear();
         reads.trimForwarded(status);
     }
 }

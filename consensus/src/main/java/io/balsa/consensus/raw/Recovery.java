@@ -8,7 +8,7 @@ import io.balsa.consensus.TermTable;
 final class Recovery {
     private Recovery() {}
 
-    static RecoveredState stateOf(final Storage storage) {
+    static RecoveredState stateOf(final Storage storage, final Aliases ids) {
         final HardState hard = storage.hardState();
         final TermTable terms = termsOf(storage);
         final long appliedIndex = storage.appliedIndex();
@@ -22,9 +22,9 @@ final class Recovery {
                     + terms.lastIndex() + ", appliedIndex=" + appliedIndex + ", commit=" + hard.commit());
         }
         return new RecoveredState(
-                Snapshot.checked(storage.membership()),
+                ids.toCore(Snapshot.checked(storage.membership())),
                 hard.term(),
-                hard.vote(),
+                ids.toCore(hard.voteId()),
                 terms,
                 Math.max(hard.commit(), appliedIndex),
                 appliedIndex);
@@ -59,10 +59,11 @@ final class Recovery {
         return terms;
     }
 
-    static ChangeReports reportConfChanges(final Raft raft, final EntryLog log, final long appliedIndex) {
-        final ChangeReports changes = new ChangeReports(raft);
+    static ChangeReports reportConfChanges(
+            final Raft raft, final EntryLog log, final Aliases ids, final long appliedIndex, final long batchBytes) {
+        final ChangeReports changes = new ChangeReports(raft, ids);
         for (long index = appliedIndex; index < raft.lastIndex(); ) {
-            for (final Entry entry : log.readToApply(index + 1, raft.lastIndex())) {
+            for (final Entry entry : log.readToApply(index + 1, raft.lastIndex(), batchBytes)) {
                 index++;
                 changes.onEntry(entry);
             }

@@ -50,4 +50,12 @@ public interface Storage {
     /** Returns a snapshot with at least this index, for a follower. Returns null if there is none yet; the node asks again later. */
     @Nullable
     Snapshot snapshot(long minIndex);
+
+    /**
+     * Like {@link #snapshot(long)}, for a storage that needs to know the receiver. The node asks for a newer snapshot than the stored one if
+     * that one does not list the receiver, or has not helped it. A follower of raft-rs or etcd then waits until the storage has created one.
+     */
+    default @Nullable Snapshot snapshot(final long minIndex, final long receiverId) {
+        return snapshot(minIndex);
+    }
 }

@@ -65,7 +65,7 @@ final class Writes {
     private boolean hasHardState(final HardState written) {
         final HardState stored = storage.hardState();
         final boolean hasVote =
-                stored.term() == written.term() && (written.vote() == 0 || stored.vote() == written.vote());
+                stored.term() == written.term() && (written.voteId() == 0 || stored.voteId() == written.voteId());
         return (hasVote || stored.term() > written.term()) && stored.commit() >= written.commit();
     }
 

@@ -4,7 +4,7 @@
  *
  * <p>This package only translates; {@link io.balsa.consensus.Raft} decides. {@code Inbox} turns messages into its inputs, after
  * {@code MessageCheck} has accepted them. {@code Outbox} turns its outputs into messages, and {@code ReadyCollector} collects the other
- * outputs. {@code EntryLog} and {@code Reads} keep the bytes that {@code Raft} never sees.
+ * outputs. {@code EntryLog} and {@code Reads} keep the bytes that {@code Raft} never sees. {@code Aliases} gives it small ids.
  *
  * <p>Ownership: byte arrays are never copied. Do not change an array that you have passed to this package, or received from it.
  */

@@ -1,7 +1,6 @@
 package io.balsa.consensus.raw;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.membership.Membership;
@@ -47,23 +46,15 @@ class ChangeReportsTest {
     }
 
     @Test
-    void shouldRefuseToRejectLeave() {
-        final Entry leave = Entry.of(2, 1, LEAVE);
-        append(1, Entry.of(1, 1, ENTER), leave);
-        node.raw.step(Message.builder(MessageType.HEARTBEAT)
-                .from(2)
-                .to(1)
-                .term(1)
-                .commit(2)
-                .build());
-        node.take();
-        node.write();
-        node.take();
+    void shouldApplyRepeatedLeaveWhenTheFirstOneIsRejected() {
+        node.rejects = entry -> entry.index() == 2;
+        append(2, Entry.of(1, 1, ENTER), Entry.of(2, 1, LEAVE), Entry.of(3, 1, LEAVE));
+        assertThat(node.appliedIndex).isEqualTo(2);
+        assertThat(node.raw.membership().isJoint()).isTrue();
 
-        assertThatIllegalStateException()
-                .isThrownBy(() -> node.raw.rejectConfChange(leave))
-                .withMessageContaining("cannot be rejected");
-        assertThat(node.raw.applyConfChange(leave)).isEqualTo(Membership.ofVoters(1, 2, 4));
+        append(4, Entry.of(4, 1, ADD));
+
+        assertThat(node.raw.membership()).isEqualTo(Membership.ofVoters(1, 2, 4, 5));
     }
 
     private void append(final long commit, final Entry... entries) {

@@ -2,7 +2,6 @@ package io.balsa.consensus.raw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
@@ -16,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Five nodes with late writes, slow state machines, crashes within a write, and a network that loses, repeats and reorders messages. */
@@ -38,22 +37,42 @@ class RawNodeSimulationTest {
         private final List<Message> network = new ArrayList<>();
         private final List<Message> history = new ArrayList<>();
         private final Map<Long, Long> hashByIndex = new HashMap<>();
-        private final Map<Long, Integer> leaderByTerm = new HashMap<>();
+        private final Map<Long, Long> leaderByTerm = new HashMap<>();
         private final int[] openReads = new int[6];
+        /** By number of the node, from 1 on. */
+        private final List<Long> ids = new ArrayList<>(List.of(0L));
+
         private int isolatedId;
 
         Run(final long seed, final Set<MessageType> delivered) {
             this.delivered = delivered;
             random = new Random(seed * 0x9E3779B97F4A7C15L);
-            for (int id = 1; id <= 5; id++) {
-                final RaftConfig config = RaftConfig.builder(id)
-                        .seed(random.nextLong())
-                        .preVote(seed % 4 != 0)
-                        .maxEntriesPerAppend(1 + random.nextInt(8))
-                        .maxInflightAppends(1 + random.nextInt(8))
-                        .build();
-                nodes.add(new TestNode(config, ThreeNodes.MEMBERS));
+            for (long id = 1; id <= 5; id++) {
+                ids.add(seed % 2 == 0 ? id : id % 2 == 0 ? (1 << 30) + id / 2 : random.nextLong());
             }
+            for (final long id : ids.subList(1, 6)) {
+                final RawNodeBuilder builder = RawNode.builder(id)
+                        .logger(new RecordingLogger())
+                        .maxMessageBytes(1 + random.nextInt(400))
+                        .maxCommittedBytesPerReady(1 + random.nextInt(400))
+                        .maxUnappliedBytes(1 + random.nextInt(4_000))
+                        .raft(config -> config.seed(random.nextLong())
+                                .preVote(seed % 4 != 0)
+                                .maxEntriesPerAppend(1 + random.nextInt(8))
+                                .maxInflightAppends(1 + random.nextInt(8)));
+                final TestNode node =
+                        new TestNode(builder::build, Membership.ofVoters(ids.get(1), ids.get(2), ids.get(3)));
+                node.rejects = entry -> (entry.index() + seed) % 5 == 0;
+                nodes.add(node);
+            }
+        }
+
+        private TestNode nodeOf(final long id) {
+            return nodes.get(ids.indexOf(id) - 1);
+        }
+
+        private int numberOf(final TestNode node) {
+            return nodes.indexOf(node) + 1;
         }
 
         void run() {
@@ -72,10 +91,13 @@ class RawNodeSimulationTest {
                 assertThat(step).as("steps until the group has recovered").isLessThan(500_000);
                 final TestNode node = nodes.get(random.nextInt(nodes.size()));
                 proceed(node, false);
+                if (node.storage.isSnapshotWanted()) {
+                    node.compact();
+                }
                 if (step % 100 == 0) {
                     node.raw.step(ThreeNodes.up(MessageType.PROPOSE)
-                            .from(node.config.nodeId())
-                            .to(node.config.nodeId())
+                            .from(node.id())
+                            .to(node.id())
                             .entries(List.of(Entry.of(0, 0, ThreeNodes.A)))
                             .build());
                 }
@@ -84,8 +106,8 @@ class RawNodeSimulationTest {
 
         private boolean leadsAllBeyond(final TestNode node, final long index) {
             return node.raw.status().role() == Role.LEADER
-                    && IntStream.of(node.members.members())
-                            .allMatch(id -> nodes.get(id - 1).appliedIndex > index && openReads[id] == 0);
+                    && LongStream.of(node.members.memberIds())
+                            .allMatch(id -> nodeOf(id).appliedIndex > index && openReads[ids.indexOf(id)] == 0);
         }
 
         private void proceed(final TestNode node, final boolean isLossy) {
@@ -98,8 +120,7 @@ class RawNodeSimulationTest {
             while (!node.unwritten.isEmpty() && random.nextInt(3) == 0) {
                 node.write();
             }
-            while (node.mayApply()
-                    && random.nextInt(node.config.nodeId() == 3 && node.unapplied.size() < 30 ? 30 : 2) == 0) {
+            while (node.mayApply() && random.nextInt(numberOf(node) == 3 && node.unapplied.size() < 30 ? 30 : 2) == 0) {
                 node.apply(entry -> assertThat(hashByIndex.computeIfAbsent(entry.index(), i -> node.hash))
                         .isEqualTo(node.hash));
             }
@@ -111,37 +132,38 @@ class RawNodeSimulationTest {
         private void onReady(final TestNode node, final Ready ready) {
             final RaftStatus status = node.raw.status();
             if (status.leaderId() != 0) {
-                assertThat(leaderByTerm.computeIfAbsent(status.term(), term -> status.leaderId()))
-                        .isEqualTo(status.leaderId());
+                assertThat(leaderByTerm.computeIfAbsent(status.term(), term -> node.raw.leaderId()))
+                        .isEqualTo(node.raw.leaderId());
             }
             for (final ReadState read : ready.readStates()) {
                 assertThat(read.index())
                         .isGreaterThanOrEqualTo(ByteBuffer.wrap(read.context()).getLong());
             }
-            openReads[node.config.nodeId()] -=
+            openReads[numberOf(node)] -=
                     ready.readStates().size() + ready.droppedReads().size();
             network.addAll(ready.messages());
             history.addAll(ready.messages());
         }
 
         private void deliver(final Message message, final boolean isLost) {
-            final boolean arrives = !isLost && message.from() != isolatedId && message.to() != isolatedId;
+            final boolean arrives =
+                    !isLost && ids.indexOf(message.fromId()) != isolatedId && ids.indexOf(message.toId()) != isolatedId;
             if (arrives) {
                 delivered.add(message.type());
-                nodes.get(message.to() - 1).raw.step(message);
+                nodeOf(message.toId()).raw.step(message);
             }
             if (message.type() == MessageType.SNAPSHOT) {
-                nodes.get(message.from() - 1).raw.reportSnapshot(message.to(), arrives);
+                nodeOf(message.fromId()).raw.reportSnapshot(message.toId(), arrives);
             }
         }
 
         private void disturb(final TestNode node) {
-            final int peerId = 1 + random.nextInt(nodes.size());
+            final long peerId = ids.get(1 + random.nextInt(nodes.size()));
             switch (random.nextInt(random.nextInt(10) == 0 ? 70 : 60)) {
                 case 0, 1 -> node.raw.propose(bytesOf(random.nextLong()));
                 case 2 -> {
                     node.raw.readIndex(bytesOf(hashByIndex.size()));
-                    openReads[node.config.nodeId()]++;
+                    openReads[numberOf(node)]++;
                 }
                 case 3, 4 -> repeatAMessage();
                 case 60 -> crash(node);
@@ -150,6 +172,11 @@ class RawNodeSimulationTest {
                 case 63 -> node.raw.reportUnreachable(peerId);
                 case 64, 65 -> node.raw.proposeConfChange(ConfChange.of(changeOf(node.members)));
                 case 66, 67, 68 -> node.compact();
+                case 69 -> {
+                    if (random.nextInt(4) == 0) {
+                        node.requestSnapshot();
+                    }
+                }
                 default -> {}
             }
         }
@@ -167,7 +194,7 @@ class RawNodeSimulationTest {
             final MembershipChange.Builder change =
                     MembershipChange.builder().transition(MembershipChange.Transition.values()[random.nextInt(3)]);
             do {
-                final int id = 1 + random.nextInt(nodes.size());
+                final long id = ids.get(1 + random.nextInt(nodes.size()));
                 switch (random.nextInt(5)) {
                     case 0 -> change.remove(id);
                     case 1 -> change.addLearner(id);
@@ -190,7 +217,7 @@ class RawNodeSimulationTest {
                 node.storage.append(
                         torn.entries().subList(0, random.nextInt(torn.entries().size() + 1)));
             }
-            openReads[node.config.nodeId()] = 0;
+            openReads[numberOf(node)] = 0;
             node.restart();
         }
 

@@ -129,6 +129,7 @@ class RawNodeTest extends ThreeNodes {
                         .index(2)
                         .rejectHint(1)
                         .logTerm(1)
+                        .commit(1)
                         .build());
 
         follower.raw.step(down(MessageType.APPEND)
@@ -140,8 +141,16 @@ class RawNodeTest extends ThreeNodes {
                 .build());
         assertThat(follower.sent())
                 .containsExactly(
-                        up(MessageType.APPEND_RESPONSE).term(4).index(1).build(),
-                        up(MessageType.APPEND_RESPONSE).term(4).index(4).build());
+                        up(MessageType.APPEND_RESPONSE)
+                                .term(4)
+                                .index(1)
+                                .commit(4)
+                                .build(),
+                        up(MessageType.APPEND_RESPONSE)
+                                .term(4)
+                                .index(4)
+                                .commit(4)
+                                .build());
         assertThat(follower.appliedIndex).isEqualTo(4);
     }
 
@@ -155,7 +164,8 @@ class RawNodeTest extends ThreeNodes {
         assertThat(follower.raw.hasReady()).isFalse();
         follower.write();
         assertThat(follower.take().messages())
-                .containsExactly(up(MessageType.APPEND_RESPONSE).index(9).build());
+                .containsExactly(
+                        up(MessageType.APPEND_RESPONSE).index(9).commit(9).build());
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its storage and a state machine that keeps a hash of all entries. Writes and entries wait until the test lets them proceed. */
@@ -19,21 +21,38 @@ final class TestNode {
     final MemoryStorage storage;
     final Queue<Ready> unwritten = new ArrayDeque<>();
     final Queue<Ready> unapplied = new ArrayDeque<>();
+    private final Function<Storage, RawNode> factory;
+    Predicate<Entry> rejects = entry -> false;
     RawNode raw;
     Membership members;
     long appliedIndex;
     long hash;
+    private boolean hasRequestedSnapshot;
 
     TestNode(final RaftConfig config, final Membership firstMembers) {
-        this.config = config;
+        this(storage -> new RawNode(config, storage), firstMembers);
+    }
+
+    TestNode(final Function<Storage, RawNode> factory, final Membership firstMembers) {
+        this.factory = factory;
         storage = new MemoryStorage(firstMembers);
         restart();
+        config = raw.status().config();
+    }
+
+    long id() {
+        return raw.idOf(config.nodeId());
+    }
+
+    void requestSnapshot() {
+        raw.requestSnapshot();
+        hasRequestedSnapshot = true;
     }
 
     void restart() {
         unwritten.clear();
         unapplied.clear();
-        raw = new RawNode(config, storage);
+        raw = factory.apply(storage);
         members = storage.membership();
         appliedIndex = 0;
         hash = 0;
@@ -42,7 +61,7 @@ final class TestNode {
 
     private void load(final @Nullable Snapshot snapshot) {
         if (snapshot != null) {
-            assertThat(snapshot.index()).isGreaterThan(appliedIndex);
+            assertThat(snapshot.index()).isGreaterThan(hasRequestedSnapshot ? appliedIndex - 1 : appliedIndex);
             members = snapshot.membership();
             appliedIndex = snapshot.index();
             hash = ByteBuffer.wrap(snapshot.data()).getLong();
@@ -73,12 +92,15 @@ final class TestNode {
         load(ready.snapshot());
         for (final Entry entry : ready.committedEntries()) {
             assertThat(entry.index()).isEqualTo(++appliedIndex);
-            if (entry.confChange() != null) {
+            if (entry.confChange() != null && rejects.test(entry)) {
+                raw.rejectConfChange(entry);
+            } else if (entry.confChange() != null) {
                 members = raw.applyConfChange(entry);
             }
             hash = 31 * hash + Objects.hash(entry, members);
             afterEach.accept(entry);
         }
+        raw.onApplied(appliedIndex);
     }
 
     void compact() {

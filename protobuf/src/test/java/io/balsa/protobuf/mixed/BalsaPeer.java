@@ -1,12 +1,12 @@
 package io.balsa.protobuf.mixed;
 
-import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.raw.ConfChange;
 import io.balsa.consensus.raw.Entry;
 import io.balsa.consensus.raw.HardState;
 import io.balsa.consensus.raw.MemoryStorage;
 import io.balsa.consensus.raw.RawNode;
+import io.balsa.consensus.raw.RawNodeBuilder;
 import io.balsa.consensus.raw.Ready;
 import io.balsa.consensus.raw.RefusedException;
 import io.balsa.consensus.raw.Snapshot;
@@ -14,6 +14,7 @@ import io.balsa.protobuf.WireFormat;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Random;
+import java.util.ResourceBundle;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -33,22 +34,23 @@ final class BalsaPeer implements Peer {
 
     @Override
     public void found(final int voterCount) {
-        storage.applySnapshot(new Snapshot(
-                1, 1, Membership.ofVoters(IntStream.rangeClosed(1, voterCount).toArray()), new byte[0]));
+        storage.applySnapshot(
+                new Snapshot(1, 1, Membership.ofVoters(Ids.of(IntStream.rangeClosed(1, voterCount))), new byte[0]));
         storage.setHardState(new HardState(1, 0, 1));
     }
 
     @Override
     public void start() {
-        final RaftConfig.Builder config = RaftConfig.builder(machine.id).seed(random.nextLong());
+        final RawNodeBuilder builder =
+                RawNode.builder(Ids.of(machine.id)).logger(new Trace()).raft(config -> config.seed(random.nextLong()));
         if (random.nextBoolean()) {
-            config.maxEntriesPerAppend(random.nextInt(4, 16))
+            builder.raft(config -> config.maxEntriesPerAppend(random.nextInt(4, 16))
                     .maxInflightAppends(random.nextInt(2, 8))
                     .eagerCommit(random.nextBoolean())
-                    .quietStart(random.nextBoolean());
+                    .quietStart(random.nextBoolean()));
         }
         unsaved.clear();
-        node = new RawNode(config.build(), storage);
+        node = builder.build(storage);
         machine.onStart();
         load(storage.snapshot(0));
     }
@@ -80,12 +82,12 @@ final class BalsaPeer implements Peer {
 
     @Override
     public void transfer(final int targetId) {
-        request(() -> node.transferLeader(targetId));
+        request(() -> node.transferLeader(Ids.of(targetId)));
     }
 
     @Override
     public void reportSnapshot(final int peerId, final boolean hasArrived) {
-        node.reportSnapshot(peerId, hasArrived);
+        node.reportSnapshot(Ids.of(peerId), hasArrived);
     }
 
     @Override
@@ -103,7 +105,7 @@ final class BalsaPeer implements Peer {
         }
         while (node.hasReady()) {
             final Ready ready = node.ready();
-            machine.onStatus(node.status().term(), node.status().leaderId());
+            machine.onStatus(node.status().term(), Ids.numberOf(node.leaderId()));
             ready.messages().forEach(message -> network.accept(WireFormat.RAFTPB.encode(message)));
             ready.readStates().forEach(machine::onRead);
             if (unsaved.isEmpty() && random.nextBoolean()) {
@@ -135,6 +137,7 @@ final class BalsaPeer implements Peer {
             }
             machine.apply(entry);
         }
+        node.onApplied(machine.appliedIndex);
     }
 
     private void load(final @Nullable Snapshot snapshot) {
@@ -148,7 +151,30 @@ final class BalsaPeer implements Peer {
         try {
             call.run();
         } catch (final RefusedException e) {
-            machine.onRefused(e);
+            machine.trace(e.getMessage());
+        }
+    }
+
+    /** Puts the log of the node into the trace of the run. */
+    private final class Trace implements System.Logger {
+        @Override
+        public String getName() {
+            return "trace";
+        }
+
+        @Override
+        public boolean isLoggable(final Level level) {
+            return true;
+        }
+
+        @Override
+        public void log(final Level level, final ResourceBundle bundle, final String line, final Throwable thrown) {
+            machine.trace(line);
+        }
+
+        @Override
+        public void log(final Level level, final ResourceBundle bundle, final String line, final Object... values) {
+            machine.trace(line);
         }
     }
 }

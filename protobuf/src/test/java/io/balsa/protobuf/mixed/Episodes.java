@@ -60,7 +60,7 @@ final class Episodes {
         }
         if (random.nextInt(3) > 0) {
             final MembershipChange simple =
-                    MembershipChange.of(anyOperation(), random.nextInt(FOUNDERS, Group.SIZE) + 1);
+                    MembershipChange.of(anyOperation(), Ids.of(random.nextInt(FOUNDERS, Group.SIZE) + 1));
             return random.nextBoolean()
                     ? ConfChange.of(simple, context)
                     : new ConfChange(simple, context, true, random.nextLong());
@@ -69,7 +69,7 @@ final class Episodes {
                 MembershipChange.builder().transition(Transition.values()[random.nextInt(3)]);
         final int founderId = random.nextInt(FOUNDERS) + 1;
         for (int id = 1; id <= Group.SIZE; id++) {
-            joint.add(id == founderId || id > FOUNDERS ? anyOperation() : Operation.ADD_VOTER, id);
+            joint.add(id == founderId || id > FOUNDERS ? anyOperation() : Operation.ADD_VOTER, Ids.of(id));
         }
         return ConfChange.of(joint.build(), context);
     }

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A node of etcd's Raft. {@code nodes.go} is the other end. */
 final class EtcdPeer implements Peer {
@@ -32,12 +33,13 @@ final class EtcdPeer implements Peer {
 
     @Override
     public void found(final int voterCount) {
-        call("found " + voterCount);
+        call("found "
+                + IntStream.rangeClosed(1, voterCount).mapToObj(Ids::textOf).collect(Collectors.joining(" ")));
     }
 
     /** Founds a group as etcd's {@code StartNode} does: the log starts with one change for each member. */
     void bootstrap(final List<Integer> voters) {
-        call("bootstrap " + voters.stream().map(String::valueOf).collect(Collectors.joining(" ")));
+        call("bootstrap " + voters.stream().map(Ids::textOf).collect(Collectors.joining(" ")));
     }
 
     @Override
@@ -74,12 +76,12 @@ final class EtcdPeer implements Peer {
 
     @Override
     public void transfer(final int targetId) {
-        call("transfer " + targetId);
+        call("transfer " + Ids.textOf(targetId));
     }
 
     @Override
     public void reportSnapshot(final int peerId, final boolean hasArrived) {
-        call((hasArrived ? "snapshot-arrived " : "snapshot-lost ") + peerId);
+        call((hasArrived ? "snapshot-arrived " : "snapshot-lost ") + Ids.textOf(peerId));
     }
 
     @Override
@@ -97,7 +99,8 @@ final class EtcdPeer implements Peer {
         for (String line = program.readLine(); !line.equals("done"); line = program.readLine()) {
             final String[] words = line.split(" ", -1);
             switch (words[0]) {
-                case "status" -> machine.onStatus(Long.parseLong(words[1]), Integer.parseInt(words[2]));
+                case "status" ->
+                    machine.onStatus(Long.parseLong(words[1]), Ids.numberOf(Long.parseUnsignedLong(words[2])));
                 case "send" -> network.accept(HEX.parseHex(words[1]));
                 case "conflict" -> machine.onConflict();
                 case "members" ->
@@ -110,7 +113,7 @@ final class EtcdPeer implements Peer {
             }
         }
         // A removed or demoted leader of etcd stays leader. It drops proposals or panics, so its owner must stop it.
-        if (machine.isLeader() && !machine.members.isVoter(machine.id)) {
+        if (machine.isLeader() && !machine.members.isVoter(Ids.of(machine.id))) {
             start();
         }
     }
@@ -128,13 +131,13 @@ final class EtcdPeer implements Peer {
     }
 
     private void call(final String command) {
-        program.writeLine(machine.id + " " + command);
+        program.writeLine(Ids.textOf(machine.id) + " " + command);
     }
 
-    private static int[] ids(final String list) {
+    private static long[] ids(final String list) {
         return Arrays.stream(list.split(","))
                 .filter(id -> !id.isEmpty())
-                .mapToInt(Integer::parseInt)
+                .mapToLong(Long::parseUnsignedLong)
                 .toArray();
     }
 }

@@ -86,7 +86,8 @@ final class Group {
         runUntil(
                 "all members apply index " + index,
                 () -> history.lastIndex() >= index
-                        && Arrays.stream(history.members().members())
+                        && Arrays.stream(history.members().memberIds())
+                                .mapToInt(Ids::numberOf)
                                 .allMatch(id -> peer(id).machine().appliedIndex >= index || refusesSnapshots(id)),
                 () -> {});
     }
@@ -94,7 +95,9 @@ final class Group {
     /** etcd 3.4 refuses a snapshot in which it is only an outgoing voter. Such a node may lag until the joint membership ends. */
     private boolean refusesSnapshots(final int id) {
         final Membership members = history.members();
-        return peer(id) instanceof EtcdPeer && members.isVoter(id) && !members.incoming(members.slotOf(id));
+        return peer(id) instanceof EtcdPeer
+                && members.isVoter(Ids.of(id))
+                && Arrays.stream(members.voterIds()).noneMatch(voterId -> voterId == Ids.of(id));
     }
 
     private void request(final int id) {

@@ -17,7 +17,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What the nodes of a group agree on, and what has occurred. Balsa's nodes have odd ids, and etcd's have even ones. */
+/** What the nodes of a group agree on, and what has occurred. Balsa's nodes have odd numbers, and etcd's have even ones. */
 final class History {
     private static final int TRACE_LINES = Integer.getInteger("balsa.trace", 100);
 
@@ -104,11 +104,11 @@ final class History {
         trace(m.toString());
         if (m.type() == MessageType.VOTE && m.context().length > 0) {
             assertThat(m.context()).asString(UTF_8).isEqualTo("CampaignTransfer");
-            ballots.add(new Ballot(m.type(), m.term(), m.from()));
+            ballots.add(new Ballot(m.type(), m.term(), Ids.numberOf(m.fromId())));
         } else if ((m.type() == MessageType.VOTE_RESPONSE || m.type() == MessageType.PRE_VOTE_RESPONSE)
                 && !m.reject()
-                && isBalsa(m.from()) != isBalsa(m.to())) {
-            ballots.add(new Ballot(m.type(), m.term(), m.to()));
+                && isBalsa(Ids.numberOf(m.fromId())) != isBalsa(Ids.numberOf(m.toId()))) {
+            ballots.add(new Ballot(m.type(), m.term(), Ids.numberOf(m.toId())));
         }
     }
 

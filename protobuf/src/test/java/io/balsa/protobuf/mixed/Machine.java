@@ -7,7 +7,6 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.raw.ConfChange;
 import io.balsa.consensus.raw.Entry;
 import io.balsa.consensus.raw.ReadState;
-import io.balsa.consensus.raw.RefusedException;
 import java.util.Objects;
 
 /** The state machine of a node: a hash of all its entries. It compares each step with the {@link History}. */
@@ -50,8 +49,8 @@ final class Machine {
         history.saw(Situation.CONFLICT, leaderId, id);
     }
 
-    void onRefused(final RefusedException refusal) {
-        history.trace(refusal.getMessage());
+    void trace(final String line) {
+        history.trace(line);
     }
 
     byte[] newRead() {

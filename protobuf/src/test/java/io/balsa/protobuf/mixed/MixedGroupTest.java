@@ -70,7 +70,8 @@ class MixedGroupTest {
                         change(group, Operation.REMOVE, id);
                     }
 
-                    assertThat(group.peer(1).machine().members).isEqualTo(Membership.ofVoters(1, 3, 5));
+                    assertThat(group.peer(1).machine().members)
+                            .isEqualTo(Membership.ofVoters(Ids.of(1), Ids.of(3), Ids.of(5)));
                 }));
     }
 
@@ -83,7 +84,8 @@ class MixedGroupTest {
 
     private static void change(final Group group, final Operation operation, final int nodeId) {
         final Membership before = group.history.members();
-        final ConfChange change = new ConfChange(MembershipChange.of(operation, nodeId), new byte[0], true, nodeId);
+        final ConfChange change =
+                new ConfChange(MembershipChange.of(operation, Ids.of(nodeId)), new byte[0], true, nodeId);
         group.network.setFaultPercent(5);
         group.runUntil(change + " is applied", () -> !group.history.members().equals(before), () -> group.peer(
                         group.history.newestLeaderId())

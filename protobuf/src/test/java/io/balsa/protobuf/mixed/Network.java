@@ -47,7 +47,8 @@ final class Network {
         final Message message = WireFormat.RAFTPB.decode(bytes);
         sentCount++;
         do {
-            final boolean isLost = isFault() || separated.contains(senderId) != separated.contains(message.to());
+            final boolean isLost =
+                    isFault() || separated.contains(senderId) != separated.contains(Ids.numberOf(message.toId()));
             final long delay = random.nextInt(1, isFault() ? 120 : 3);
             packetsByStep
                     .computeIfAbsent(step + delay, due -> new ArrayList<>())
@@ -60,12 +61,12 @@ final class Network {
             final Message message = packet.message;
             if (!packet.isLost) {
                 history.onDelivered(message);
-                peers.apply(message.to()).step(packet.bytes);
+                peers.apply(Ids.numberOf(message.toId())).step(packet.bytes);
             }
             if (message.type() == MessageType.SNAPSHOT) {
-                peers.apply(packet.senderId).reportSnapshot(message.to(), !packet.isLost);
+                peers.apply(packet.senderId).reportSnapshot(Ids.numberOf(message.toId()), !packet.isLost);
             } else if (message.type() == MessageType.APPEND) {
-                noteFault(packet, message.from(), message.to());
+                noteFault(packet, Ids.numberOf(message.fromId()), Ids.numberOf(message.toId()));
             }
         }
     }

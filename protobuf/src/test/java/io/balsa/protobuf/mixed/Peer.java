@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /** A node of either library, with its storage. Inputs have no visible effect before {@link #work}. Refused requests are dropped. */
 interface Peer {
-    /** Stores a snapshot with index 1 and term 1, whose voters have the ids from 1 on. */
+    /** Stores a snapshot with index 1 and term 1, whose voters are the nodes from 1 on. */
     void found(int voterCount);
 
     /** Starts from the storage, with random limits. A running node loses all else. */

@@ -1,0 +1,59 @@
+package io.balsa.consensus.raw;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+class RequestedSnapshotTest {
+    @Test
+    void shouldKeepAcknowledgedEntriesWhenTheLeaderHasOnlyAnOlderSnapshot() {
+        final TestGroup group = new TestGroup();
+        final TestNode follower = group.node(2);
+        group.node(1).compact();
+        group.arrives = message -> message.commit() < 2;
+        group.write(1);
+        group.arrives = message -> true;
+
+        follower.requestSnapshot();
+        follower.raw.step(ThreeNodes.down(MessageType.SNAPSHOT)
+                .snapshot(group.node(1).storage.snapshot(1))
+                .build());
+        group.write(5);
+        group.tick(3);
+        assertThat(follower.storage.firstIndex()).isEqualTo(1);
+        assertThat(follower.storage.lastIndex()).isEqualTo(2);
+        assertThat(group.node(1).storage.isSnapshotWanted()).isTrue();
+
+        follower.hash = -1;
+        group.node(1).compact();
+        group.tick(2);
+        group.write(1);
+        assertThat(follower.appliedIndex).isEqualTo(8);
+        assertThat(follower.hash).isEqualTo(group.node(1).hash);
+    }
+
+    /** The new leader can commit its first entry only with the node that waits for a snapshot. */
+    @Test
+    void shouldGetTheSnapshotFromTheNextLeader() {
+        final TestGroup group = new TestGroup();
+        group.nodes.remove(1L);
+        group.node(2).requestSnapshot();
+        group.tick(40);
+        assertThat(group.leaderId()).isEqualTo(3);
+
+        group.node(3).compact();
+        group.tick(2);
+
+        assertThat(group.node(2).storage.appliedIndex()).isEqualTo(2);
+        assertThat(group.raw(2).status().isPromotable()).isTrue();
+    }
+
+    @Test
+    void shouldRefuseWhenNoOtherNodeLeads() {
+        final TestGroup group = new TestGroup();
+
+        assertThatThrownBy(group.raw(1)::requestSnapshot).hasMessageContaining("transfer the leadership first");
+        assertThatThrownBy(group.start(4).raw::requestSnapshot).hasMessageContaining("NO_LEADER");
+    }
+}
