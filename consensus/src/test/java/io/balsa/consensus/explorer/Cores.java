@@ -113,6 +113,8 @@ final class Cores {
             case PROPOSE -> node.propose();
             case CHANGE ->
                 node.proposeMembership(Changes.changeOf(Changes.valueOf(event.argument())), event.argument());
+            case AWAIT_LEADER -> node.awaitLeader(true);
+            case APPLY_AGAIN -> node.awaitLeader(false);
             case TRANSFER -> node.raft().transferLeadership(event.argument());
             case TRANSFER_WITHOUT_TAIL -> node.raft().transferWithoutTail(event.argument());
             case ALLOW_REST -> node.allowRest();

@@ -48,6 +48,10 @@ record Event(Kind kind, int nodeId, int argument) {
         PROPOSE,
         /** The node proposes the next membership change of the plan. */
         CHANGE,
+        /** The node stops applying entries, and tells its core that it waits for a leader. */
+        AWAIT_LEADER,
+        /** A node that waits for a leader applies entries again. */
+        APPLY_AGAIN,
         /** The node is told to transfer its leadership. */
         TRANSFER,
         /** Like {@link #TRANSFER}, but the node does not wait for an answer of the target. */

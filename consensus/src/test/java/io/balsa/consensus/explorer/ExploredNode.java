@@ -54,6 +54,7 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
     private Raft raft;
     private boolean mayRest;
     private boolean letsLearnersRejoin;
+    private boolean awaitsLeader;
     private SimulatedLog log;
     private SimulatedLog durableLog;
     private @Nullable SimulatedLog copiedLog;
@@ -136,6 +137,10 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
         return readId != 0;
     }
 
+    boolean awaitsLeader() {
+        return awaitsLeader;
+    }
+
     boolean hasWrites() {
         return writes.length > 0;
     }
@@ -160,6 +165,11 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
     void receiveParts() {
         raft.onPartReceived(raft.leaderId());
         raft.onPartReceived(raft.leaderId());
+    }
+
+    void awaitLeader(final boolean awaits) {
+        awaitsLeader = awaits;
+        raft.onApplyAwaitsLeader(awaits);
     }
 
     void allowRejoin() {
@@ -205,6 +215,7 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
         takenIndex = 0;
         appliedIndex = 0;
         readId = 0;
+        awaitsLeader = false;
         raft = recover();
         Violation.unless(
                 hasLostDisk || raft.commitIndex() >= membershipIndex,
@@ -387,7 +398,7 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
 
     private boolean apply() {
         boolean applied = false;
-        while (appliedIndex < takenIndex) {
+        while (appliedIndex < takenIndex && !awaitsLeader) {
             appliedIndex++;
             final long value = log.valueAt(appliedIndex);
             if (Changes.isChange(value)) {

@@ -27,6 +27,7 @@ class ExplorerTest {
         "joint, 3, 7, 5000",
         "membership, 3, 10, 5000",
         "membership, 2, 14, 500",
+        "awaiting, 3, 12, 5000",
         "lease, 3, 6, 5000",
         "expiry, 3, 15, 5000",
         "restart, 3, 10, 30",

@@ -73,8 +73,9 @@ class MutationTest {
         "ack-by-index, storage, 11, durability",
         "former-leader-obeyed, loss, 12, leader completeness",
         "voter-rejoins-like-a-learner, rejoin-voter, 12, leader completeness",
+        "campaign-two-changes-behind, awaiting, 11, leader completeness",
         "lease-kept-on-transfer, lease, 8, linearizable reads",
-        "read-without-a-round, membership, 12, linearizable reads"
+        "read-without-a-round, membership, 13, linearizable reads"
     })
     void shouldFindALongPathToAPlantedBug(
             final String mutation, final String plan, final int length, final String property) throws Exception {

@@ -156,6 +156,16 @@ record Plan(
                 budget);
     }
 
+    /** Two of three voters are removed, one after the other, while a node applies nothing and may still campaign. */
+    static Plan awaiting() {
+        final Map<Kind, Integer> budget =
+                Map.of(Kind.AWAIT_LEADER, 1, Kind.APPLY_AGAIN, 1, Kind.CHANGE, 2, Kind.CAMPAIGN, 1, Kind.PROPOSE, 1);
+        final List<MembershipChange> changes = List.of(
+                MembershipChange.of(MembershipChange.Operation.REMOVE, 3),
+                MembershipChange.of(MembershipChange.Operation.REMOVE, 2));
+        return new Plan("awaiting", 3, all(3), changes, true, List.of(), false, false, 1, false, false, budget);
+    }
+
     /** Leadership transfers, and reads through leases. */
     static Plan lease(final int nodes) {
         final Map<Kind, Integer> budget = budget(0, 0, 0, 0);
@@ -231,7 +241,8 @@ record Plan(
                 lease(3),
                 expiry(3),
                 restart(3),
-                stale()));
+                stale(),
+                awaiting()));
         plans.addAll(RecoveryPlans.all());
         plans.addAll(RestPlans.all());
         return plans;

@@ -74,6 +74,8 @@ final class ScenarioScript {
             case TICK, BEAT -> directive("tick-heartbeat " + id);
             case PROPOSE -> directive("propose " + id + " data");
             case CHANGE -> change(id, Changes.changeOf(Changes.valueOf(event.argument())));
+            case AWAIT_LEADER -> comment("node " + id + " applies nothing, and waits for a leader");
+            case APPLY_AGAIN -> comment("node " + id + " applies entries again");
             case TRANSFER -> directive("transfer-leadership from=" + id + " to=" + event.argument());
             case TRANSFER_WITHOUT_TAIL -> comment("node " + id + " tells node " + event.argument() + " to campaign");
             case ALLOW_REJOIN,

@@ -137,6 +137,7 @@ final class World {
         addIf(!leads && node.raft().commitIndex() == 0, Kind.INSTALL, id, OldDisk.COMMITTED.ordinal(), events);
         addIf(node.hasMarkAfterCopy(), Kind.REVERT_LOG, id, 0, events);
         addIf(node.hasMarkAfterCopy(), Kind.REPAIR_LOG, id, 0, events);
+        addIf(true, node.awaitsLeader() ? Kind.APPLY_AGAIN : Kind.AWAIT_LEADER, id, 0, events);
         addIf(!leads, Kind.CAMPAIGN, id, 0, events);
         addIf(true, Kind.TIMEOUT, id, 0, events);
         addIf(!leads, Kind.TICK, id, 0, events);
