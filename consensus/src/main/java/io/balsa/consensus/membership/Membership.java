@@ -166,7 +166,7 @@ public final class Membership {
      * @hidden only the values of {@code RawNode} use it
      */
     public static int smallId(final long id) {
-        if (id >>> Integer.SIZE - 1 != 0) {
+        if (id < 0 || id > Integer.MAX_VALUE) {
             throw new IllegalStateException("a node id does not fit into an int: nodeId=" + Long.toUnsignedString(id)
                     + ", max=" + Integer.MAX_VALUE + "; use a RawNode, and the methods that return ids as long");
         }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.balsa.consensus.RaftOutput;
 import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.Role;
 import io.balsa.consensus.Taken;
 import io.balsa.consensus.progress.Progress;
 import java.util.ArrayList;
@@ -52,6 +53,14 @@ abstract class Outbox implements RaftOutput {
     void forwardTransfer(final long targetId) {
         send(message(MessageType.TRANSFER_LEADER, status.leaderId(), status.term())
                 .from(targetId));
+    }
+
+    /** A leader that has removed itself waits for the commit index of this node; see {@link Removals}. */
+    void reportCommitToRemovedLeader() {
+        final int leaderId = status.leaderId();
+        if (status.role() == Role.FOLLOWER && !status.membership().isVoter(leaderId) && status.isHardStateDurable()) {
+            send(answer(MessageType.HEARTBEAT_RESPONSE, leaderId, status.term()));
+        }
     }
 
     @Override

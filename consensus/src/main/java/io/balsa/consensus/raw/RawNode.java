@@ -312,7 +312,7 @@ public final class RawNode {
 
     /**
      * Reports that a batch will be stored and applied later. If it has {@link Ready#mustSync}, {@link #onPersisted} must follow. If it has
-     * committed entries, {@link #onApplied} must follow.
+     * committed entries or a snapshot, {@link #onApplied} must follow.
      */
     public void advanceAsync(final Ready ready) {
         requireOpen(ready);
@@ -343,8 +343,11 @@ public final class RawNode {
 
     /** Applies the next committed change of the members. Returns the new members. */
     public Membership applyConfChange(final Entry entry) {
-        changed();
+        final Membership before = changed().membership();
         final Membership members = deliveries.apply(entry, true);
+        if (before.isVoter(raft.leaderId())) {
+            output.reportCommitToRemovedLeader();
+        }
         reads.trimForwarded(status());
         journal.log("applied a change of the members", () -> entry + ", " + members);
         return members;

@@ -3,6 +3,7 @@ package io.balsa.consensus.raw;
 import static io.balsa.consensus.raw.ThreeNodes.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Transition;
@@ -49,7 +50,7 @@ class RemovalsTest {
 
     /** For some ticks, node 2 does not learn that the removal is committed. Node 1 stops as soon as any node allows it. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 7, 8, 10, 50})
+    @ValueSource(ints = {0, 1, 8, 9, 10, 50})
     void shouldGoOnWhenARemovedLeaderStopsAsSoonAsItMay(final int lossTicks) {
         final TestGroup group = new TestGroup(settings -> {}, 1, 2);
         group.arrives = message -> message.commit() < 2;
@@ -59,7 +60,7 @@ class RemovalsTest {
             group.arrives = tick < lossTicks ? group.arrives : message -> true;
             group.tick(1);
         }
-        assertThat(group.raw(1).mayStop(1)).as("knows about itself").isEqualTo(lossTicks < 8);
+        assertThat(group.raw(1).mayStop(1)).as("knows about itself").isEqualTo(lossTicks < 9);
 
         group.nodes.remove(1L);
         group.node(2).restart();
@@ -77,9 +78,19 @@ class RemovalsTest {
         assertThat(group.node(1).appliedIndex).isEqualTo(1);
 
         group.arrives = message -> true;
-        group.tick(2);
+        group.tick(1);
 
         assertThat(group.node(1).appliedIndex).isEqualTo(2);
+        assertThat(group.raw(1).mayStop(1)).isTrue();
+    }
+
+    @Test
+    void shouldNeedNoTickToRemoveTheLeaderWhenNothingIsLost() {
+        final TestGroup group = new TestGroup();
+
+        group.change(MembershipChange.builder().addLearner(4).remove(1));
+
+        assertThat(group.raw(1).status().role()).isEqualTo(Role.FOLLOWER);
         assertThat(group.raw(1).mayStop(1)).isTrue();
     }
 
