@@ -258,9 +258,13 @@ final class Follower {
         return index > state.commitIndex() || (wantedSnapshotIndex != NONE && index >= wantedSnapshotIndex);
     }
 
-    void onSnapshotInstalled(final long index) {
+    void cancelSnapshotRequest() {
         wantedSnapshotIndex = NONE;
         snapshotRequestOwed = false;
+    }
+
+    void onSnapshotInstalled(final long index) {
+        cancelSnapshotRequest();
         acknowledge(index);
     }
 

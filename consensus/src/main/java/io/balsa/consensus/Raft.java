@@ -340,6 +340,15 @@ public class Raft {
     }
 
     /**
+     * Ends a {@link #requestSnapshot} without a snapshot.
+     *
+     * @hidden only {@code RawNode} uses it
+     */
+    public void cancelSnapshotRequest() {
+        roles.follower().cancelSnapshotRequest();
+    }
+
+    /**
      * Installs a durable snapshot that was {@link SnapshotVerdict#WANTED}. If the result is true, the caller must load it into the state
      * machine and start its log after {@code index}. The log keeps the later entries up to {@link #lastIndex}.
      *

@@ -16,6 +16,7 @@ final class Inbox {
     private final ReadyCollector output;
     private final Aliases ids;
     private boolean isSnapshotRequested;
+    private long leaderlessTicks;
 
     Inbox(
             final Raft raft,
@@ -52,7 +53,22 @@ final class Inbox {
      */
     void requestSnapshot() {
         isSnapshotRequested = true;
+        leaderlessTicks = 0;
         raft.requestSnapshot();
+    }
+
+    boolean isSnapshotRequested() {
+        return isSnapshotRequested;
+    }
+
+    /** Gives up the request if the others elect no leader: this node may be the only one with all committed entries. */
+    void tick() {
+        leaderlessTicks = raft.leaderId() == 0 ? leaderlessTicks + 1 : 0;
+        if (isSnapshotRequested && leaderlessTicks > 2L * raft.status().config().maxElectionTicks()) {
+            isSnapshotRequested = false;
+            raft.cancelSnapshotRequest();
+            output.journal.log("gave up the request for a snapshot", () -> "leaderlessTicks=" + leaderlessTicks);
+        }
     }
 
     /** See {@link RawNode#step}. */

@@ -36,8 +36,10 @@ final class MessageCheck {
             }
             case HEARTBEAT -> {
                 checkLeader(m);
+                // A new leader that steps down removes its first entry, unless that was written.
+                final long heldIndex = status.role() == Role.LEADER ? status.persistedIndex() : status.lastIndex();
                 require(
-                        m.term() < status.term() || m.commit() <= status.lastIndex(),
+                        m.term() < status.term() || m.commit() <= heldIndex,
                         m,
                         "this node lacks entries that it has acknowledged",
                         "if it has lost its storage, stop it, and replace it with a node that has a new id");

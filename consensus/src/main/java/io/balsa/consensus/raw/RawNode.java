@@ -97,6 +97,7 @@ public final class RawNode {
     /** Counts a tick. With the default settings, 100 ms is a usual interval. */
     public void tick() {
         changed().tick();
+        inbox.tick();
         removals.tick();
         output.offers.tick();
     }
@@ -118,8 +119,11 @@ public final class RawNode {
 
     /**
      * Asks the leader for a snapshot, for example because the state machine is damaged. It will contain the whole log of this node. Until it
-     * comes in a {@link Ready}, or the node restarts, the node stores no further entries, delivers none, and cannot become leader. A leader
-     * of etcd's Raft never answers.
+     * comes in a {@link Ready}, the node stores no further entries, delivers none, and cannot become leader. A leader of etcd's Raft never
+     * answers.
+     *
+     * <p>The request ends without a snapshot if the node restarts, or has no leader for twice {@link RaftConfig#maxElectionTicks}. The group
+     * may then need this node as its leader.
      *
      * @throws RefusedException if no other node is known as the leader
      */
@@ -130,6 +134,11 @@ public final class RawNode {
         requireLeader();
         changed();
         inbox.requestSnapshot();
+    }
+
+    /** Returns whether {@link #requestSnapshot} still waits for its snapshot. */
+    public boolean isSnapshotRequested() {
+        return inbox.isSnapshotRequested();
     }
 
     /** Starts an election without waiting for the timeout, if this node can become leader. */

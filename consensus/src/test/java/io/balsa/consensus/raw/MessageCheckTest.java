@@ -89,6 +89,18 @@ class MessageCheckTest extends ThreeNodes {
     }
 
     @Test
+    void shouldRejectTheCommitOfAFirstEntryThatWasNeverWritten() {
+        final TestNode node = new TestNode(follower.config, Membership.ofVoters(2));
+        node.raw.campaign();
+        node.take();
+        node.write();
+
+        assertThatThrownBy(() -> node.raw.step(
+                        down(MessageType.HEARTBEAT).term(2).commit(1).build()))
+                .hasMessageContaining("lacks entries");
+    }
+
+    @Test
     void shouldRejectOrSurviveAnyMessage() {
         Seeds.forEach(MessageCheckTest.class, 400, seed -> {
             final Random random = new Random(seed);

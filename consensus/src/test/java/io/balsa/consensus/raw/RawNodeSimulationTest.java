@@ -88,7 +88,9 @@ class RawNodeSimulationTest {
             isolatedId = 0;
             final long index = hashByIndex.size();
             for (int step = 0; nodes.stream().noneMatch(node -> leadsAllBeyond(node, index)); step++) {
-                assertThat(step).as("steps until the group has recovered").isLessThan(500_000);
+                assertThat(step)
+                        .as(() -> "steps until the group has recovered: " + nodes)
+                        .isLessThan(500_000);
                 final TestNode node = nodes.get(random.nextInt(nodes.size()));
                 proceed(node, false);
                 if (node.storage.isSnapshotWanted()) {

@@ -50,6 +50,23 @@ class RequestedSnapshotTest {
     }
 
     @Test
+    void shouldGiveUpWhenNoOtherNodeCanLead() {
+        final TestGroup group = new TestGroup();
+        group.arrives = message -> message.toId() != 3;
+        group.write(1);
+        group.nodes.remove(1L);
+        group.arrives = message -> true;
+        group.node(2).requestSnapshot();
+
+        group.tick(40);
+        assertThat(group.raw(2).isSnapshotRequested()).isTrue();
+        group.tick(60);
+
+        assertThat(group.raw(2).isSnapshotRequested()).isFalse();
+        assertThat(group.leaderId()).isEqualTo(2);
+    }
+
+    @Test
     void shouldRefuseWhenNoOtherNodeLeads() {
         final TestGroup group = new TestGroup();
 

@@ -3,6 +3,7 @@ package io.balsa.consensus.raw;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -127,5 +128,13 @@ final class TestNode {
     /** Does all work, and returns its messages. */
     List<Message> sent() {
         return work().stream().flatMap(ready -> ready.messages().stream()).toList();
+    }
+
+    @Override
+    public String toString() {
+        final RaftStatus status = raw.status();
+        return "\n" + id() + ": " + status.role() + " term=" + status.term() + " promotable=" + status.isPromotable()
+                + " last=" + status.lastIndex() + "/" + status.lastTerm() + " commit=" + status.commitIndex()
+                + " applied=" + appliedIndex + " " + members;
     }
 }
