@@ -16,9 +16,10 @@ final class Aliases {
     /** Lower ids need no table. A higher {@code int} needs one, because it may already be the alias of another id. */
     private static final int FIRST_ALIAS = 1 << 30;
 
-    private final Map<Long, Integer> coreIds = new HashMap<>();
-    private final Map<Integer, Long> ids = new HashMap<>();
     private final long ownId;
+    // Most groups never need the tables.
+    private Map<Long, Integer> coreIds = Map.of();
+    private Map<Integer, Long> ids = Map.of();
     private int nextAlias = FIRST_ALIAS;
 
     /** The own id comes first, so its alias is always the same. */
@@ -32,7 +33,15 @@ final class Aliases {
     }
 
     int toCore(final long id) {
-        return isPlain(id) ? (int) id : coreIds.computeIfAbsent(id, this::newAlias);
+        return isPlain(id) ? (int) id : aliasOf(id);
+    }
+
+    private int aliasOf(final long id) {
+        if (ids.isEmpty()) {
+            coreIds = new HashMap<>();
+            ids = new HashMap<>();
+        }
+        return coreIds.computeIfAbsent(id, this::newAlias);
     }
 
     private static boolean isPlain(final long id) {
@@ -56,7 +65,7 @@ final class Aliases {
     }
 
     Membership fromCore(final Membership members) {
-        return mapped(members, coreId -> fromCore((int) coreId));
+        return ids.isEmpty() ? members : mapped(members, coreId -> fromCore((int) coreId));
     }
 
     private static Membership mapped(final Membership members, final LongUnaryOperator mapping) {
