@@ -122,6 +122,15 @@ unpack_sshd() {
   install libwrap0 && unpack openssh-server
 }
 
+# Installs PostgreSQL's programs. The package would also create a cluster and start it, unless a setting forbids that.
+install_postgres() {
+  local setting=/etc/postgresql-common/createcluster.d/balsa-ci.conf status=0
+  read_package_lists && as_root mkdir -p "${setting%/*}" && as_root tee "$setting" <<<'create_main_cluster = false' >/dev/null || return 1
+  install postgresql || status=1
+  as_root rm "$setting"
+  return "$status"
+}
+
 # Installs what the JUnit tests start. If a program stays missing, its tests skip themselves, and judge_tests reports them.
 install_test_programs() {
   [ -z "$has_test_programs" ] || return 0
@@ -140,6 +149,8 @@ install_test_programs() {
   need vmtouch install vmtouch
   need gradle from_conda gradle
   need ip install iproute2
+  compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || install_postgres ||
+    echo "PostgreSQL is missing and cannot be installed; install the package postgresql" >&2
   if [ "$(id -u)" = 0 ]; then
     need ssh install openssh-client
     need sshd unpack_sshd

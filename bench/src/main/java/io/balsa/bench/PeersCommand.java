@@ -46,8 +46,8 @@ import picocli.CommandLine.Spec;
             "Compares Balsa with other replicated systems. Each system runs as processes on this machine's loopback"
                     + " network. The systems take turns and get the same loads. Writes tables and a page with all ratios,"
                     + " including those where Balsa is slower.",
-            "The first run builds the adapters and downloads the systems. Install etcd yourself: apt-get install"
-                    + " etcd-server.",
+            "The first run builds the adapters and downloads the systems. Install etcd and PostgreSQL yourself:"
+                    + " apt-get install etcd-server postgresql.",
             "Exit codes: 0 measured; 3 fewer than two systems could be measured, or a load of --ranges failed; 64 usage error."
         },
         mixinStandardHelpOptions = true,
@@ -338,7 +338,12 @@ final class PeersCommand implements Callable<Integer> {
         System.out.println("for a README: " + directory.table().toAbsolutePath().normalize());
         System.out.println("report: " + page.toAbsolutePath().normalize());
         final boolean isComparison = run.plan().systems().size() > 1;
-        final int measured = run.plan().systems().size() - run.withoutFigures().size();
+        final long measured = run.plan().systems().stream()
+                .filter(name -> run.withoutFigures().stream()
+                        .noneMatch(missing -> missing.system().equals(name)))
+                .map(name -> run.plan().isBalsa(name) ? run.plan().balsa() : name)
+                .distinct()
+                .count();
         return failures.isEmpty() && measured >= (isComparison ? 2 : 1) ? 0 : Main.EXIT_INVALID;
     }
 

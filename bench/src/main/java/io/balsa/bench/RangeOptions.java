@@ -31,8 +31,17 @@ final class RangeOptions {
     private static final Map<String, List<String>> PEERS = Map.of(
             PeerModules.IGNITE,
             List.of(TRANSFERS, CONFLICTS),
+            PeerModules.POSTGRES,
+            List.of(TRANSFERS, CONFLICTS),
             PeerModules.ON_ROCKSDB.get(0),
             List.of("ycsb-a", "ycsb-b", "ycsb-c"));
+
+    /** The contenders that replace the plain systems in a comparison with PostgreSQL. */
+    private static final Map<String, List<String>> VARIANTS = Map.of(
+            PeerModules.RANGES,
+            List.of("ranges+default", "ranges+default+8", "ranges+split", "ranges+split+8"),
+            PeerModules.POSTGRES,
+            List.of("postgres+client", "postgres+statement"));
 
     private static final int ACCOUNT_BYTES = 16;
     private static final int TRANSFERS_OUTSTANDING = 64;
@@ -49,7 +58,9 @@ final class RangeOptions {
             description =
                     "Measure the transactional store with these loads: ycsb-a to ycsb-f; transfers, among all accounts;"
                             + " conflicts, which are transfers among the hot accounts; kill, of one node under transfers; restart, of all nodes."
-                            + " --with ignite compares transfers and conflicts; --with balsa-rocksdb compares ycsb-a to ycsb-c with one"
+                            + " --with ignite or postgres compares transfers and conflicts. PostgreSQL runs in two forms, and the store"
+                            + " then with default and with small ranges, each with 1 and with 8 client processes."
+                            + " --with balsa-rocksdb compares ycsb-a to ycsb-c with one"
                             + " group. --outstanding is 256 for YCSB and 64 for transfers; --bytes is 1000.")
     private List<String> names = new ArrayList<>();
 
@@ -112,6 +123,9 @@ final class RangeOptions {
         }
         return Stream.concat(Stream.of(PeerModules.RANGES), with.stream())
                 .distinct()
+                .flatMap(system -> with.contains(PeerModules.POSTGRES)
+                        ? VARIANTS.getOrDefault(system, List.of(system)).stream()
+                        : Stream.of(system))
                 .toList();
     }
 

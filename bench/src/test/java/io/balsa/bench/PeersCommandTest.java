@@ -2,13 +2,17 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.bench.peers.SamplePeers;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Tests which options are rejected before anything is built or started. */
 class PeersCommandTest {
@@ -83,6 +87,8 @@ class PeersCommandTest {
                 "--with aeron --ranges transfers",
                 "--with ignite --ranges ycsb-a",
                 "--with ignite",
+                "--with postgres --ranges kill",
+                "--with postgres",
                 "--outstanding 1,2 --ranges ycsb-a",
                 "--ycsb 9 --etcd-api",
                 "--kubernetes --rounds 2",
@@ -104,6 +110,27 @@ class PeersCommandTest {
         assertThat(run("peers", "--etcd-api", "--bytes", "1025")).isEqualTo(Main.EXIT_USAGE);
 
         assertThat(said.toString()).contains("--etcd-api, --rates: give only one of them", "one size, at most 1024");
+    }
+
+    @Test
+    void shouldRunVariantsOnlyBesidePostgres() {
+        final RangeOptions options = CommandLine.populateCommand(new RangeOptions(), "--ranges", "transfers");
+
+        assertThat(options.systems(List.of("ignite"))).containsExactly("ranges", "ignite");
+        assertThat(options.systems(List.of("postgres")))
+                .containsExactly(
+                        "ranges+default",
+                        "ranges+default+8",
+                        "ranges+split",
+                        "ranges+split+8",
+                        "postgres+client",
+                        "postgres+statement");
+    }
+
+    @Test
+    void shouldFailIfOnlyVariantsOfBalsaWereMeasured() throws IOException {
+        assertThat(PeersCommand.tell(SamplePeers.writeVariants(place, 2))).isEqualTo(Main.EXIT_INVALID);
+        assertThat(PeersCommand.tell(SamplePeers.writeVariants(place, 3))).isZero();
     }
 
     @Test

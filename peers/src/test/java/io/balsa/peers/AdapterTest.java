@@ -34,6 +34,9 @@ final class AdapterTest {
     private static final PeerLoad CLOSED = PeerLoad.closed(4, 4096);
     private static final PeerLoad OPEN = PeerLoad.open(100, 16).delayed(20);
 
+    private static final Map<String, List<String>> VARIANTS = Map.of(
+            PeerModules.RANGES, List.of("ranges+default+2"), PeerModules.POSTGRES, List.of("postgres+statement"));
+
     @TempDir
     private Path folder;
 
@@ -45,12 +48,16 @@ final class AdapterTest {
         return systems().stream().filter(StoreSystem.class::isInstance);
     }
 
+    static Stream<String> variants() {
+        return VARIANTS.getOrDefault(systems().get(0).name(), List.of()).stream();
+    }
+
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("plainSystems")
     void shouldMeasureTheSystemAndStopAllNodes(final PeerSystem system) throws Exception {
         assumeThatCode(system::title).doesNotThrowAnyException();
 
-        final PeerTrial trial = measure(system, List.of(CLOSED, OPEN));
+        final PeerTrial trial = measure(system.name(), List.of(CLOSED, OPEN));
 
         // This bound holds on every machine: only nodes that bypass the relays can commit within a round trip.
         assertThat(Objects.requireNonNull(trial.loads().get(1).latency()).p50Ns() / 1e6)
@@ -71,10 +78,30 @@ final class AdapterTest {
             loads.add(PeerLoad.killInStore(new StoreLoad(StoreLoad.Kind.TRANSFER, 300, 100), 20, 256));
         }
 
-        final PeerTrial trial = measure(store, loads);
+        final PeerTrial trial = measure(store.name(), loads);
 
         assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
         assertThat(trial.loads()).allMatch(figures -> figures.nodeMicrosPerCommand() >= 0);
+    }
+
+    /** A trial fails if the accounts do not show exactly the answered transfers of all client processes. */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("variants")
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    void shouldBookEachTransferOfAVariantOnce(final String name) throws Exception {
+        assumeThatCode(systems().get(0)::title).doesNotThrowAnyException();
+
+        final PeerTrial trial =
+                measure(name, List.of(PeerLoad.onStore(new StoreLoad(StoreLoad.Kind.TRANSFER, 300, 100), 5, 16)));
+
+        assertThat(trial.title())
+                .matches(".*, default settings, 2 client processes|PostgreSQL \\d+, one statement, \\d+ connections");
+        assertThat(trial.loads()).singleElement().satisfies(figures -> {
+            assertThat(figures.failure()).isNull();
+            // The load lasts one second, so each of these transfers must have a latency.
+            assertThat(Objects.requireNonNull(figures.latency()).count())
+                    .isEqualTo(Math.round(figures.commandsPerSecond()));
+        });
     }
 
     private static List<PeerSystem> systems() {
@@ -84,13 +111,16 @@ final class AdapterTest {
                 .toList();
     }
 
-    private PeerTrial measure(final PeerSystem system, final List<PeerLoad> loads) throws Exception {
-        final PeersPlan plan = new PeersPlan(List.of(system.name()), true, 3, 2, 1, loads, 1, 1, 1, 0);
-        final PeersDirectory directory = PeersDirectory.create(folder, Instant.now(), system.name());
+    private PeerTrial measure(final String system, final List<PeerLoad> loads) throws Exception {
+        final PeersPlan plan = new PeersPlan(List.of(system), true, 3, 2, 1, loads, 1, 1, 1, 0);
+        final PeersDirectory directory = PeersDirectory.create(folder, Instant.now(), system);
         final Progress progress = new Progress(System.out, false, System::nanoTime, 0).silent();
+        final List<ProcessHandle> started = new ArrayList<>();
         final PeerTrial trial;
         try (PeerRounds rounds = new PeerRounds(plan, directory, folder, progress)) {
-            trial = rounds.run(Map.of(system.name(), System.getProperty("java.class.path")), soFar -> {})
+            trial = rounds.run(
+                            Map.of(system, System.getProperty("java.class.path")),
+                            soFar -> ProcessHandle.current().descendants().forEach(started::add))
                     .get(0);
         }
 
@@ -98,6 +128,10 @@ final class AdapterTest {
         assertThat(trial.loads()).extracting(LoadFigures::load).isEqualTo(loads);
         assertThat(trial.loads()).extracting(LoadFigures::latency).doesNotContainNull();
         assertThat(ProcessHandle.current().children()).isEmpty();
+        // A process that has ended, but is not reaped yet, has no command.
+        assertThat(started)
+                .isNotEmpty()
+                .noneMatch(process -> process.info().command().isPresent());
         return trial;
     }
 }

@@ -37,8 +37,11 @@ public final class PeerModules {
     /** Name of Apache Ignite. It listens on all interfaces, so it runs in a {@link NetworkNamespace}. */
     public static final String IGNITE = "ignite";
 
+    /** Name of PostgreSQL. */
+    public static final String POSTGRES = "postgres";
+
     /** The systems that take only the loads of a store, and no plain commands. */
-    public static final List<String> ONLY_STORES = List.of(RANGES, IGNITE);
+    public static final List<String> ONLY_STORES = List.of(RANGES, IGNITE, POSTGRES);
 
     private static final String FOLDER = "peers";
 

@@ -217,6 +217,7 @@ public final class PeerRounds implements AutoCloseable {
             progress.result(arm.name() + ": the compilers were at work; measuring again");
             figures = arm.measure(load, round);
         }
+        latest(arm.name()).title = arm.title();
         return figures;
     }
 

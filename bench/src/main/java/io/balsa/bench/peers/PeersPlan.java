@@ -70,7 +70,15 @@ public record PeersPlan(
 
     /** Returns whether the run measures the transactional store. */
     public boolean hasRanges() {
-        return balsa().equals(PeerModules.RANGES);
+        return Contender.of(balsa()).system().equals(PeerModules.RANGES);
+    }
+
+    /** Returns whether a system is {@link #balsa}, or another variant of it. */
+    public boolean isBalsa(final String name) {
+        final Contender contender = Contender.of(name);
+        return name.equals(balsa())
+                || (!contender.variant().isEmpty()
+                        && contender.system().equals(Contender.of(balsa()).system()));
     }
 
     /** Returns whether clusters may rest while others have their turn. Ignite's leases last two minutes at most, so it would lose them. */

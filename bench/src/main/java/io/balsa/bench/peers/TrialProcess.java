@@ -2,6 +2,7 @@ package io.balsa.bench.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.JvmCommand;
 import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.bench.peers.trial.LoadFigures;
@@ -41,6 +42,7 @@ final class TrialProcess implements TurnEngine.Participant {
     private final Process process;
     private final ProcessPause pause = new ProcessPause();
     private ProcessUse use = ProcessUse.NONE;
+    private String title = "";
 
     TrialProcess(final TrialPlan plan, final String classPath, final PeerFolders folders, final Progress progress)
             throws IOException {
@@ -105,6 +107,7 @@ final class TrialProcess implements TurnEngine.Participant {
                     throw new IllegalStateException(reply.failure());
                 }
                 use = reply.use();
+                title = reply.title();
                 return reply;
             } catch (final ExecutionException e) {
                 throw ended(e);
@@ -120,6 +123,11 @@ final class TrialProcess implements TurnEngine.Participant {
                 "the trial's process failed: code=" + process.exitValue() + ", log=" + log, cause);
     }
 
+    /** Returns the title in the last reply. */
+    String title() {
+        return title;
+    }
+
     @Override
     public String name() {
         return plan.system();
@@ -128,7 +136,7 @@ final class TrialProcess implements TurnEngine.Participant {
     /** The hosts of the transactional store only idle. After a stop, they would elect all their leaders again in each turn. */
     @Override
     public synchronized void pause(final boolean isPaused) throws IOException {
-        if (!plan.system().equals(PeerModules.RANGES)) {
+        if (!Contender.of(plan.system()).system().equals(PeerModules.RANGES)) {
             pause.set(isPaused, Stream.concat(Stream.of(process.toHandle()), process.descendants()));
         }
     }

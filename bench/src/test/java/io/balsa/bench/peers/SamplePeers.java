@@ -3,6 +3,7 @@ package io.balsa.bench.peers;
 import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.bench.peers.PeersRecord.Missing;
 import io.balsa.bench.peers.system.Contender;
+import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.CollectionCourse;
 import io.balsa.bench.peers.trial.CollectionCourse.Interval;
 import io.balsa.bench.peers.trial.GroupCase;
@@ -106,6 +107,39 @@ public final class SamplePeers {
                 Instant.EPOCH.toString(),
                 plan,
                 List.of(new Missing("absent@100", "it is not installed")),
+                List.of(),
+                null,
+                trials));
+        return directory;
+    }
+
+    /**
+     * Writes a run with two variants of the store and two of PostgreSQL. Their costs are 1 to 4; only the store's cost grows with the round.
+     *
+     * @param measured number of the systems that have figures
+     */
+    public static PeersDirectory writeVariants(final Path place, final int measured) throws IOException {
+        final PeersDirectory directory = PeersDirectory.create(place, Instant.EPOCH, "ranges-" + measured);
+        directory.write(SampleEnvironment.of("Xeon", "17"));
+        final List<String> systems =
+                List.of("ranges+default", "ranges+split+8", "postgres+client", "postgres+statement");
+        final PeerLoad load = PeerLoad.onStore(new StoreLoad(StoreLoad.Kind.TRANSFER, 100, 100), 64, 16);
+        final List<PeerTrial> trials = new ArrayList<>();
+        for (int round = 1; round <= ROUNDS; round++) {
+            for (int i = 0; i < measured; i++) {
+                final String name = systems.get(i);
+                final LoadFigures figures = figures(directory, load, null, (i + 1) * (i < 2 ? round : 1), name + round);
+                trials.add(new PeerTrial(name, name, round, null, List.of(figures), null));
+            }
+        }
+        directory.write(new PeersRecord(
+                PeersRecord.SCHEMA_VERSION,
+                Instant.EPOCH.toString(),
+                new PeersPlan(systems, true, 3, 1, ROUNDS, List.of(load), 5, 1, 100, 0),
+                systems.stream()
+                        .skip(measured)
+                        .map(name -> new Missing(name, "it is not installed"))
+                        .toList(),
                 List.of(),
                 null,
                 trials));

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Bank {
     private static final int LARGEST_AMOUNT = 100;
 
-    private final SplittableRandom random = new SplittableRandom(0);
+    private final SplittableRandom random;
     private final AtomicLong answered = new AtomicLong();
     private long sent;
 
@@ -30,11 +30,32 @@ public final class Bank {
     }
 
     /** Creates a bank without transfers. */
-    public Bank() {}
+    public Bank() {
+        this(0);
+    }
+
+    /** Creates the bank of one of several client processes. Each process needs its own seed, or all would send the same transfers. */
+    public Bank(final long seed) {
+        random = new SplittableRandom(seed);
+    }
 
     /** Returns a client for a load of transfers. It owns the connection. */
     public PeerClient client(final StoreLoad load, final Accounts accounts) {
+        final PeerClient client = uncheckedClient(load, accounts);
+        // This also gives the compiler the code of the check before anything is measured.
+        client.check();
+        return client;
+    }
+
+    /** Like {@link #client}, for a process that does not know all transfers, and so cannot check the accounts. */
+    public PeerClient uncheckedClient(final StoreLoad load, final Accounts accounts) {
         return new Teller(load, accounts);
+    }
+
+    /** Counts the transfers of another process, so that the check expects them. */
+    public void count(final long sentThere, final long answeredThere) {
+        sent += sentThere;
+        answered.addAndGet(answeredThere);
     }
 
     private final class Teller extends CallbackClient {
@@ -44,8 +65,6 @@ public final class Bank {
         Teller(final StoreLoad load, final Accounts accounts) {
             this.load = load;
             this.accounts = accounts;
-            // This also gives the compiler the code of the check before anything is measured.
-            check();
         }
 
         @Override

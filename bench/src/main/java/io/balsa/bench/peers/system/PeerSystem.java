@@ -18,7 +18,16 @@ public interface PeerSystem {
     String name();
 
     /**
-     * Returns the display name and the version.
+     * Returns this system with other settings or another client.
+     *
+     * @throws IllegalArgumentException if the system has no such variant
+     */
+    default PeerSystem variant(final String variant) {
+        throw new IllegalArgumentException("no such variant: system=" + name() + ", variant=" + variant);
+    }
+
+    /**
+     * Returns the display name and the version. Once the cluster runs, the title may also name what the system has chosen.
      *
      * @throws IllegalStateException if the system is not installed on this machine; the message says what to do
      */

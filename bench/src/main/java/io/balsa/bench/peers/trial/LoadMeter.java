@@ -28,24 +28,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
 /** Runs loads on a cluster, and reads the counters of processor time at the start and the end of the measured part. */
 final class LoadMeter {
     private static final double NS_PER_SECOND = 1e9;
     private static final double NS_PER_US = 1e3;
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final NodeProcesses nodes;
     private final TrialPlan plan;
     private final List<PeerClient> clients;
     private final List<ReusedPort> ports;
+    private final @Nullable ClientProcesses processes;
 
-    LoadMeter(final NodeProcesses nodes, final TrialPlan plan, final List<PeerClient> clients) {
+    /** @param processes if not null, they send the loads, and the clients only check the data */
+    LoadMeter(
+            final NodeProcesses nodes,
+            final TrialPlan plan,
+            final List<PeerClient> clients,
+            final @Nullable ClientProcesses processes) {
+        this.processes = processes;
         this.nodes = nodes;
         this.plan = plan;
         this.clients = clients;
         ports = ports(clients);
+        nodes.findDescendants();
     }
 
     /** The number of answered commands and the processor times, at one moment. */
@@ -65,7 +74,7 @@ final class LoadMeter {
         final LoadWindow window = window(seconds / 5, seconds * 4 / 5);
         final List<Pacer> pacers = new ArrayList<>();
         try {
-            return generator(load, ports, window, pacers).run().answeredPerSecond();
+            return generator(load, window, pacers).run().answeredPerSecond();
         } finally {
             pacers.forEach(Pacer::close);
         }
@@ -88,7 +97,7 @@ final class LoadMeter {
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         final List<Pacer> pacers = new ArrayList<>();
         try {
-            final LoadGenerator generator = generator(load, ports, window, pacers);
+            final LoadGenerator generator = generator(load, window, pacers);
             final Future<LoadResult> result = thread.submit((Callable<LoadResult>) generator::run);
             await(result, window.measureFromNs());
             final Reading before = read(generator);
@@ -110,14 +119,16 @@ final class LoadMeter {
      * Divides the load and the clients among the threads. If the rate or the number of outstanding commands is below the number of threads,
      * some threads stay unused.
      */
-    private static LoadGenerator generator(
-            final PeerLoad load, final List<ReusedPort> ports, final LoadWindow window, final List<Pacer> pacers) {
+    private LoadGenerator generator(final PeerLoad load, final LoadWindow window, final List<Pacer> pacers) {
+        if (processes != null) {
+            return processes.generator(load.outstanding(), window, () -> track(load, window));
+        }
         final List<LoadGenerator> parts = new ArrayList<>();
         final int whole = load.hasRate() ? load.ratePerSecond() : load.outstanding();
         ports.forEach(ReusedPort::begin);
         for (int i = 0; i < Math.min(whole, ports.size()); i++) {
             final CommandPort port = ports.get(i);
-            final int share = whole / ports.size() + (i < whole % ports.size() ? 1 : 0);
+            final int share = share(whole, ports.size(), i);
             final LatencyTrack response = track(load, window);
             if (load.hasRate()) {
                 // With several threads, use random gaps. With equal gaps, all threads would send at the same moments.
@@ -130,6 +141,11 @@ final class LoadMeter {
             }
         }
         return parts.size() == 1 ? parts.get(0) : new JointLoad(parts);
+    }
+
+    /** Returns one of several nearly equal shares, which add up to the whole. */
+    static int share(final int whole, final int parts, final int index) {
+        return whole / parts + (index < whole % parts ? 1 : 0);
     }
 
     /**
@@ -171,7 +187,7 @@ final class LoadMeter {
         return new Reading(
                 generator.completed(),
                 nodes.processorNs(),
-                NodeProcesses.processorNs(ProcessHandle.current()),
+                NodeProcesses.processorNs(ProcessHandle.current()) + (processes == null ? 0 : processes.processorNs()),
                 nodes.useWithClient(),
                 ProcessorTime.read());
     }
@@ -182,7 +198,7 @@ final class LoadMeter {
         final String hlog = "hlog/" + name + ".hlog";
         HistogramLog.write(Path.of(plan.output(), hlog), result.response().intervals());
         final Histogram latencies = result.response().total();
-        final double commands = Math.max(1, after.completed - before.completed);
+        final double commands = Math.max(1, processes == null ? after.completed - before.completed : result.answered());
         final long nodesNs = after.nodesNs - before.nodesNs;
         final long clientNs = after.clientNs - before.clientNs;
         final Optional<ProcessorTime> machine = after.machine;

@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 import javax.management.remote.JMXConnector;
@@ -30,11 +32,14 @@ import javax.management.remote.JMXServiceURL;
  */
 final class NodeProcesses implements AutoCloseable {
     private static final int TOLD_LINES = 5;
+    private static final int CHILD_SECONDS = 10;
 
     private final List<Process> processes = new ArrayList<>();
     private final List<Path> logs = new ArrayList<>();
     private final ProcessMeter meter = new ProcessMeter();
     private final Map<Long, Long> usedNsByPid = new HashMap<>();
+    private List<ProcessHandle> ofNodes = List.of();
+    private List<ProcessHandle> ofTrial = List.of();
     private boolean closed;
 
     /**
@@ -62,18 +67,28 @@ final class NodeProcesses implements AutoCloseable {
                 .start());
     }
 
-    /** Returns the processor time of all nodes, in nanoseconds. A node that has ended counts with its last reading. */
+    /** Finds the child processes of the nodes, and the client processes. This reads all of {@code /proc}, so call it before a load. */
+    void findDescendants() {
+        ofNodes = processes.stream().flatMap(Process::descendants).toList();
+        ofTrial = ProcessHandle.current().descendants().toList();
+    }
+
+    /** Returns the processor time of all nodes, with their child processes. A process that has ended counts with its last reading. */
     long processorNs() {
-        processes.forEach(process -> usedNsByPid.merge(process.pid(), processorNs(process.toHandle()), Math::max));
+        with(ofNodes).forEach(process -> usedNsByPid.merge(process.pid(), processorNs(process), Math::max));
         return usedNsByPid.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Returns what the nodes and this process have used. */
+    /** Returns what the nodes, the client processes and this process have used. */
     ProcessUse useWithClient() {
-        return meter.read(Stream.concat(
-                        processes.stream().map(Process::pid),
-                        Stream.of(ProcessHandle.current().pid()))
+        return meter.read(Stream.concat(with(ofTrial), Stream.of(ProcessHandle.current()))
+                .map(ProcessHandle::pid)
+                .distinct()
                 .toList());
+    }
+
+    private Stream<ProcessHandle> with(final List<ProcessHandle> others) {
+        return Stream.concat(processes.stream().map(Process::toHandle), others.stream());
     }
 
     /** Returns the processor time of a process, in nanoseconds. */
@@ -156,8 +171,15 @@ final class NodeProcesses implements AutoCloseable {
 
     /** Kills all nodes and waits until their processes have ended. The nodes can start again with the same data. */
     synchronized void killAll() {
+        final List<ProcessHandle> children =
+                processes.stream().flatMap(Process::children).toList();
         processes.forEach(Process::destroyForcibly);
         processes.forEach(process -> process.onExit().join());
+        // A child ends itself with its node, and must not write while its folder is deleted. If no process reaps it, it
+        // seems to live on.
+        CompletableFuture.allOf(children.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, CHILD_SECONDS, TimeUnit.SECONDS)
+                .join();
         processes.clear();
         logs.clear();
     }

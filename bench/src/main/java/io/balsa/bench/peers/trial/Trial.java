@@ -2,12 +2,14 @@ package io.balsa.bench.peers.trial;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.bench.peers.system.Bank;
 import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
+import io.balsa.bench.peers.system.TransferSystem;
 import io.balsa.bench.probe.ProcessUse;
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.result.Json;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.ServiceLoader;
 import java.util.Set;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,9 @@ public final class Trial {
     private final Path logs;
     private final NewHosts newHosts;
     private final MemoryLimit memory;
+    /** Knows the transfers of all client processes. A system with one client process has its own bank. */
+    private final Bank bank = new Bank();
+
     private @Nullable Connected connected;
 
     /**
@@ -68,7 +74,11 @@ public final class Trial {
         public static final Schema<Reply> SCHEMA = new Schema<>(Reply.class, "reply of a trial", 1);
     }
 
-    private record Connected(PeerLoad load, List<PeerClient> clients, LoadMeter meter) {}
+    private record Connected(
+            PeerLoad load,
+            List<PeerClient> clients,
+            @Nullable ClientProcesses processes,
+            LoadMeter meter) {}
 
     private Trial(final TrialPlan plan, final PeerSystem system, final NodeProcesses nodes) throws IOException {
         this.plan = plan;
@@ -101,17 +111,14 @@ public final class Trial {
      */
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         Locale.setDefault(Locale.ROOT);
-        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
-            error.printStackTrace(System.err);
-            Runtime.getRuntime().halt(1);
-        });
+        haltOnError();
         final TrialPlan plan = Json.read(Path.of(arguments[0]), TrialPlan.SCHEMA);
         final PrintStream replies = new PrintStream(System.out, true, UTF_8);
         System.setOut(System.err);
         try (NodeProcesses nodes = new NodeProcesses()) {
-            Runtime.getRuntime().addShutdownHook(new Thread(nodes::close, "end-nodes"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> end(nodes), "end-nodes"));
             try {
-                new Trial(plan, find(Contender.of(plan.system()).system()), nodes).serve(replies);
+                new Trial(plan, find(plan.system()), nodes).serve(replies);
             } catch (final IOException | RuntimeException e) {
                 replies.println(Json.line(new Reply(plan.system(), nodes.explain(e), ProcessUse.NONE, 0, null)));
             }
@@ -119,17 +126,36 @@ public final class Trial {
         Runtime.getRuntime().halt(0);
     }
 
-    private static PeerSystem find(final String name) {
+    /** Kills the nodes, and then the client processes. */
+    private static void end(final NodeProcesses nodes) {
+        nodes.close();
+        final List<ProcessHandle> clients = ProcessHandle.current().children().toList();
+        clients.forEach(ProcessHandle::destroyForcibly);
+        clients.forEach(client -> client.onExit().join());
+    }
+
+    /** Ends this process if the current thread fails, even if other threads still run. */
+    static void haltOnError() {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace(System.err);
+            Runtime.getRuntime().halt(1);
+        });
+    }
+
+    /** Returns the system of a {@link Contender}. */
+    static PeerSystem find(final String name) {
+        final Contender contender = Contender.of(name);
         for (final PeerSystem system : ServiceLoader.load(PeerSystem.class)) {
-            if (system.name().equals(name)) {
-                return system;
+            if (system.name().equals(contender.system())) {
+                return contender.variant().isEmpty() ? system : system.variant(contender.variant());
             }
         }
         throw new IllegalArgumentException("no such system on the class path: name=" + name);
     }
 
     private void serve(final PrintStream replies) throws IOException, InterruptedException {
-        final String title = system.title() + Contender.of(plan.system()).suffix();
+        // This fails if the system is not installed.
+        System.err.println("starting " + title());
         final PeerLoad first = plan.loads().get(0);
         start(setup, plan.loads());
         memory.start();
@@ -137,7 +163,7 @@ public final class Trial {
             // A cluster must not rest in the middle of its first election.
             meter(first).send(first, FIRST_LOAD_SECONDS);
         }
-        replies.println(Json.line(new Reply(title, null, nodes.useWithClient(), 0, null)));
+        replies.println(Json.line(new Reply(title(), null, nodes.useWithClient(), 0, null)));
         final BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String line = requests.readLine(); line != null; line = requests.readLine()) {
             final Request request = Json.parse(line, Request.SCHEMA, "standard input");
@@ -149,8 +175,12 @@ public final class Trial {
                 nodes.check();
             }
             memory.check();
-            replies.println(Json.line(new Reply(title, null, nodes.useWithClient(), rate, figures)));
+            replies.println(Json.line(new Reply(title(), null, nodes.useWithClient(), rate, figures)));
         }
+    }
+
+    private String title() {
+        return system.title() + Contender.of(plan.system()).suffix();
     }
 
     /** Fills a store once with accounts and once with other keys, for the first load that needs them. */
@@ -167,20 +197,34 @@ public final class Trial {
     }
 
     /** Keeps the clients for as long as possible, because the compiler works again when a client connects. */
-    private LoadMeter meter(final PeerLoad load) throws InterruptedException {
+    private LoadMeter meter(final PeerLoad load) throws IOException, InterruptedException {
         if (connected == null || !connected.load().sharesClients(load)) {
             disconnect();
-            final List<PeerClient> clients = system instanceof StoreSystem store && load.store() != null
-                    ? List.of(store.connect(setup, load.store(), load.commandBytes()))
-                    : new OpenClients(system, setup, load.commandBytes()).all();
-            connected = new Connected(load, clients, new LoadMeter(nodes, plan, clients));
+            connected = connect(load);
         }
         return connected.meter();
+    }
+
+    private Connected connect(final PeerLoad load) throws IOException, InterruptedException {
+        final Contender contender = Contender.of(plan.system());
+        final StoreLoad store = load.store();
+        final List<PeerClient> clients;
+        ClientProcesses processes = null;
+        if (store == null || !(system instanceof StoreSystem storeSystem)) {
+            clients = new OpenClients(system, setup, load.commandBytes()).all();
+        } else if (contender.processes() == 1) {
+            clients = List.of(storeSystem.connect(setup, store, load.commandBytes()));
+        } else {
+            clients = List.of(bank.client(store, ((TransferSystem) system).accounts(setup)));
+            processes = new ClientProcesses(contender, setup, store, bank);
+        }
+        return new Connected(load, clients, processes, new LoadMeter(nodes, plan, clients, processes));
     }
 
     private void disconnect() {
         if (connected != null) {
             connected.clients().forEach(PeerClient::close);
+            CloseHelper.close(connected.processes());
             connected = null;
         }
     }

@@ -10,6 +10,7 @@
  *   LoadMeter                                       runs one load and measures it
  *     OpenClients                                   the clients of a load
  *     ClientGroup                                   the clients that share a thread
+ *     ClientProcesses, ClientProcess                several processes that share a load of transfers
  *   FailoverMeter, RecoveryMeter                    kill the leader, or all nodes, and measure the time until the next answer
  *   {@link io.balsa.bench.peers.trial.PeerTrial}  the results of one round
  *     {@link io.balsa.bench.peers.trial.LoadFigures}

@@ -52,6 +52,11 @@ record Advantage(double[] ratios) {
         return low.equals(high) ? low + "×" : low + " to " + high + "×";
     }
 
+    /** Returns the median and the spread, such as {@code 3.0× (2.5 to 3.6×)}. */
+    String wordsWithMedian() {
+        return ratios.length < 2 ? words() : times(median()) + "× (" + words() + ")";
+    }
+
     private static String times(final double ratio) {
         return ratio < 10
                 ? String.format(java.util.Locale.ROOT, ratio < 1 ? "%.2f" : "%.1f", ratio)

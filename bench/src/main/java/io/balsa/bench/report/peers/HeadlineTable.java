@@ -43,9 +43,42 @@ public final class HeadlineTable {
         return table;
     }
 
-    /** Returns {@link #table}, and in a run with many groups also the ratios. */
+    /** Returns {@link #table}, and in a run with many groups also the ratios. A run with variants has a table for each load instead. */
     public List<Table> tables() {
+        if (hasVariants()) {
+            return figures.loads().stream().map(this::variants).toList();
+        }
         return run.plan().hasRaftGroups() ? List.of(table(), new GroupFigures(figures).ratios()) : List.of(table());
+    }
+
+    /** Returns whether Balsa runs in several variants. */
+    boolean hasVariants() {
+        return run.plan().systems().stream().filter(run.plan()::isBalsa).count() > 1;
+    }
+
+    /** Returns a row for each system, with the ratios of its rate to that of each peer. */
+    private Table variants(final PeerLoad load) {
+        final List<String> columns = new ArrayList<>(List.of("<" + setup(run.plan()) + "; " + load.words()));
+        PeerMeasure.of(load).forEach(measure -> columns.add(measure.words()));
+        figures.peers()
+                .forEach(peer -> columns.add("rate to " + figures.titles().get(peer)));
+        final Table table = new Table("Compared with other systems", columns.toArray(new String[0]));
+        figures.titles().forEach((system, title) -> {
+            final List<String> cells = new ArrayList<>(List.of(title));
+            PeerMeasure.of(load).forEach(measure -> cells.add(median(system, load, measure)));
+            for (final String peer : figures.peers()) {
+                final String ratio =
+                        figures.advantage(system, peer, load, PeerMeasure.RATE).wordsWithMedian();
+                cells.add(ratio.isEmpty() || peer.equals(system) ? NONE : ratio);
+            }
+            table.row(cells.toArray(new String[0]));
+        });
+        return table;
+    }
+
+    private String median(final String system, final PeerLoad load, final PeerMeasure measure) {
+        final OptionalDouble median = figures.median(system, load, measure);
+        return median.isEmpty() ? NONE : measure.text(median.getAsDouble()) + figures.mark(system, load);
     }
 
     /** Returns the explanation of the figures. */
@@ -58,7 +91,9 @@ public final class HeadlineTable {
                         : " on " + (starts == 1 ? "one start" : starts + " starts") + " of each system")
                 + (figures.peers().isEmpty() || run.plan().hasRaftGroups()
                         ? "."
-                        : "; the brackets show how many times better Balsa was, from its worst round to its best.")
+                        : hasVariants()
+                                ? "; each round gives one ratio, and the brackets show the lowest and the highest."
+                                : "; the brackets show how many times better Balsa was, from its worst round to its best.")
                 + figures.doubt();
     }
 
@@ -121,16 +156,10 @@ public final class HeadlineTable {
     private String[] row(final PeerLoad load, final PeerMeasure measure) {
         final List<String> cells = new ArrayList<>(List.of(measure.words() + ", " + words(run.plan(), load)));
         for (final String system : figures.titles().keySet()) {
-            final OptionalDouble median = figures.median(system, load, measure);
             final String ratio = system.equals(run.plan().balsa()) || run.plan().hasRaftGroups()
                     ? ""
                     : figures.advantage(system, load, measure).words();
-            cells.add(
-                    median.isEmpty()
-                            ? NONE
-                            : measure.text(median.getAsDouble())
-                                    + figures.mark(system, load)
-                                    + (ratio.isEmpty() ? "" : " (" + ratio + ")"));
+            cells.add(median(system, load, measure) + (ratio.isEmpty() ? "" : " (" + ratio + ")"));
         }
         return cells.toArray(new String[0]);
     }

@@ -51,7 +51,7 @@ final class PeerFigures {
             return List.of();
         }
         return titles.keySet().stream()
-                .filter(system -> !system.equals(run.plan().balsa()))
+                .filter(system -> !run.plan().isBalsa(system))
                 .toList();
     }
 
@@ -95,9 +95,14 @@ final class PeerFigures {
 
     /** Compares Balsa with another system, round by round. */
     Advantage advantage(final String peer, final PeerLoad load, final PeerMeasure measure) {
+        return advantage(run.plan().balsa(), peer, load, measure);
+    }
+
+    /** Compares any two systems, round by round. */
+    Advantage advantage(final String system, final String peer, final PeerLoad load, final PeerMeasure measure) {
         return Advantage.of(IntStream.rangeClosed(1, run.plan().rounds())
                 .mapToObj(round -> {
-                    final OptionalDouble ours = value(run.plan().balsa(), round, load, measure);
+                    final OptionalDouble ours = value(system, round, load, measure);
                     final OptionalDouble theirs = value(peer, round, load, measure);
                     return ours.isPresent() && theirs.isPresent()
                             ? OptionalDouble.of(measure.advantage(ours.getAsDouble(), theirs.getAsDouble()))

@@ -32,6 +32,10 @@ final class PeersBanner {
                 }
             }
         }
+        if (figures.titles().keySet().stream().filter(figures.plan()::isBalsa).count() > 1) {
+            details.add("This summary and the chart of ratios are about: "
+                    + figures.titles().get(figures.plan().balsa()));
+        }
         missing.forEach(system -> details.add("not measured: " + system.system() + ": " + system.reason()));
         return html(
                 sentence(counts) + figures.doubt(),

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
@@ -53,7 +54,13 @@ public final class PeersPage {
                 Map.entry("headline", HtmlTables.escape(headline())),
                 Map.entry("banner", PeersBanner.render(figures, run.withoutFigures())),
                 Map.entry("caption", HtmlTables.escape(headline.caption())),
-                Map.entry("figures", HtmlTables.render(headline.table())),
+                Map.entry(
+                        "figures",
+                        headline.hasVariants()
+                                ? headline.tables().stream()
+                                        .map(HtmlTables::render)
+                                        .collect(Collectors.joining())
+                                : HtmlTables.render(headline.table())),
                 Map.entry(
                         "ratios",
                         figures.peers().isEmpty() || run.plan().hasRaftGroups()
@@ -91,6 +98,9 @@ public final class PeersPage {
     }
 
     private String clients() {
+        if (new HeadlineTable(run).hasVariants()) {
+            return "One client process sends all commands, unless a title names more";
+        }
         return run.plan().clients() == 1
                 ? "One client sends all commands"
                 : run.plan().clients() + " clients, each with its own connection, share each load";

@@ -3,6 +3,7 @@ package io.balsa.bench.peers.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -34,8 +35,24 @@ class BankTest {
                 .withMessageStartingWith("the accounts are wrong");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, false", "4, true", "6, true", "8, false"})
+    void shouldExpectTheTransfersOfOtherProcesses(final long bookings, final boolean isRight) {
+        final Bank bank = new Bank();
+        final PeerClient client = afterOneTransfer(bank, sum -> sum.plus(new Account(0, bookings)), true);
+
+        bank.count(2, 1);
+
+        assertThat(catchThrowable(client::check) == null).isEqualTo(isRight);
+    }
+
     private static PeerClient afterOneTransfer(final UnaryOperator<Account> effect, final boolean isAnswered) {
-        final PeerClient client = new Bank().client(LOAD, new Bank.Accounts() {
+        return afterOneTransfer(new Bank(), effect, isAnswered);
+    }
+
+    private static PeerClient afterOneTransfer(
+            final Bank bank, final UnaryOperator<Account> effect, final boolean isAnswered) {
+        final PeerClient client = bank.client(LOAD, new Bank.Accounts() {
             private Account sum = new Account(LOAD.keys() * Account.OPENING.balance(), 0);
 
             @Override

@@ -90,6 +90,22 @@ class PeersPageTest {
     }
 
     @Test
+    void shouldCompareEachVariantWithEachPeer() throws IOException {
+        final PeersDirectory variants = SamplePeers.writeVariants(place, 4);
+
+        assertThat(new HeadlineTable(variants.read()).markdown(variants.readEnvironment()))
+                .contains(
+                        "| rate to postgres+client | rate to postgres+statement |",
+                        "| ranges+default | 25,000 |",
+                        "| 1.5× (1.0 to 3.0×) | 2.0× (1.3 to 4.0×) |",
+                        "| 0.75× (0.50 to 1.5×) | 1.0× (0.67 to 2.0×) |")
+                .doesNotContain("rate to ranges");
+        assertThat(PeersPage.write(variants))
+                .content(UTF_8)
+                .contains("0.75× (0.50 to 1.5×)", "are about: ranges+default");
+    }
+
+    @Test
     void shouldEscapeText() {
         assertThat(page).contains("Slower &lt;1&gt;", "Xeon &lt;8&gt;").doesNotContain("<8>", "{{");
     }

@@ -4,8 +4,9 @@ import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.Bank;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
-import io.balsa.bench.peers.system.StoreSystem;
+import io.balsa.bench.peers.system.TransferSystem;
 import io.balsa.client.ClientException;
 import io.balsa.ranges.RangeStatus;
 import io.balsa.ranges.RangeStore;
@@ -15,17 +16,41 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Balsa's transactional store. */
-public final class RangesSystem implements StoreSystem {
+/**
+ * Balsa's transactional store. Accounts get small ranges, except in the variant {@code default}. The variant {@code split} fills them
+ * evenly, which gives eight ranges of equal size.
+ */
+public final class RangesSystem implements TransferSystem {
     private static final System.Logger LOG = System.getLogger(RangesSystem.class.getName());
 
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
 
+    private static final String DEFAULT = "default";
+    private static final String SPLIT = "split";
+
     private final Bank bank = new Bank();
+    private final String variant;
+    private int filledRanges;
 
     /** Called by the service loader. */
-    public RangesSystem() {}
+    public RangesSystem() {
+        this("");
+    }
+
+    private RangesSystem(final String variant) {
+        this.variant = variant;
+    }
+
+    @Override
+    public PeerSystem variant(final String name) {
+        return List.of(DEFAULT, SPLIT).contains(name) ? new RangesSystem(name) : TransferSystem.super.variant(name);
+    }
+
+    /** A host that does not know the number of accounts keeps the default size of a range. */
+    private PeerSetup ofHosts(final PeerSetup setup) {
+        return variant.equals(DEFAULT) ? setup.withSizes(setup.memoryMegabytes(), 0) : setup;
+    }
 
     @Override
     public String name() {
@@ -34,7 +59,12 @@ public final class RangesSystem implements StoreSystem {
 
     @Override
     public String title() {
-        return "Balsa's range store";
+        return "Balsa's range store"
+                + switch (variant) {
+                    case DEFAULT -> ", default settings";
+                    case SPLIT -> filledRanges == 0 ? ", small ranges" : ", " + filledRanges + " ranges";
+                    default -> "";
+                };
     }
 
     @Override
@@ -46,8 +76,8 @@ public final class RangesSystem implements StoreSystem {
     public List<String> nodeCommand(final PeerSetup setup, final int node) {
         final String heap = RangesNode.quarterMegabytes(setup) + "m";
         return setup.memoryMegabytes() == 0
-                ? setup.java(RangesNode.class, node)
-                : setup.java(RangesNode.class, node, "-Xms" + heap, "-Xmx" + heap);
+                ? ofHosts(setup).java(RangesNode.class, node)
+                : ofHosts(setup).java(RangesNode.class, node, "-Xms" + heap, "-Xmx" + heap);
     }
 
     @Override
@@ -56,10 +86,11 @@ public final class RangesSystem implements StoreSystem {
             await("the store to start", () -> answers(store));
             final long startNs = System.nanoTime();
             (load.kind() == StoreLoad.Kind.TRANSFER ? Table.accounts() : Table.records(valueBytes))
-                    .fill(store, load.keys());
-            final long splitBytes = RangesNode.settings(setup).splitBytes();
+                    .fill(store, load.keys(), variant.equals(SPLIT));
+            final long splitBytes = RangesNode.settings(ofHosts(setup)).splitBytes();
             await("the ranges to split", () -> store.ranges().stream()
                     .allMatch(range -> range.problem().isEmpty() && range.liveBytes() <= splitBytes));
+            filledRanges = store.ranges().size();
             LOG.log(
                     Level.INFO,
                     "filled: seconds=" + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + ", "
@@ -109,6 +140,11 @@ public final class RangesSystem implements StoreSystem {
     @Override
     public PeerClient connect(final PeerSetup setup, final int commandBytes) {
         throw new UnsupportedOperationException("the range store takes no plain commands");
+    }
+
+    @Override
+    public Bank.Accounts accounts(final PeerSetup setup) {
+        return new RangeAccounts(open(setup));
     }
 
     private static RangeStore open(final PeerSetup setup) {

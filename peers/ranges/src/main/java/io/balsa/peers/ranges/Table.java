@@ -54,9 +54,13 @@ record Table(char letter, LongFunction<byte[]> values) {
         return new byte[] {(byte) (letter + 1)};
     }
 
-    /** Writes the first numbers. The order of their keys is the fastest, because a transaction then has one range. */
-    void fill(final RangeStore store, final int count) {
-        final int[] numbers = inKeyOrder(count);
+    /**
+     * Writes the first numbers. The order of their keys is the fastest, because a transaction then has one range.
+     *
+     * @param isEven whether to write all over the table instead, so that all ranges grow and split alike
+     */
+    void fill(final RangeStore store, final int count, final boolean isEven) {
+        final int[] numbers = isEven ? IntStream.range(0, count).toArray() : inKeyOrder(count);
         final int batch = BATCH_BYTES / (key(0).length + values.apply(0).length);
         final Queue<CompletableFuture<?>> outstanding = new ArrayDeque<>();
         for (int first = 0; first < count; first += batch) {
