@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 
 /** The accounts in the range store. */
 final class RangeAccounts implements Bank.Accounts {
@@ -22,10 +23,16 @@ final class RangeAccounts implements Bank.Accounts {
 
     private final Table table = Table.accounts();
     private final RangeStore store;
+    private final IntConsumer onRanges;
     private final AtomicLong retries = new AtomicLong();
 
-    /** Takes over the client. */
-    RangeAccounts(final RangeStore store) {
+    /**
+     * Takes over the client.
+     *
+     * @param onRanges receives the number of ranges at each check
+     */
+    RangeAccounts(final RangeStore store, final IntConsumer onRanges) {
+        this.onRanges = onRanges;
         this.store = store;
     }
 
@@ -61,6 +68,7 @@ final class RangeAccounts implements Bank.Accounts {
     @Override
     public Account sum() {
         LOG.log(Level.INFO, "retries=" + retries + ", " + RangesSystem.describe(store));
+        onRanges.accept(store.ranges().size());
         Account sum = new Account(0, 0);
         try (Snapshot snapshot = store.snapshot()) {
             List<Map.Entry<byte[], byte[]>> page = snapshot.scan(table.first(), table.end(), PAGE);

@@ -31,7 +31,7 @@ public final class RangesSystem implements TransferSystem {
 
     private final Bank bank = new Bank();
     private final String variant;
-    private int filledRanges;
+    private int rangeCount;
 
     /** Called by the service loader. */
     public RangesSystem() {
@@ -62,7 +62,7 @@ public final class RangesSystem implements TransferSystem {
         return "Balsa's range store"
                 + switch (variant) {
                     case DEFAULT -> ", default settings";
-                    case SPLIT -> filledRanges == 0 ? ", small ranges" : ", " + filledRanges + " ranges";
+                    case SPLIT -> rangeCount == 0 ? ", small ranges" : ", " + rangeCount + " ranges";
                     default -> "";
                 };
     }
@@ -90,7 +90,6 @@ public final class RangesSystem implements TransferSystem {
             final long splitBytes = RangesNode.settings(ofHosts(setup)).splitBytes();
             await("the ranges to split", () -> store.ranges().stream()
                     .allMatch(range -> range.problem().isEmpty() && range.liveBytes() <= splitBytes));
-            filledRanges = store.ranges().size();
             LOG.log(
                     Level.INFO,
                     "filled: seconds=" + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + ", "
@@ -128,7 +127,7 @@ public final class RangesSystem implements TransferSystem {
     public PeerClient connect(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
         final RangeStore store = open(setup);
         return switch (load.kind()) {
-            case TRANSFER -> bank.client(load, new RangeAccounts(store));
+            case TRANSFER -> bank.client(load, accounts(store));
             case RESTART -> {
                 await("the store to start", () -> answers(store));
                 yield new EveryRangeClient(store);
@@ -144,7 +143,11 @@ public final class RangesSystem implements TransferSystem {
 
     @Override
     public Bank.Accounts accounts(final PeerSetup setup) {
-        return new RangeAccounts(open(setup));
+        return accounts(open(setup));
+    }
+
+    private Bank.Accounts accounts(final RangeStore store) {
+        return new RangeAccounts(store, count -> rangeCount = count);
     }
 
     private static RangeStore open(final PeerSetup setup) {
