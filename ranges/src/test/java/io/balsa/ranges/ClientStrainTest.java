@@ -232,8 +232,10 @@ class ClientStrainTest {
     @Test
     void shouldEndACallAtItsTimeoutWhileARangeIsLost() {
         groups.lostGroupId = Route.FIRST_GROUP;
-        final CompletableFuture<Object> call = CompletableFuture.supplyAsync(() ->
-                client.run(CallLimits.within(Duration.ofSeconds(1)), Futures.done(), tx -> tx.get(bytes("first"))));
+        final CompletableFuture<Object> call = CompletableFuture.supplyAsync(
+                () -> client.run(
+                        CallLimits.within(Duration.ofSeconds(1)), Futures.done(), tx -> tx.get(bytes("first"))),
+                task -> new Thread(task).start());
         Patience.until(() -> !groups.lost.isEmpty());
 
         groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
