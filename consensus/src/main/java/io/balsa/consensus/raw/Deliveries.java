@@ -29,6 +29,7 @@ final class Deliveries {
     private long committedIndex;
     private long deliveredIndex;
     private long snapshotIndex;
+    private boolean isPaused;
 
     Deliveries(
             final ChangeReports changes,
@@ -52,6 +53,11 @@ final class Deliveries {
         committedIndex = index;
     }
 
+    /** Sets whether the state machine must get no entries, because it waits for a snapshot. */
+    void pause(final boolean pauses) {
+        isPaused = pauses;
+    }
+
     void onSnapshot(final Snapshot snapshot) {
         snapshotIndex = snapshot.index();
         deliveredIndex = snapshot.index();
@@ -66,6 +72,7 @@ final class Deliveries {
 
     boolean hasNext() {
         return deliveredIndex < committedIndex
+                && !isPaused
                 && deferredBytes < maxUnappliedBytes
                 && !removals.holds(deliveredIndex + 1);
     }

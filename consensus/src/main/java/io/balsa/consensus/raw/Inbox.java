@@ -13,6 +13,7 @@ final class Inbox {
     private final EntryLog log;
     private final ChangeReports changes;
     private final Reads reads;
+    private final Deliveries deliveries;
     private final ReadyCollector output;
     private final Aliases ids;
     private boolean isSnapshotRequested;
@@ -23,11 +24,13 @@ final class Inbox {
             final EntryLog log,
             final ChangeReports changes,
             final Reads reads,
+            final Deliveries deliveries,
             final ReadyCollector output) {
         this.raft = raft;
         this.log = log;
         this.changes = changes;
         this.reads = reads;
+        this.deliveries = deliveries;
         this.output = output;
         ids = output.ids;
     }
@@ -52,23 +55,44 @@ final class Inbox {
      * growing until the snapshot arrives. But it first takes an entry of the current term: older entries might never be committed.
      */
     void requestSnapshot() {
-        isSnapshotRequested = true;
+        awaitSnapshot(true);
         leaderlessTicks = 0;
         raft.requestSnapshot();
+    }
+
+    private void awaitSnapshot(final boolean awaits) {
+        isSnapshotRequested = awaits;
+        deliveries.pause(awaits);
     }
 
     boolean isSnapshotRequested() {
         return isSnapshotRequested;
     }
 
-    /** Gives up the request if the others elect no leader: this node may be the only one with all committed entries. */
+    /**
+     * Lets a node with a request campaign if it has no leader for long: it may be the only one with all committed entries. But it may also
+     * just be cut off. So it gives up the request only when it has won, or must apply a change of the members before it can campaign.
+     */
     void tick() {
-        leaderlessTicks = raft.leaderId() == 0 ? leaderlessTicks + 1 : 0;
-        if (isSnapshotRequested && leaderlessTicks > 2L * raft.status().config().maxElectionTicks()) {
-            isSnapshotRequested = false;
-            raft.cancelSnapshotRequest();
-            output.journal.log("gave up the request for a snapshot", () -> "leaderlessTicks=" + leaderlessTicks);
+        if (!isSnapshotRequested) {
+            return;
         }
+        final boolean wasOverdue = isOverdue();
+        leaderlessTicks = raft.leaderId() == 0 ? leaderlessTicks + 1 : 0;
+        final boolean mustApplyChange = raft.status().commitIndexForLeader() < raft.commitIndex();
+        if (raft.isLeader() || (isOverdue() && mustApplyChange)) {
+            awaitSnapshot(false);
+            raft.cancelSnapshotRequest();
+            output.journal.log("gave up the request for a snapshot", () -> "role=" + raft.role());
+        } else if (isOverdue()) {
+            raft.cancelSnapshotRequest();
+        } else if (wasOverdue) {
+            raft.requestSnapshot();
+        }
+    }
+
+    private boolean isOverdue() {
+        return leaderlessTicks > 2L * raft.status().config().maxElectionTicks();
     }
 
     /** See {@link RawNode#step}. */
@@ -171,6 +195,8 @@ final class Inbox {
             // raft-rs also answers heartbeats with this request, and a paused leader waits for such an answer.
             // Without a snapshot, the leader must stay paused: each append would cause the next request.
             if (raft.isLeader()
+                    && m.term() == raft.term()
+                    && raft.membership().contains(from)
                     && output.offers.hasNext(
                             from, Math.max(m.requestSnapshot(), raft.status().baseIndex()))) {
                 raft.onHeartbeatReply(from, m.term(), 0);
@@ -190,7 +216,7 @@ final class Inbox {
         }
         if (raft.onSnapshotOffer(from, m.term(), snapshot.index(), snapshot.term()) == SnapshotVerdict.WANTED
                 && raft.installSnapshot(snapshot.index(), snapshot.term(), ids.toCore(snapshot.membership()))) {
-            isSnapshotRequested = false;
+            awaitSnapshot(false);
             output.onSnapshotInstalled(snapshot);
         }
     }

@@ -18,6 +18,7 @@ public final class MemoryStorage implements Storage {
     private long baseTerm;
     private HardState hardState = HardState.EMPTY;
     private @Nullable Snapshot snapshot;
+    private long receivedIndex;
     private long wantedIndex;
 
     /** Creates an empty storage. All nodes of a group need the same first members, also the nodes that join later. */
@@ -59,15 +60,19 @@ public final class MemoryStorage implements Storage {
     public synchronized void applySnapshot(final Snapshot received) {
         checkRange("the snapshot is older than the stored one", received.index(), appliedIndex(), Long.MAX_VALUE);
         snapshot = received;
+        receivedIndex = received.index();
         baseTerm = received.term();
         log.reset(received.index() + 1);
         firstIndex = log.firstIndex();
     }
 
-    /** Stores the result of {@link RawNode#createSnapshot}, unless a newer snapshot has arrived. The log stays as it is. */
+    /**
+     * Stores the result of {@link RawNode#createSnapshot}, unless a newer snapshot has arrived. The log stays as it is. A snapshot from the
+     * leader also wins at the same index, because it may replace a damaged state.
+     */
     public synchronized void saveSnapshot(final Snapshot created) {
         checkRange("the snapshot is beyond the log", created.index(), 1, log.lastIndex());
-        if (created.index() >= appliedIndex()) {
+        if (created.index() >= appliedIndex() && created.index() > receivedIndex) {
             snapshot = created;
         }
     }

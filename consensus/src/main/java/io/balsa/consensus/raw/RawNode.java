@@ -84,7 +84,7 @@ public final class RawNode {
         output = new ReadyCollector(
                 raft, log, reads, deliveries, removals, journal, settings.maxMessageBytes, recovered.commitIndex());
         check = new MessageCheck(raft.status(), reads, ids);
-        inbox = new Inbox(raft, log, changes, reads, output);
+        inbox = new Inbox(raft, log, changes, reads, deliveries, output);
     }
 
     /** Returns the default settings for the node with this id. */
@@ -120,10 +120,11 @@ public final class RawNode {
     /**
      * Asks the leader for a snapshot, for example because the state machine is damaged. It will contain the whole log of this node. Until it
      * comes in a {@link Ready}, the node stores no further entries, delivers none, and cannot become leader. A leader of etcd's Raft never
-     * answers.
+     * answers. The leader's storage must create a snapshot when {@link Storage#snapshot(long, long)} asks for one: if commits need this node,
+     * no further entries will cause one.
      *
-     * <p>The request ends without a snapshot if the node restarts, or has no leader for twice {@link RaftConfig#maxElectionTicks}. The group
-     * may then need this node as its leader.
+     * <p>After twice {@link RaftConfig#maxElectionTicks} without a leader, the node campaigns, because the group may need it. The request
+     * ends without a snapshot if the node then wins, or must first apply a change of the members. It also ends if the node restarts.
      *
      * @throws RefusedException if no other node is known as the leader
      */

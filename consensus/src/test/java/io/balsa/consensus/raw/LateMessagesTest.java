@@ -96,6 +96,24 @@ class LateMessagesTest {
         assertThat(group.node(1).storage.isSnapshotWanted()).isTrue();
     }
 
+    @Test
+    void shouldAskTheStorageForNoSnapshotBecauseOfAnOldOrForeignRequest() {
+        leader.stepDown();
+        group.tick(1);
+        group.nodes.values().forEach(node -> node.raw.forgetLeader());
+        leader.campaign();
+        group.settle();
+        assertThat(leader.progress(2)).isPresent();
+        final Message.Builder request =
+                ThreeNodes.up(MessageType.APPEND_RESPONSE).reject(true).requestSnapshot(1_000);
+
+        leader.step(request.build());
+        leader.step(request.from(9).term(2).build());
+        group.settle();
+
+        assertThat(group.node(1).storage.isSnapshotWanted()).isFalse();
+    }
+
     /** Node 4 has an empty log, and ignores each snapshot. Returns their number. */
     private int answerAsANewMemberOfRaftRs() {
         int snapshots = 0;
