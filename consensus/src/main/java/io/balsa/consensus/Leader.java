@@ -178,7 +178,8 @@ final class Leader {
     }
 
     void onApplied(final long index) {
-        if (hasByteLimit()) {
+        // Proposals from before the limit was turned off are still counted.
+        if (uncommitted != null || hasByteLimit()) {
             uncommitted().onApplied(index);
         }
     }

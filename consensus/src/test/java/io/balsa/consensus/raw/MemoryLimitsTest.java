@@ -51,6 +51,20 @@ class MemoryLimitsTest {
     }
 
     @Test
+    void shouldReleaseProposalsThatWereAppliedWhileTheLimitWasOff() {
+        final TestGroup group = new TestGroup(settings -> settings.raft(c -> c.maxUncommittedBytes(100)), 1);
+        final RawNode leader = group.raw(1);
+        final RaftConfig limited = leader.status().config();
+        leader.propose(DATA);
+        leader.configure(limited.toBuilder().maxUncommittedBytes(Long.MAX_VALUE).build());
+        group.settle();
+
+        leader.configure(limited);
+
+        assertThat(leader.propose(DATA)).isEqualTo(3);
+    }
+
+    @Test
     void shouldDeliverEntriesOnlyAsFastAsTheyAreApplied() {
         final TestNode node = restartedWithEntries(
                 settings -> settings.maxCommittedBytesPerReady(300).maxUnappliedBytes(1_000));
