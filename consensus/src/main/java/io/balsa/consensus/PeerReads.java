@@ -169,6 +169,13 @@ final class PeerReads {
                 return slot;
             }
         }
+        // Reuse a slot if there are many, because members come and go.
+        for (int i = Membership.MAX_MEMBERS; i < slots.length; i++) {
+            if (slots[i].waitingReadId == 0 && slots[i].begunReadId == 0) {
+                slots[i].peerId = peerId;
+                return slots[i];
+            }
+        }
         final Slot[] longer = new Slot[slots.length + 1];
         System.arraycopy(slots, 0, longer, 0, slots.length);
         longer[slots.length] = new Slot(peerId);
@@ -178,7 +185,7 @@ final class PeerReads {
 
     /** The reads of one follower. A read id of 0 means none. */
     private static final class Slot {
-        private final int peerId;
+        private int peerId;
         private long waitingReadId;
         private long begunReadId;
         private long round;

@@ -1,5 +1,7 @@
 package io.balsa.consensus;
 
+import io.balsa.consensus.membership.Membership;
+
 /**
  * Stores answers to peers until they are sent. Only a few kinds of answers are stored, because the others can be computed from the state of
  * the node. The class keeps one answer of each kind per peer.
@@ -142,6 +144,13 @@ final class PeerReplies {
                 return slot;
             }
         }
+        // Reuse a slot if there are many, because members come and go.
+        for (int i = Membership.MAX_MEMBERS; i < slots.length; i++) {
+            if (slots[i].kinds == 0) {
+                slots[i].peerId = peerId;
+                return slots[i];
+            }
+        }
         final Slot[] longer = new Slot[slots.length + 1];
         System.arraycopy(slots, 0, longer, 0, slots.length);
         longer[slots.length] = new Slot(peerId);
@@ -151,7 +160,7 @@ final class PeerReplies {
 
     /** The stored answers for one peer. */
     private static final class Slot {
-        private final int peerId;
+        private int peerId;
         private int kinds;
         private long preVoteTerm;
 

@@ -20,7 +20,7 @@ final class Aliases {
     // Most groups never need the tables.
     private Map<Long, Integer> coreIds = Map.of();
     private Map<Integer, Long> ids = Map.of();
-    private int nextAlias = FIRST_ALIAS;
+    private int aliasCount;
 
     /** The own id comes first, so its alias is always the same. */
     Aliases(final long ownId) {
@@ -49,11 +49,30 @@ final class Aliases {
     }
 
     private int newAlias(final long id) {
-        int alias = id > 0 && id <= Integer.MAX_VALUE ? (int) id : nextAlias++;
+        int alias = id > 0 && id <= Integer.MAX_VALUE ? (int) id : nextAlias();
         while (ids.putIfAbsent(alias, id) != null) {
-            alias = nextAlias++;
+            alias = nextAlias();
         }
         return alias;
+    }
+
+    private int nextAlias() {
+        return FIRST_ALIAS + Math.floorMod(aliasCount++, FIRST_ALIAS);
+    }
+
+    /** Returns whether most aliases belong to nodes that are not members. */
+    boolean isCrowded() {
+        return ids.size() > 2 * Membership.MAX_MEMBERS;
+    }
+
+    /** Forgets the aliases of former members and strangers. The core must owe them no answer. */
+    void forgetOthers(final RaftStatus status) {
+        ids.keySet()
+                .removeIf(alias -> alias != status.config().nodeId()
+                        && alias != status.leaderId()
+                        && alias != status.votedFor()
+                        && !status.membership().contains(alias));
+        coreIds.values().retainAll(ids.keySet());
     }
 
     long fromCore(final int coreId) {

@@ -401,7 +401,7 @@ public final class RawNode {
         return raft.status();
     }
 
-    /** Returns the id for which a number in {@link #status} stands. */
+    /** Returns the id for which a number in {@link #status} stands. Call it at once: the node forgets former members. */
     public long idOf(final int statusId) {
         return ids.fromCore(statusId);
     }
@@ -439,6 +439,10 @@ public final class RawNode {
         if (!isDrained) {
             output.collect();
             isDrained = true;
+            // The core keeps an answer only while it waits for a write.
+            if (ids.isCrowded() && writes.oldestNumber() == 0 && !output.hasWrite()) {
+                ids.forgetOthers(status());
+            }
         }
     }
 

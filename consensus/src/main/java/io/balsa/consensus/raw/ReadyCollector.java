@@ -43,11 +43,16 @@ final class ReadyCollector extends Outbox {
 
     boolean hasWork() {
         return !messages.isEmpty()
-                || writeSequence > issuedSequence
+                || hasWrite()
                 || deliveries.hasNext()
                 || !readStates.isEmpty()
                 || !droppedReads.isEmpty()
                 || softState != null;
+    }
+
+    /** Returns whether the next batch has a write that must be synced. */
+    boolean hasWrite() {
+        return writeSequence > issuedSequence;
     }
 
     /** Returns the sequence number of the last write in the last batch. */
@@ -66,7 +71,7 @@ final class ReadyCollector extends Outbox {
                         : null,
                 log.issueSnapshot(),
                 log.issueEntries(),
-                writeSequence > issuedSequence,
+                hasWrite(),
                 committed,
                 take(readStates),
                 take(droppedReads),

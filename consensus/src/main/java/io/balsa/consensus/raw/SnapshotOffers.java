@@ -53,6 +53,7 @@ final class SnapshotOffers {
             final long pauseTicks = failed == null
                     ? 1
                     : Math.min(2 * failed.pauseTicks, status.config().electionTicks());
+            lastOffers.keySet().removeIf(id -> !status.membership().contains(id));
             lastOffers.put(peerId, new Offer(snapshot.index(), pauseTicks, nowTick + pauseTicks));
         }
         return snapshot;
