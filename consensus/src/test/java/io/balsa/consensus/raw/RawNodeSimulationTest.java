@@ -58,6 +58,9 @@ class RawNodeSimulationTest {
                         .maxUnappliedBytes(1 + random.nextInt(4_000))
                         .raft(config -> config.seed(random.nextLong())
                                 .preVote(seed % 4 != 0)
+                                .checkQuorum(seed % 3 != 0)
+                                .priority(seed % 5 < 2 ? random.nextInt(3) - 1 : 0)
+                                .maxUncommittedBytes(100 + random.nextInt(4_000))
                                 .maxEntriesPerAppend(1 + random.nextInt(8))
                                 .maxInflightAppends(1 + random.nextInt(8)));
                 final TestNode node =
@@ -86,6 +89,7 @@ class RawNodeSimulationTest {
                 }
             }
             isolatedId = 0;
+            nodes.forEach(node -> ids.forEach(id -> node.raw.limitInflightAppends(id, 4)));
             final long index = hashByIndex.size();
             for (int step = 0; nodes.stream().noneMatch(node -> leadsAllBeyond(node, index)); step++) {
                 assertThat(step)
@@ -161,7 +165,7 @@ class RawNodeSimulationTest {
 
         private void disturb(final TestNode node) {
             final long peerId = ids.get(1 + random.nextInt(nodes.size()));
-            switch (random.nextInt(random.nextInt(10) == 0 ? 70 : 60)) {
+            switch (random.nextInt(random.nextInt(10) == 0 ? 73 : 60)) {
                 case 0, 1 -> node.raw.propose(bytesOf(random.nextLong()));
                 case 2 -> {
                     node.raw.readIndex(bytesOf(hashByIndex.size()));
@@ -177,6 +181,13 @@ class RawNodeSimulationTest {
                 case 69 -> {
                     if (random.nextInt(4) == 0) {
                         node.requestSnapshot();
+                    }
+                }
+                case 70 -> node.raw.forgetLeader();
+                case 71 -> node.raw.limitInflightAppends(peerId, random.nextInt(8));
+                case 72 -> {
+                    if (random.nextInt(4) == 0) {
+                        node.raw.stepDown();
                     }
                 }
                 default -> {}
