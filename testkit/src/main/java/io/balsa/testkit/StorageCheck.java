@@ -41,8 +41,8 @@ final class StorageCheck {
         equal("the term of the hard state is wrong", model.hardState().term(), found.term());
         equal(
                 "the vote is wrong, so the node could vote twice in a term, or not at all",
-                model.hardState().vote(),
-                found.vote());
+                Long.toUnsignedString(model.hardState().voteId()),
+                Long.toUnsignedString(found.voteId()));
         atLeast("a commit index with mustSync is lost", model.syncedCommit(), found.commit());
         atMost("the commit index is above the stored one", model.commitIndex(), found.commit());
     }

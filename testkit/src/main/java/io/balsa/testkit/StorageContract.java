@@ -1,6 +1,8 @@
 package io.balsa.testkit;
 
 import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.raw.ConfChange;
 import io.balsa.consensus.raw.Entry;
 import io.balsa.consensus.raw.HardState;
 import io.balsa.consensus.raw.Ready;
@@ -64,6 +66,19 @@ public abstract class StorageContract<S extends Storage> {
     /** Returns whether the storage survives a restart; true by default. If false, the tests open each storage only once. */
     protected boolean isDurable() {
         return true;
+    }
+
+    /** Returns whether the group may have node ids above 2<sup>31</sup> - 1; false by default. If true, the tests store such ids. */
+    protected boolean hasLargeIds() {
+        return false;
+    }
+
+    /**
+     * Returns whether the node may call {@code RawNode.requestSnapshot}; false by default. If true, a received snapshot must also replace a
+     * stored one with the same index.
+     */
+    protected boolean requestsSnapshots() {
+        return false;
     }
 
     @BeforeEach
@@ -134,10 +149,16 @@ public abstract class StorageContract<S extends Storage> {
     @Test
     final void shouldStoreLargeNumbers() {
         final long large = 1L << 40;
-        check(trial -> trial.vote(large, Integer.MAX_VALUE)
+        final long nodeId = hasLargeIds() ? 0x9c41_77e2_85ab_d3f7L : Integer.MAX_VALUE;
+        final Snapshot snapshot = new Snapshot(large + 4, large, Membership.ofVoters(1, nodeId), new byte[1]);
+        final ConfChange change =
+                ConfChange.of(MembershipChange.builder().remove(nodeId).build());
+        check(trial -> trial.vote(large, nodeId)
                 .receive(large, large)
                 .append(large + 1, large + 3, large)
-                .commit(large + 2, true));
+                .commit(large + 2, true)
+                .restart(Restart.CLEAN)
+                .save(null, snapshot, List.of(Entry.of(large + 5, large, change))));
     }
 
     @Test
@@ -196,6 +217,17 @@ public abstract class StorageContract<S extends Storage> {
     @Test
     final void shouldKeepTheLastIndexAndTermWhenCompactingAllEntries() {
         check(trial -> trial.append(1, 5, 3).commit(5, true).compact(5).append(6, 7, 4));
+        if (requestsSnapshots()) {
+            final Snapshot requested =
+                    new Snapshot(5, 3, StorageSamples.snapshot(5, 3).membership(), new byte[7]);
+            for (final Restart restart : Restart.values()) {
+                run("request-" + (restart.ordinal() + 1), restart, trial -> trial.append(1, 5, 3)
+                        .commit(5, true)
+                        .compact(5)
+                        .save(null, requested, List.of())
+                        .append(6, 7, 4));
+            }
+        }
     }
 
     @Test

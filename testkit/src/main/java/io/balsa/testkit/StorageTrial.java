@@ -47,13 +47,13 @@ final class StorageTrial<S extends Storage> implements AutoCloseable {
         });
     }
 
-    StorageTrial<S> vote(final long term, final int nodeId) {
+    StorageTrial<S> vote(final long term, final long nodeId) {
         return save(new HardState(term, nodeId, model.hardState().commit()), null, List.of());
     }
 
     StorageTrial<S> commit(final long index, final boolean mustSync) {
         return save(
-                new HardState(model.hardState().term(), model.hardState().vote(), index), null, List.of(), mustSync);
+                new HardState(model.hardState().term(), model.hardState().voteId(), index), null, List.of(), mustSync);
     }
 
     StorageTrial<S> append(final long firstIndex, final long lastIndex, final long term) {
@@ -119,7 +119,7 @@ final class StorageTrial<S extends Storage> implements AutoCloseable {
         final long commit = model.commitIndex();
         final long next = model.lastIndex() + 1;
         switch (random.nextInt(12)) {
-            case 0 -> vote(model.hardState().vote() == 0 ? term : term + 1, random.nextInt(4));
+            case 0 -> vote(model.hardState().voteId() == 0 ? term : term + 1, random.nextInt(4));
             case 1, 2 -> append(next, next + random.nextInt(8), term);
             case 3 -> save(stateIfNew(term), null, StorageSamples.entriesOfEachKind(next, term));
             case 4, 5 -> {

@@ -44,6 +44,7 @@ final class JournalStorage implements Storage, Closeable {
         SKIPS_CHANGE_OF_COMMIT_ALONE("a commit index with mustSync is lost"),
         COMMITS_WHOLE_LOG("the commit index is above"),
         STORES_TERM_AS_INT("the term of the hard state is wrong"),
+        STORES_VOTE_AS_INT("the vote is wrong"),
         LOSES_HARD_STATE_AT_COMPACTION("the term of the hard state is wrong"),
         FLUSHES_ONLY_AT_CLOSE("crash: open the files"),
         OVERWRITES_JOURNAL_AFTER_RESTART("close, and open again"),
@@ -51,6 +52,7 @@ final class JournalStorage implements Storage, Closeable {
         KEEPS_SUFFIX_AFTER_RESTART("new entries cut the old suffix"),
         PREFERS_ENTRY_OF_HIGHER_TERM("lastIndex() is too high"),
         KEEPS_LOG_AFTER_SNAPSHOT("a received snapshot replaces the whole log"),
+        IGNORES_SNAPSHOT_AT_APPLIED_INDEX("lacks the data of the newest snapshot"),
         STORES_SNAPSHOT_AFTER_ENTRIES("the end of the log is lost"),
         COMPACTS_WHOLE_LOG("the end of the log is lost"),
         COMPACTS_ONE_TOO_MANY("lost entries that no snapshot contains"),
@@ -152,7 +154,8 @@ final class JournalStorage implements Storage, Closeable {
     }
 
     private void applySnapshot(final Snapshot received) {
-        if (received != null) {
+        if (received != null
+                && (trait != Trait.IGNORES_SNAPSHOT_AT_APPLIED_INDEX || received.index() > appliedIndex())) {
             snapshot = received;
             baseIndex = received.index();
             baseTerm = received.term();
@@ -183,10 +186,11 @@ final class JournalStorage implements Storage, Closeable {
             case SKIPS_CHANGE_OF_VOTE_ALONE ->
                 next.term() == state.term() && next.commit() == state.commit() ? state : next;
             case SKIPS_CHANGE_OF_COMMIT_ALONE ->
-                next.term() == state.term() && next.vote() == state.vote() ? state : next;
+                next.term() == state.term() && next.voteId() == state.voteId() ? state : next;
             case KEEPS_VOTE_IN_NEW_TERM ->
-                next.vote() == 0 ? new HardState(next.term(), state.vote(), next.commit()) : next;
-            case STORES_TERM_AS_INT -> new HardState((int) next.term(), next.vote(), next.commit());
+                next.voteId() == 0 ? new HardState(next.term(), state.voteId(), next.commit()) : next;
+            case STORES_TERM_AS_INT -> new HardState((int) next.term(), next.voteId(), next.commit());
+            case STORES_VOTE_AS_INT -> new HardState(next.term(), next.voteId() & Integer.MAX_VALUE, next.commit());
             default -> next;
         };
     }
@@ -215,8 +219,8 @@ final class JournalStorage implements Storage, Closeable {
     public HardState hardState() {
         return switch (trait) {
             case RAISES_COMMIT_TO_SNAPSHOT ->
-                new HardState(state.term(), state.vote(), Math.max(state.commit(), appliedIndex()));
-            case COMMITS_WHOLE_LOG -> new HardState(state.term(), state.vote(), lastIndex());
+                new HardState(state.term(), state.voteId(), Math.max(state.commit(), appliedIndex()));
+            case COMMITS_WHOLE_LOG -> new HardState(state.term(), state.voteId(), lastIndex());
             default -> state;
         };
     }

@@ -85,6 +85,19 @@ class StorageContractTest {
                           close, and open again""");
     }
 
+    @Test
+    void shouldFindAVoteThatIsCutToAnInt() {
+        assertThatThrownBy(() -> contract(Trait.STORES_VOTE_AS_INT).shouldStoreLargeNumbers())
+                .hasMessageContaining(Trait.STORES_VOTE_AS_INT.report);
+    }
+
+    @Test
+    void shouldFindThatARequestedSnapshotIsIgnored() {
+        assertThatThrownBy(() -> contract(Trait.IGNORES_SNAPSHOT_AT_APPLIED_INDEX)
+                        .shouldKeepTheLastIndexAndTermWhenCompactingAllEntries())
+                .hasMessageContaining(Trait.IGNORES_SNAPSHOT_AT_APPLIED_INDEX.report);
+    }
+
     @Nested
     class InMemory extends StorageContract<MemoryStorage> {
         @Override
@@ -111,6 +124,16 @@ class StorageContractTest {
         @Override
         protected boolean isDurable() {
             return false;
+        }
+
+        @Override
+        protected boolean hasLargeIds() {
+            return true;
+        }
+
+        @Override
+        protected boolean requestsSnapshots() {
+            return true;
         }
     }
 
@@ -139,6 +162,16 @@ class StorageContractTest {
             @Override
             protected void compact(final JournalStorage storage, final Snapshot snapshot) throws IOException {
                 storage.compact(snapshot);
+            }
+
+            @Override
+            protected boolean hasLargeIds() {
+                return true;
+            }
+
+            @Override
+            protected boolean requestsSnapshots() {
+                return true;
             }
         };
         contract.useDirectory(Files.createTempDirectory(directory, "case"));
