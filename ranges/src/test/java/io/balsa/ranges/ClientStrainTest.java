@@ -12,6 +12,7 @@ import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Route;
+import io.balsa.testing.Background;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -232,10 +233,8 @@ class ClientStrainTest {
     @Test
     void shouldEndACallAtItsTimeoutWhileARangeIsLost() {
         groups.lostGroupId = Route.FIRST_GROUP;
-        final CompletableFuture<Object> call = CompletableFuture.supplyAsync(
-                () -> client.run(
-                        CallLimits.within(Duration.ofSeconds(1)), Futures.done(), tx -> tx.get(bytes("first"))),
-                task -> new Thread(task).start());
+        final CompletableFuture<Void> call = Background.run(() ->
+                client.run(CallLimits.within(Duration.ofSeconds(1)), Futures.done(), tx -> tx.get(bytes("first"))));
         Patience.until(() -> !groups.lost.isEmpty());
 
         groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));

@@ -145,6 +145,7 @@ class RangeStoreTest {
     }
 
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // The result of the function is a future.
     void shouldCheckAReadThatTheFunctionReturnsOpen() {
         final List<CompletableFuture<CompletableFuture<byte[]>>> swaps = IntStream.range(0, 60)
                 .mapToObj(i -> (i % 2 == 0 ? store : other).runAsync(tx -> {
@@ -182,13 +183,14 @@ class RangeStoreTest {
     }
 
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // The functions are careless on purpose.
     void shouldWriteNothingWhenAStepFailsUnseen() {
         final Runnable fail = () -> {
             throw new IllegalStateException("the second half fails");
         };
         final Executor late = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
         final List<Function<Transaction, Object>> ways = List.of(
-                tx -> tx.getAsync(bytes("j")).thenRunAsync(fail, late).hashCode(),
+                tx -> tx.getAsync(bytes("j")).thenRunAsync(fail, late).isDone(),
                 tx -> tx.getAsync(bytes("j")).thenRun(fail).hashCode()
                         + tx.scan(bytes("k"), bytes("l"), 1).size(),
                 tx -> CompletableFuture.allOf().thenRun(fail));

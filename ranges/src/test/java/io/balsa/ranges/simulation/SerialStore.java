@@ -65,7 +65,7 @@ final class SerialStore {
     }
 
     long version() {
-        return states.size() - 1;
+        return states.size() - 1L;
     }
 
     long ackedVersion() {
