@@ -39,7 +39,7 @@ public final class RangeServer implements AutoCloseable {
         this.database = database;
         final Machines machines = new Machines(database, settings.memoryBytes());
         host = RaftHost.launch(config, machines::create);
-        copies = new Thread(new Copies(host), "balsa-ranges-copies");
+        copies = new Thread(new Copies(host, closing), "balsa-ranges-copies");
         groups = new ConnectedGroups(ClientConfig.of(host));
         keeper = new Keeper(
                 groups,

@@ -13,6 +13,7 @@ import java.lang.System.Logger.Level;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -33,23 +34,25 @@ public final class Copies implements Runnable {
     private static final int MOST_TRIES = 20;
 
     private final RaftHost host;
+    private final CountDownLatch closing;
 
-    public Copies(final RaftHost host) {
+    public Copies(final RaftHost host, final CountDownLatch closing) {
+        this.closing = closing;
         this.host = host;
     }
 
-    /** Runs until the thread is interrupted. */
+    /** Runs until the host closes. An interrupt also ends the wait for a copy. */
     @Override
     public void run() {
         try {
-            for (long pauseMs = PAUSE_MS; host.failure() == null; ) {
-                TimeUnit.MILLISECONDS.sleep(pauseMs);
+            long pauseMs = PAUSE_MS;
+            while (host.failure() == null && !closing.await(pauseMs, TimeUnit.MILLISECONDS)) {
                 try {
                     addVoters();
                     pauseMs = PAUSE_MS;
                 } catch (final ExecutionException | RuntimeException e) {
                     LOG.log(
-                            Thread.currentThread().isInterrupted() ? Level.DEBUG : Level.WARNING,
+                            closing.getCount() == 0 ? Level.DEBUG : Level.WARNING,
                             "a group gets its further copies later: " + e);
                     pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
                 }
