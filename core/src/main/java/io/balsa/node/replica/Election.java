@@ -99,9 +99,15 @@ final class Election implements VoteRequests {
     /** An outgoing voter counts too. It may have the longest log, and each new choice would hold it back again. */
     private int nextVoterAfter(final int memberId) {
         final Membership members = raft.membership();
-        for (int i = 1; i < members.memberCount(); i++) {
-            final int slot = (members.slotOf(memberId) + i) % members.memberCount();
-            if (members.isVoter(members.memberAt(slot))
+        // The given member may have been removed since it was chosen, so it may have no slot.
+        int firstSlot = 0;
+        while (firstSlot < members.memberCount() && members.memberAt(firstSlot) <= memberId) {
+            firstSlot++;
+        }
+        for (int i = 0; i < members.memberCount(); i++) {
+            final int slot = (firstSlot + i) % members.memberCount();
+            if (members.memberAt(slot) != memberId
+                    && members.isVoter(members.memberAt(slot))
                     && ((presentMask >>> slot & 1) != 0 || members.memberAt(slot) == ownId())) {
                 return members.memberAt(slot);
             }

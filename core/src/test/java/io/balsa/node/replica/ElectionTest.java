@@ -13,6 +13,7 @@ import io.balsa.node.replica.turn.Schedule;
 import java.lang.reflect.Proxy;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A move from host 1 to host 3 was interrupted. Each election needs all three voters. */
@@ -42,6 +43,25 @@ class ElectionTest {
 
         assertThat(election.isChosen(ownId)).isTrue();
         assertThat(election.mayAsk()).isTrue();
+    }
+
+    /** The choice was made before this replica applied the removal. */
+    @ParameterizedTest
+    @CsvSource({"1, 2", "3, 4", "5, 6", "7, 2"})
+    void shouldChooseTheNextVoterWhenTheChosenOneIsNoMemberAnyMore(final int removedId, final int nextId) {
+        final Membership members = Membership.ofVoters(2, 4, 6);
+        final Raft raft =
+                new Raft(RaftConfig.builder(4).build(), RecoveredState.of(members, 2, 0, new TermTable(29, 2)));
+        final Election election = new Election(
+                raft,
+                new GroupSeat(0, members, answering(Schedule.class, 0L), answering(Peers.class, removedId), null, null),
+                null);
+        IntStream.range(0, raft.status().config().electionTicks()).forEach(tick -> raft.tick());
+        election.onNews(0b111);
+
+        election.onRequestOfChosen(new PreVote(removedId, 3, 0, 28, 2, 28, 2));
+
+        assertThat(election.isChosen(nextId)).isTrue();
     }
 
     private static <T> T answering(final Class<T> type, final Object result) {
