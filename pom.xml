@@ -41,8 +41,9 @@
     <checkstyle.skip>${maven.test.skip}</checkstyle.skip>
     <spotless.check.skip>${maven.test.skip}</spotless.check.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <shared.test.sources>${project.basedir}/../core/src/test/shared</shared.test.sources>
-    <quiet.test.sources>${shared.test.sources}/../quiet</quiet.test.sources>
+    <!-- A module that lies deeper sets this again. -->
+    <project.home>${project.basedir}/..</project.home>
+    <quiet.test.sources>${project.home}/bench/fixtures/src/quiet</quiet.test.sources>
     <!-- Address of the public repository. A release needs it: -Drelease.url=https://... -->
     <release.url/>
     <!-- Jars of the same commit are the same bytes. -->
@@ -192,6 +193,16 @@
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-rig</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-fixtures</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -352,21 +363,6 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>3.6.1</version>
-          <executions>
-            <!-- The browser in which tests open pages. A module that needs it gives this execution a phase. -->
-            <execution>
-              <id>shared-test-sources</id>
-              <phase>none</phase>
-              <goals>
-                <goal>add-test-source</goal>
-              </goals>
-              <configuration>
-                <sources>
-                  <source>${shared.test.sources}</source>
-                </sources>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -664,7 +660,7 @@
                 <includes>
                   <include>src/*/java/**/*.java</include>
                   <include>src/test/shared/**/*.java</include>
-                  <include>src/test/quiet/**/*.java</include>
+                  <include>src/quiet/**/*.java</include>
                 </includes>
                 <palantirJavaFormat>
                   <version>${palantir-java-format.version}</version>
@@ -848,7 +844,10 @@
                 <artifact>balsa-bench</artifact>
                 <artifact>balsa-dist</artifact>
                 <artifact>balsa-examples</artifact>
+                <artifact>balsa-faults</artifact>
+                <artifact>balsa-fixtures</artifact>
                 <artifact>balsa-modules</artifact>
+                <artifact>balsa-rig</artifact>
               </excludeArtifacts>
             </configuration>
           </plugin>

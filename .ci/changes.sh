@@ -47,6 +47,11 @@ changed() {
   grep -E "$1" <<<"$CHANGED"
 }
 
+# Prints the files of all test classes.
+all_test_classes() {
+  find ./*/src/test/java ./bench -path '*/src/test/java/*Test.java' | cut -c3- | sort -u
+}
+
 # Reads paths, and prints the folders of their Maven modules.
 modules_of() {
   local folder

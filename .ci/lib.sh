@@ -33,7 +33,7 @@ maven() {
 # Prints the reports that the last maven_tests has written: a row "class FILE SECONDS TESTS FAILED SKIPPED" for each class, and a row
 # "lacks TEST: REASON" for each skipped test. Tests that wait for a property of Balsa are left out, because another stage sets it.
 read_reports() {
-  find ./*/target/surefire-reports peers/*/target/surefire-reports -name 'TEST-*.xml' -newer "$LOGS/tests-began" -exec awk '
+  find ./*/target/surefire-reports {bench,peers}/*/target/surefire-reports -name 'TEST-*.xml' -newer "$LOGS/tests-began" -exec awk '
     function value(name) { return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : "" }
     /^<testsuite / {
       module = FILENAME; sub(/^\.\//, "", module); sub(/\/target\/.*/, "", module); sub(/^peers.*/, "peers", module)
@@ -82,7 +82,7 @@ forget_classes() {
 
 # verify ARGUMENT...: `mvn verify` with Error Prone and NullAway.
 verify() {
-  forget_classes ./*/ peers/*/
+  forget_classes ./*/ bench/*/ peers/*/
   built=yes
   maven_tests '' verify -Panalysis,-checks -Dcheckstyle.skip --fail-at-end "$@" && return
   # If only the analysis has rejected the code, the tests can still run.
@@ -166,7 +166,7 @@ stage_allocation() {
 }
 
 stage_javadoc() {
-  need_build && maven -q -pl consensus,core jar:jar javadoc:javadoc
+  need_build && maven -q -pl core -am jar:jar javadoc:javadoc
 }
 
 # The package runs without a JDK.

@@ -29,7 +29,7 @@
   </module>
   <module name="SuppressionSingleFilter">
     <property name="id" value="print"/>
-    <property name="files" value="[\\/]((bench|compare|examples|simulator)[\\/]src|io[\\/]balsa[\\/](kv|etcd[\\/]flags|ranges[\\/]tools)|src[\\/](test|fixtures))[\\/]"/>
+    <property name="files" value="[\\/]((bench|compare|examples|faults|fixtures|rig|simulator)[\\/]src|io[\\/]balsa[\\/](kv|etcd[\\/]flags|ranges[\\/]tools)|src[\\/](test|fixtures))[\\/]"/>
   </module>
 
   <!-- A test waits for a condition, never for a time; the one that counts sleeps has some, of no length. Layout has them as the work of sample libraries. -->
@@ -47,7 +47,7 @@
   <module name="RegexpSingleline">
     <property name="id" value="common-pool"/>
     <property name="format" value="\bCompletableFuture\.(run|supply)Async\("/>
-    <property name="message" value="Run it on a thread of its own: io.balsa.testing.Background."/>
+    <property name="message" value="Run it on a thread of its own: io.balsa.rig.Background."/>
   </module>
   <module name="SuppressionSingleFilter">
     <property name="id" value="common-pool"/>
@@ -56,7 +56,7 @@
 
   <module name="SuppressionSingleFilter">
     <property name="checks" value="(MissingJavadoc.*|JavadocStyle|JavadocPackage)"/>
-    <property name="files" value="[\\/]src[\\/](test|fixtures)[\\/]"/>
+    <property name="files" value="[\\/](src[\\/](test|fixtures)|bench[\\/]fixtures)[\\/]"/>
   </module>
   <!--
     In the simulator and in the internal subpackages of core and ranges, a member is public only so that a neighbouring package can use it.

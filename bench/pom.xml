@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
+      <artifactId>balsa-rig</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
       <artifactId>versus</artifactId>
     </dependency>
     <dependency>
@@ -68,6 +72,11 @@
     </dependency>
 
     <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -93,17 +102,6 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
-      </plugin>
-
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>shared-test-sources</id>
-            <phase>generate-test-sources</phase>
-          </execution>
-        </executions>
       </plugin>
 
       <!-- A test that counts what a benchmark allocates measures no time, so that other benchmarks may run beside it. -->

@@ -47,6 +47,16 @@
     </dependency>
 
     <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-rig</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -153,11 +163,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
-          <execution>
-            <id>shared-test-sources</id>
-            <phase>generate-test-sources</phase>
-          </execution>
-          <!-- The simulated disk and other fixtures. The simulator depends on this module, so the tests cannot use its jar. -->
+          <!-- These fixtures need the internals of this module or of consensus, so no jar that is built earlier can hold them. -->
           <execution>
             <id>fixtures</id>
             <goals>
@@ -165,7 +171,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../simulator/src/fixtures/java</source>
+                <source>src/fixtures/java</source>
                 <source>${project.basedir}/../consensus/src/fixtures/java</source>
                 <source>${project.basedir}/../consensus/src/test/shared</source>
               </sources>

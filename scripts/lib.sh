@@ -195,7 +195,7 @@ build_store() {
 are_tests_stale() {
   local list=$BALSA_HOME/$1/target/test-classpath.txt newer sources=("$BALSA_HOME"/{pom.xml,consensus/{pom.xml,src}})
   [ -f "$list" ] || return 0
-  [ "$1" = consensus ] || sources+=("$BALSA_HOME"/{core,"$1"}/{pom.xml,src})
+  [ "$1" = consensus ] || sources+=("$BALSA_HOME"/{core,bench/rig,"$1"}/{pom.xml,src})
   newer=$(find "${sources[@]}" -newer "$list" 2>/dev/null | head -n 1)
   [ -n "$newer" ]
 }

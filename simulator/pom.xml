@@ -29,6 +29,15 @@
     </dependency>
 
     <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-rig</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -63,7 +72,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
-          <!-- Classes that the tests of core also compile. Most are in packages of core, to reach its internals. -->
+          <!-- The simulated disk, and the classes that reach the internals of core and consensus. -->
           <execution>
             <id>fixtures</id>
             <goals>
@@ -71,12 +80,12 @@
             </goals>
             <configuration>
               <sources>
-                <source>src/fixtures/java</source>
+                <source>${project.basedir}/../core/src/fixtures/java</source>
                 <source>${project.basedir}/../consensus/src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>
-          <!-- The helpers of the tests of core and consensus. -->
+          <!-- The helpers of the tests of consensus, which builds without any other module. -->
           <execution>
             <id>test-helpers</id>
             <goals>
@@ -84,8 +93,6 @@
             </goals>
             <configuration>
               <sources>
-                <source>${shared.test.sources}</source>
-                <source>${project.basedir}/../core/src/test/java/io/balsa/testing</source>
                 <source>${project.basedir}/../consensus/src/test/shared/io/balsa/testing</source>
               </sources>
             </configuration>
@@ -119,7 +126,7 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <additionalOptions>
-            <additionalOption>--source-path '${project.build.sourceDirectory}${path.separator}${project.basedir}/src/fixtures/java'</additionalOption>
+            <additionalOption>--source-path '${project.build.sourceDirectory}${path.separator}${project.basedir}/../core/src/fixtures/java'</additionalOption>
           </additionalOptions>
           <sourceFileIncludes>
             <include>io/balsa/simulation/run/ServiceRun.java</include>

@@ -33,6 +33,8 @@
       <modules>
         <!-- Maven builds two modules at a time, see .mvn/maven.config. Those that take longest are first. -->
         <module>../../consensus</module>
+        <module>../../bench/rig</module>
+        <module>../../bench/fixtures</module>
         <module>../../core</module>
         <module>../../compare</module>
         <module>../../bench</module>

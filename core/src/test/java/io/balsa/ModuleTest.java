@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.consensus.Raft;
 import io.balsa.node.RaftNode;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import io.balsa.testing.Thorough;
 import java.io.File;
 import java.io.IOException;

@@ -62,7 +62,7 @@ class ScriptsTest {
                 Files.copy(script, home.resolve("scripts").resolve(script.getFileName()));
             }
         }
-        for (final String module : List.of("compare", "consensus", "core", "simulator", "bench")) {
+        for (final String module : List.of("compare", "consensus", "core", "simulator", "bench", "bench/rig")) {
             Files.createDirectories(home.resolve(module).resolve("target"));
             Files.writeString(home.resolve(module).resolve("pom.xml"), "");
         }

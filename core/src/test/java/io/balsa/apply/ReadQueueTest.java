@@ -3,7 +3,7 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import io.balsa.testing.Seeds;
 import io.balsa.testing.Thoroughness;
 import java.nio.charset.StandardCharsets;

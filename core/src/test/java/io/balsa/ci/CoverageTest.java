@@ -49,7 +49,7 @@ class CoverageTest {
 
     private static List<Path> sourcesOfTests() throws IOException {
         final List<Path> files = new ArrayList<>();
-        try (Stream<Path> modules = Stream.concat(Files.list(REAL), Files.list(REAL.resolve("peers")))) {
+        try (Stream<Path> modules = Files.walk(REAL, 2).filter(folder -> Files.exists(folder.resolve("pom.xml")))) {
             for (final Path tests : modules.map(module -> module.resolve("src/test"))
                     .filter(Files::isDirectory)
                     .toList()) {

@@ -3,7 +3,7 @@ package io.balsa.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.gateway.GatewayConfig;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

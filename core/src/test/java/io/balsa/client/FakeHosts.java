@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.gateway.ClientGateway;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SelectionKey;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import io.balsa.testing.Thorough;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.Replies.Told;
 import io.balsa.link.MemberAddress;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

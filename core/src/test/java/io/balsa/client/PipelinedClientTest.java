@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.Replies.Told;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,8 +3,8 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.testing.Background;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Background;
+import io.balsa.rig.Ports;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package io.balsa.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import io.balsa.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.Random;

@@ -9,7 +9,7 @@ import io.balsa.client.ConnectionRefusedException;
 import io.balsa.client.StatusProbe;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;

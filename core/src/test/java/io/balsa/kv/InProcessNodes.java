@@ -6,7 +6,7 @@ import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import io.balsa.testing.SmallNode;
 import java.nio.file.Path;
 import java.util.ArrayList;

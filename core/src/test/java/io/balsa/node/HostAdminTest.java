@@ -18,7 +18,7 @@ import io.balsa.client.hosts.HostCall.Operation;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.consensus.membership.MembershipChange;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;

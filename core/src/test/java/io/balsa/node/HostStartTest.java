@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.GroupClient;
+import io.balsa.rig.Background;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateMachine;
-import io.balsa.testing.Background;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;

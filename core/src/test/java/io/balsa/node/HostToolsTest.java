@@ -14,7 +14,7 @@ import io.balsa.kv.tools.data.StoreBackup;
 import io.balsa.kv.tools.data.StoreLog;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.shared.StoredLog;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import io.balsa.testing.SmallNode;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,9 +4,9 @@ import static io.balsa.node.TestHosts.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.rig.Background;
+import io.balsa.rig.Ports;
 import io.balsa.testing.Allocation;
-import io.balsa.testing.Background;
-import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;

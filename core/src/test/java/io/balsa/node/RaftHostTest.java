@@ -14,7 +14,7 @@ import io.balsa.client.GroupClient;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.FileDisk;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;

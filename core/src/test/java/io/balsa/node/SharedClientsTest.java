@@ -10,7 +10,7 @@ import io.balsa.client.GroupClient;
 import io.balsa.client.ReadMode;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import io.balsa.testing.Spin;
 import io.balsa.typed.TypedClient;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.kv.KvServer;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.ReplicaReport;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.balsa.upgrade;
 
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;

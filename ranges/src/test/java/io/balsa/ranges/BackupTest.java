@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientException;
 import io.balsa.ranges.backup.BackupWriter;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;

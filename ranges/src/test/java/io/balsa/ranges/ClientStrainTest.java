@@ -12,7 +12,7 @@ import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Route;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

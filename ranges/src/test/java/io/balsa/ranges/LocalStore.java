@@ -3,7 +3,7 @@ package io.balsa.ranges;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.balsa.bench.cluster;
 
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.client.ClientConfig;
 import io.balsa.disk.StorageException;
 import io.balsa.node.StageFile;
+import io.balsa.rig.machine.ProcessUse;
 import io.balsa.tools.ClusterException;
 import java.util.Optional;
 

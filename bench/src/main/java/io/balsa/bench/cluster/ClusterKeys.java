@@ -1,8 +1,8 @@
 package io.balsa.bench.cluster;
 
-import io.balsa.bench.machine.Machine;
 import io.balsa.client.StatusProbe;
 import io.balsa.disk.PathText;
+import io.balsa.rig.machine.Machine;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import io.balsa.tools.TestAuthority;

@@ -2,13 +2,13 @@ package io.balsa.bench.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.bench.machine.Machine;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvServer;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.StageFile;
 import io.balsa.node.StageSample;
+import io.balsa.rig.machine.Machine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ final class ClusterNode {
         machine.write(file(".properties"), text.toByteArray());
         final List<String> flags = new ArrayList<>(spec.nodes().jvmArguments());
         flags.add("-D" + KvServer.PARENT_PROPERTY + "=" + machine.parentPid());
-        command.addAll(spec.program().commandOn(machine, flags));
+        command.addAll(machine.command(spec.program(), flags));
         command.addAll(List.of("--config", file(".properties")));
     }
 

@@ -1,13 +1,13 @@
 package io.balsa.bench.cluster;
 
-import io.balsa.bench.machine.JavaProgram;
-import io.balsa.bench.machine.SshSettings;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.kv.KvServer;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.rig.JavaProgram;
+import io.balsa.rig.machine.SshSettings;
 
 /**
  * Everything that is needed to start a {@link ProcessCluster}.
@@ -26,7 +26,10 @@ public record ClusterSpec(JavaProgram program, NodeProfile nodes, boolean hasTls
                 profile.nodes(),
                 false,
                 Topology.of(profile.settings()),
-                SshSettings.of(profile.settings()));
+                new SshSettings(
+                        profile.settings().text(BenchSetting.HOSTS_SSH_CONFIG),
+                        profile.settings().text(BenchSetting.HOSTS_JAVA),
+                        profile.settings().text(BenchSetting.HOSTS_DIR)));
     }
 
     private static JavaProgram program(final BenchSettings settings) {

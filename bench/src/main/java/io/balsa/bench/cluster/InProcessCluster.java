@@ -1,6 +1,5 @@
 package io.balsa.bench.cluster;
 
-import io.balsa.bench.machine.LocalMachine;
 import io.balsa.client.ClientConfig;
 import io.balsa.compare.platform.ScratchFolder;
 import io.balsa.disk.FileDisk;
@@ -10,6 +9,7 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.node.StageFile;
+import io.balsa.rig.Ports;
 import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ public final class InProcessCluster implements BenchCluster {
             throws IOException {
         final List<Member> members = new ArrayList<>();
         for (int i = 0; i < SIZE; i++) {
-            members.add(new Member(i + 1, HOST, LocalMachine.takePort(), LocalMachine.takePort()));
+            members.add(new Member(i + 1, HOST, Ports.free(), Ports.free()));
         }
         return new InProcessCluster(
                 ScratchFolder.create(place),

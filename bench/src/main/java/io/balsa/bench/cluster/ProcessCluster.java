@@ -1,13 +1,13 @@
 package io.balsa.bench.cluster;
 
-import io.balsa.bench.machine.JavaProgram;
-import io.balsa.bench.machine.LocalMachine;
-import io.balsa.bench.machine.Machine;
-import io.balsa.bench.machine.RemoteMachine;
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.StatusReport;
 import io.balsa.node.StageFile;
+import io.balsa.rig.JavaProgram;
+import io.balsa.rig.machine.LocalMachine;
+import io.balsa.rig.machine.Machine;
+import io.balsa.rig.machine.ProcessUse;
+import io.balsa.rig.machine.RemoteMachine;
 import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -175,7 +175,7 @@ public final class ProcessCluster implements BenchCluster {
             throws IOException {
         final List<String> flags = new ArrayList<>(jvmFlags);
         flags.addAll(keys.clientFlags(machine));
-        return machine.spawn(program.commandOn(machine, flags), errors);
+        return machine.spawn(machine.command(program, flags), errors);
     }
 
     /** Watches the nodes that have not been killed. */

@@ -1,10 +1,10 @@
 package io.balsa.bench.cluster;
 
-import io.balsa.bench.machine.SshSettings;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.NodeSetting;
+import io.balsa.rig.machine.SshSettings;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;

@@ -23,7 +23,7 @@ import java.util.zip.ZipOutputStream;
  * @param cluster the nodes; their class path must contain this suite, which sends the load
  */
 public record LoadArm(Arm build, ClusterSpec cluster) {
-    private static final Pattern HARNESS = Pattern.compile("io/balsa/(bench|compare)/.*class");
+    private static final Pattern HARNESS = Pattern.compile("io/balsa/(bench|compare|rig)/.*class");
 
     /**
      * Returns a build of Balsa with today's harness. The harness comes first on the class path, so that both sides send the same load.

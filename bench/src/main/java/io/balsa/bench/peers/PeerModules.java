@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.peers.balsa.BalsaSystem;
-import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.compare.platform.ForeignText;
+import io.balsa.rig.network.NetworkNamespace;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ public final class PeerModules {
 
     /** Modules that are built together with an adapter. */
     private static final List<String> NEEDED =
-            List.of("consensus", "core", "etcd", "rocksdb", "ranges", "compare", "bench");
+            List.of("consensus", "core", "etcd", "rocksdb", "ranges", "compare", "bench/rig", "bench");
 
     private static final String ERROR = "[ERROR]";
     private static final int TOLD_LINES = 3;

@@ -5,8 +5,8 @@ import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.GroupCase;
 import io.balsa.bench.peers.trial.PeerLoad;
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
+import io.balsa.rig.machine.ProcessUse;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -2,6 +2,7 @@ package io.balsa.bench.probe;
 
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.rig.machine.ProcessUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

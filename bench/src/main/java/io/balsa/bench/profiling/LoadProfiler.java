@@ -3,7 +3,6 @@ package io.balsa.bench.profiling;
 import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.run.LoadSender;
@@ -16,10 +15,12 @@ import io.balsa.compare.flames.Profiler;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import one.profiler.AsyncProfilerLoader;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -90,11 +91,11 @@ public final class LoadProfiler implements AutoCloseable {
         final List<Integer> nodeIds =
                 cluster.topology().nodes() == 1 ? List.of(leaderId) : List.of(leaderId, leaderId == 1 ? 2 : 1);
         for (final int nodeId : nodeIds) {
-            Profiler.start(cluster.machine(nodeId)::profile, cluster.pid(nodeId), event, recordingOf(nodeId));
+            Profiler.start(words -> runTool(nodeId, words), cluster.pid(nodeId), event, recordingOf(nodeId));
         }
         final CommitTimes commits = load(new LoadSpec("profiled", outstanding, null, 0, seconds));
         for (final int nodeId : nodeIds) {
-            Profiler.stop(cluster.machine(nodeId)::profile, cluster.pid(nodeId), event);
+            Profiler.stop(words -> runTool(nodeId, words), cluster.pid(nodeId), event);
         }
         final List<NodeSamples> nodes = new ArrayList<>();
         for (final int nodeId : nodeIds) {
@@ -144,5 +145,19 @@ public final class LoadProfiler implements AutoCloseable {
         watch.close();
         sender.close();
         cluster.close();
+    }
+
+    private void runTool(final int nodeId, final List<String> arguments) throws IOException {
+        cluster.machine(nodeId).runTool(Tool.class.getName(), arguments);
+    }
+
+    /** The command line of async-profiler. */
+    public static final class Tool {
+        private Tool() {}
+
+        /** Unlike the main method of the library, this one never exits the JVM. */
+        public static void main(final String[] arguments) throws IOException {
+            AsyncProfilerLoader.executeProfiler(arguments);
+        }
     }
 }

@@ -1,12 +1,12 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.ProcessCluster;
-import io.balsa.bench.machine.JavaProgram;
-import io.balsa.bench.machine.Machine;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.compare.environment.Environment;
+import io.balsa.rig.JavaProgram;
+import io.balsa.rig.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

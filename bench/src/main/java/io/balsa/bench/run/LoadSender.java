@@ -2,9 +2,9 @@ package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ProcessCluster;
-import io.balsa.bench.machine.JavaProgram;
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.rig.JavaProgram;
+import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.jmh.JmhSuite;
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.KneeRecord;
+import io.balsa.rig.machine.ProcessUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,11 +2,11 @@ package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ClusterWatch;
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.compare.platform.Progress;
+import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

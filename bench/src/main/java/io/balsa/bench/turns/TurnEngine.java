@@ -1,10 +1,10 @@
 package io.balsa.bench.turns;
 
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.client.ClientException;
 import io.balsa.compare.fork.FairOrder;
+import io.balsa.rig.machine.ProcessUse;
 import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.Outcomes;
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.compare.platform.Progress;
+import io.balsa.rig.machine.ProcessUse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

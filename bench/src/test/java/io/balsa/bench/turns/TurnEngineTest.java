@@ -2,8 +2,8 @@ package io.balsa.bench.turns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.bench.probe.ProcessUse;
 import io.balsa.bench.probe.Warmup;
+import io.balsa.rig.machine.ProcessUse;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

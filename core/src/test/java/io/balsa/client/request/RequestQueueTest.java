@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.WaitingCaller;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

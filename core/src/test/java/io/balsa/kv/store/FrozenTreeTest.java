@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.page.FramePool;
 import io.balsa.kv.store.page.ValueChain;
+import io.balsa.rig.Background;
 import io.balsa.testing.Allocation;
-import io.balsa.testing.Background;
 import io.balsa.testing.Seeds;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;

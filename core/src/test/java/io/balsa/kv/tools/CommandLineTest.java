@@ -12,7 +12,7 @@ import io.balsa.kv.tools.data.StoreBackup;
 import io.balsa.kv.tools.data.StoreLog;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.kv.tools.server.ServerProgram;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import io.balsa.tools.CommandLines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -16,7 +16,7 @@ import io.balsa.disk.SimDisk.Survival;
 import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
 import io.balsa.log.format.LogConfig;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import io.balsa.testing.Thorough;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

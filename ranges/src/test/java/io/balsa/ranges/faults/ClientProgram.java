@@ -1,7 +1,7 @@
 package io.balsa.ranges.faults;
 
 import io.balsa.ranges.RangeStore;
-import io.balsa.testing.Background;
+import io.balsa.rig.Background;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

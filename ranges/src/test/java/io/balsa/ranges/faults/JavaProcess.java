@@ -2,8 +2,8 @@ package io.balsa.ranges.faults;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.rig.Background;
 import io.balsa.simulation.SimViolation;
-import io.balsa.testing.Background;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;

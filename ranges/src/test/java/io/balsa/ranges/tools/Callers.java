@@ -5,9 +5,9 @@ import static io.balsa.ranges.Texts.number;
 
 import io.balsa.client.ClientException;
 import io.balsa.ranges.RangeStore;
+import io.balsa.rig.Background;
 import io.balsa.simulation.safety.Operation;
 import io.balsa.simulation.safety.Operation.Kind;
-import io.balsa.testing.Background;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

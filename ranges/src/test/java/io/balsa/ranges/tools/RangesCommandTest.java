@@ -13,7 +13,7 @@ import io.balsa.ranges.RangeServer;
 import io.balsa.ranges.RangeSettings;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -15,7 +15,7 @@ import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.Transaction;
 import io.balsa.ranges.tools.RangesCommand;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

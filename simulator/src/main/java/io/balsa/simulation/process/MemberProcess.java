@@ -1,9 +1,9 @@
 package io.balsa.simulation.process;
 
+import io.balsa.rig.Background;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.Ending;
-import io.balsa.testing.Background;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

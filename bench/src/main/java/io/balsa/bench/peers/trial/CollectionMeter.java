@@ -2,7 +2,7 @@ package io.balsa.bench.peers.trial;
 
 import io.balsa.bench.load.CommandPort;
 import io.balsa.bench.peers.balsa.CollectorState;
-import io.balsa.bench.probe.ProcessUse;
+import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

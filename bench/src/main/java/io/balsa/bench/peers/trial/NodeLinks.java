@@ -1,8 +1,8 @@
 package io.balsa.bench.peers.trial;
 
-import io.balsa.bench.machine.DatagramRelay;
-import io.balsa.bench.machine.DelayRelay;
 import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.rig.network.DatagramRelay;
+import io.balsa.rig.network.Relay;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ final class NodeLinks {
             for (int number = 0; number < PeerSetup.PORTS_PER_NODE; number++) {
                 final int link = setup.linkPort(node, number);
                 final int port = setup.port(node, number);
-                relays.add(DelayRelay.start(PeerSetup.HOST, link, port, 0)::delayNs);
+                relays.add(Relay.start(PeerSetup.HOST, link, port, 0)::delayNs);
                 relays.add(new DatagramRelay(PeerSetup.HOST, link, port)::delayNs);
             }
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.bench.peers.balsa.CollectorState;
 import io.balsa.bench.peers.system.CallbackClient;
 import io.balsa.bench.peers.trial.CollectionCourse.Interval;
-import io.balsa.bench.probe.ProcessUse;
+import io.balsa.rig.machine.ProcessUse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.KvServer;
 import io.balsa.kv.tools.NodeProfile;
-import io.balsa.testing.Ports;
+import io.balsa.rig.Ports;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;

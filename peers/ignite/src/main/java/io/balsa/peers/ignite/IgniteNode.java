@@ -1,7 +1,7 @@
 package io.balsa.peers.ignite;
 
-import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.rig.network.NetworkNamespace;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;

@@ -2,11 +2,11 @@ package io.balsa.peers.ignite;
 
 import io.balsa.bench.peers.system.Account;
 import io.balsa.bench.peers.system.Bank;
-import io.balsa.bench.peers.system.NetworkNamespace;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
+import io.balsa.rig.network.NetworkNamespace;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

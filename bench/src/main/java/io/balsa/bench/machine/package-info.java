@@ -1,8 +1,0 @@
-/**
- * Runs the processes of a measurement, on this machine or on another one. A {@link io.balsa.bench.machine.Machine} owns a temporary folder
- * and the processes that it has started. None of them outlasts the measurement.
- */
-@NullMarked
-package io.balsa.bench.machine;
-
-import org.jspecify.annotations.NullMarked;
