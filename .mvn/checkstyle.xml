@@ -59,12 +59,12 @@
     <property name="files" value="[\\/](src[\\/](test|fixtures)|bench[\\/]fixtures)[\\/]"/>
   </module>
   <!--
-    In the simulator and in the internal subpackages of core and ranges, a member is public only so that a neighbouring package can use it.
+    In the simulator, the fault runs and the internal subpackages of core and ranges, a member is public only so that a neighbouring package can use it.
     It needs a comment only if its signature leaves something to say.
   -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="MissingJavadoc.*"/>
-    <property name="files" value="[\\/]simulator[\\/]src[\\/]|[\\/]io[\\/]balsa[\\/]ranges[\\/]\w+[\\/]|[\\/]core[\\/]src[\\/]main[\\/]java[\\/]io[\\/]balsa[\\/]\w+[\\/](?!history|membership|progress)\w+[\\/]"/>
+    <property name="files" value="[\\/](simulator|faults)[\\/]src[\\/]|[\\/]io[\\/]balsa[\\/]ranges[\\/]\w+[\\/]|[\\/]core[\\/]src[\\/]main[\\/]java[\\/]io[\\/]balsa[\\/]\w+[\\/](?!history|membership|progress)\w+[\\/]"/>
   </module>
   <module name="JavadocPackage"/>
 

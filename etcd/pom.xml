@@ -15,7 +15,6 @@
 
   <properties>
     <netty.version>4.2.17.Final</netty.version>
-    <jetcd.version>0.8.7</jetcd.version>
   </properties>
 
   <dependencies>

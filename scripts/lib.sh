@@ -191,11 +191,11 @@ build_store() {
   esac
 }
 
-# are_tests_stale MODULE: returns whether a source file that the tests of the module need has changed since they were compiled.
+# are_tests_stale MODULE [NEEDED_MODULE...]: returns whether a source file that the tests of the module need has changed since they were compiled.
 are_tests_stale() {
-  local list=$BALSA_HOME/$1/target/test-classpath.txt newer sources=("$BALSA_HOME"/{pom.xml,consensus/{pom.xml,src}})
+  local list=$BALSA_HOME/$1/target/test-classpath.txt newer module sources=("$BALSA_HOME"/{pom.xml,consensus/{pom.xml,src}})
   [ -f "$list" ] || return 0
-  [ "$1" = consensus ] || sources+=("$BALSA_HOME"/{core,bench/rig,"$1"}/{pom.xml,src})
+  [ "$1" = consensus ] || for module in core bench/rig "$@"; do sources+=("$BALSA_HOME/$module"/{pom.xml,src}); done
   newer=$(find "${sources[@]}" -newer "$list" 2>/dev/null | head -n 1)
   [ -n "$newer" ]
 }
@@ -204,19 +204,19 @@ are_tests_stale() {
 # compiled with the tests, so that their help needs no build.
 print_help() {
   case ${2:-} in
-    --help | -h) exec cat "$BALSA_HOME"/*/src/*/resources/help/"$1.txt" ;;
+    --help | -h) exec cat "$(find "$BALSA_HOME"/*/src "$BALSA_HOME"/bench/*/src -path "*/resources/help/$1.txt" 2>/dev/null)" ;;
   esac
 }
 
-# build_tests MODULE: compiles a module and its tests if they are stale, and sets TEST_CLASSPATH.
+# build_tests MODULE [NEEDED_MODULE...]: compiles a module and its tests if they are stale, and sets TEST_CLASSPATH.
 build_tests() {
-  if are_tests_stale "$1"; then
+  if are_tests_stale "$@"; then
     find_maven
     make_target
     (
       if command -v flock >/dev/null; then
         flock 9
-        are_tests_stale "$1" || exit 0
+        are_tests_stale "$@" || exit 0
       fi
       printf 'compiling the tests of %s (about 30 s, longer the first time: Maven downloads what it needs) ...\n' "$1" >&2
       run_maven -pl "$1" -am process-test-classes \
@@ -224,6 +224,12 @@ build_tests() {
     ) 9>"$BALSA_HOME/target/build.lock" || exit_after_build $?
   fi
   TEST_CLASSPATH=$(cat "$BALSA_HOME/$1/target/test-classpath.txt")
+}
+
+# build_faults: compiles the fault runs, and sets TEST_CLASSPATH and JVM_FLAGS.
+build_faults() {
+  build_tests bench/faults simulator etcd rocksdb ranges
+  JVM_FLAGS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 $RECENT_FLAGS"
 }
 
 # pass_columns NAME: if the output is a terminal, adds its width to JVM_FLAGS as the system property NAME.

@@ -30,10 +30,6 @@
 
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-rig</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
       <artifactId>balsa-fixtures</artifactId>
       <scope>test</scope>
     </dependency>

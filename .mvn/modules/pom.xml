@@ -43,6 +43,7 @@
         <module>../../testkit</module>
         <module>../../rocksdb</module>
         <module>../../ranges</module>
+        <module>../../bench/faults</module>
         <module>../../examples</module>
         <module>../../protobuf</module>
         <module>../../codecs</module>

@@ -96,8 +96,8 @@
  *       ({@link io.balsa.simulation.service.AlarmMachine}) and know the sessions ({@link io.balsa.simulation.service.SessionMachine}).
  * </ul>
  *
- * <p>{@link io.balsa.simulation.process.ProcessRun} does not simulate anything. It runs nodes as processes, to find races between real threads, and
- * uses the same checkers. {@link io.balsa.simulation.safety.HistoryFile} writes its history for other checkers, such as Knossos and Porcupine.
+ * <p>The module {@code bench/faults} uses the same checkers for real processes. {@link io.balsa.simulation.safety.HistoryFile} writes their
+ * history for other checkers, such as Knossos and Porcupine.
  *
  * <p>{@link io.balsa.simulation.run.ServiceRun} is for the module {@code testkit}: the nodes also have the state machine of a service.
  *

@@ -4,8 +4,6 @@ import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.fault.RunResult;
-import io.balsa.simulation.process.ProcessRun;
-import io.balsa.simulation.process.SkewRun;
 import io.balsa.simulation.run.FailureReport;
 import io.balsa.simulation.run.RunSpec;
 import io.balsa.simulation.run.Shrinker;
@@ -14,16 +12,13 @@ import io.balsa.simulation.scale.ScaleRun;
 import io.balsa.testing.ScriptProgram;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
 /** The command-line program of the simulator. */
@@ -31,8 +26,6 @@ public final class SimulateCommand {
     private static final long PROGRESS_NS = 5_000_000_000L;
     private static final double MINUTE_NS = 60e9;
     /** One process is stopped at a time, and the others must be a majority. */
-    private static final int LEAST_PROCESSES = 3;
-
     private static final Logger NODE_EVENTS = Logger.getLogger("io.balsa");
 
     private final PrintStream out;
@@ -53,11 +46,8 @@ public final class SimulateCommand {
     private final Map<String, Violated> violated = new LinkedHashMap<>();
     private final Watchdog watchdog = Watchdog.start(SimulateCommand::giveUp);
     /** 0 to simulate the nodes. */
-    private long processSeconds;
-
-    private int skewSeconds;
-
     private boolean goesOn;
+
     private boolean afresh;
     private boolean mutations;
     private @Nullable String mutation;
@@ -92,13 +82,6 @@ public final class SimulateCommand {
             return refuse(wrong);
         }
         NODE_EVENTS.setLevel(Level.OFF);
-        if (command.processSeconds > 0) {
-            return Math.max(command.runProcesses(false), command.runProcesses(true));
-        }
-        if (command.skewSeconds > 0) {
-            new SkewRun(command.skewSeconds, out).run(command.emptyFolder("skew"));
-            return 0;
-        }
         if (!command.hostCounts.isEmpty()) {
             return command.plans.size() == 1 && command.plans.get(0).hasPlacement()
                     ? command.runFleets()
@@ -150,10 +133,6 @@ public final class SimulateCommand {
         if (mutations && oneSeed) {
             return "planted bugs are looked for from seed 1 on, so that the table tells how many it takes: --mutations"
                     + " takes no --seed";
-        }
-        if (processSeconds > 0 && nodes > 0 && nodes < LEAST_PROCESSES) {
-            return "too few nodes for --processes, because one of them is stopped at a time: nodes=" + nodes + ", min="
-                    + LEAST_PROCESSES;
         }
         if (faults != null && (!oneSeed || plans.size() != 1)) {
             return "which faults there are follows from seed and plan: --faults needs --seed and --plan";
@@ -222,13 +201,6 @@ public final class SimulateCommand {
                 pages = Path.of(value);
                 traced = true;
             }
-            case "--processes" -> processSeconds = atLeastOne(option, Long.parseLong(value));
-            case "--skew" -> {
-                skewSeconds = Integer.parseInt(value);
-                if (skewSeconds < 10 || skewSeconds > 3_600) {
-                    throw new IllegalArgumentException("seconds out of range: seconds=" + value + ", min=10, max=3600");
-                }
-            }
             case "--faults" -> faults = RunSpec.parseFaults(value);
             case "--mutation" -> {
                 mutation = value;
@@ -294,30 +266,6 @@ public final class SimulateCommand {
             return 0;
         } catch (final SimViolation violation) {
             out.println("VIOLATED  " + violation.getMessage());
-            return 1;
-        }
-    }
-
-    private Path emptyFolder(final String name) throws IOException {
-        final Path folder = Files.createDirectories(pages).toRealPath().resolve(name);
-        IoUtil.delete(folder.toFile(), true);
-        return Files.createDirectories(folder);
-    }
-
-    private int runProcesses(final boolean hasGroups) throws IOException {
-        final Path folder = emptyFolder(hasGroups ? "host-processes" : "processes");
-        try {
-            final String counts = new ProcessRun(firstSeed, nodes > 0 ? nodes : LEAST_PROCESSES, hasGroups, folder)
-                    .run(Duration.ofSeconds(processSeconds));
-            out.println("done: seconds=" + processSeconds + " " + counts + " history="
-                    + folder.resolve(ProcessRun.HISTORY));
-            return 0;
-        } catch (final SimViolation violation) {
-            out.println("VIOLATED  " + violation.getMessage());
-            out.println("files     " + folder);
-            return 1;
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
             return 1;
         }
     }

@@ -1,0 +1,229 @@
+package io.balsa.faults.etcd;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static io.balsa.simulation.SimViolation.require;
+
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.Event;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
+import io.etcd.jetcd.api.lock.LockGrpc;
+import io.etcd.jetcd.api.lock.LockRequest;
+import io.etcd.jetcd.api.lock.UnlockRequest;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.ClientCalls;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * What the clients do while nodes fail. Each call goes to a random node. A call without an answer throws its status, and is not in the history.
+ *
+ * <p>Threading: any thread.
+ */
+final class EtcdWork {
+    private static final int ACCOUNTS = 4;
+    private static final int TTL_S = 2;
+    private static final int CALL_TIMEOUT_MS = 1500;
+    private static final int MOST_LATER_EVENTS = 1_000;
+    private static final ByteString LAST = copyFromUtf8("~");
+    private static final String LOCK = "lock/";
+    private static final ByteString END = ByteString.copyFrom(new byte[1]);
+
+    private final List<ManagedChannel> nodes;
+    private final EtcdHistory history;
+    private final AtomicInteger numbers = new AtomicInteger();
+    private final AtomicInteger lockedWrites = new AtomicInteger();
+
+    EtcdWork(final List<ManagedChannel> nodes, final EtcdHistory history) {
+        this.nodes = nodes;
+        this.history = history;
+    }
+
+    /** Returns the number of writes that have needed the lock. */
+    int lockedWrites() {
+        return lockedWrites.get();
+    }
+
+    /** Reads the accounts, and changes two of them together unless the first one has changed meanwhile. */
+    void transact() {
+        final int first = ThreadLocalRandom.current().nextInt(ACCOUNTS);
+        final String one = "account/" + first;
+        final String other = "account/" + (first + 1) % ACCOUNTS;
+        final long seen = read("account/").stream()
+                .filter(found -> found.getKey().toStringUtf8().equals(one))
+                .mapToLong(KeyValue::getModRevision)
+                .sum();
+        final String value = "value-" + numbers.incrementAndGet();
+        final long startNs = System.nanoTime();
+        final TxnResponse answer =
+                call(KVGrpc.getTxnMethod(), putIf(one, Compare.CompareResult.EQUAL, seen, value, one, other));
+        final long revision = answer.getHeader().getRevision();
+        history.add("transfer of " + value, startNs, revision, answer.getSucceeded(), (before, after) -> {
+            if (answer.getSucceeded()) {
+                return before.modRevision(one) == seen
+                        && after.value(one).equals(value)
+                        && after.value(other).equals(value)
+                        && after.modRevision(other) == revision;
+            }
+            return after.modRevision(one) != seen;
+        });
+    }
+
+    /** Puts a key with a lease, renews the lease once between other work, and lets it end. */
+    void lease() {
+        final String key = "lease/" + numbers.incrementAndGet();
+        final long startNs = System.nanoTime();
+        final long id = grant();
+        call(
+                KVGrpc.getPutMethod(),
+                PutRequest.newBuilder().setKey(copyFromUtf8(key)).setLease(id).build());
+        history.onPromise(key, startNs + TimeUnit.SECONDS.toNanos(TTL_S));
+        for (int i = 0; i < 10; i++) {
+            transact();
+        }
+        final long renewedNs = System.nanoTime();
+        final long ttlS = call(
+                        LeaseGrpc.getLeaseKeepAliveMethod(),
+                        LeaseKeepAliveRequest.newBuilder().setID(id).build())
+                .getTTL();
+        if (ttlS > 0) {
+            history.onPromise(key, renewedNs + TimeUnit.SECONDS.toNanos(ttlS));
+        }
+    }
+
+    /** Takes the lock, writes if its key still exists, and releases it. */
+    void lock() {
+        final LockRequest request = LockRequest.newBuilder()
+                .setName(copyFromUtf8("lock"))
+                .setLease(grant())
+                .build();
+        final String key = call(LockGrpc.getLockMethod(), request).getKey().toStringUtf8();
+        final String value = "value-" + numbers.incrementAndGet();
+        final long startNs = System.nanoTime();
+        final TxnResponse answer =
+                call(KVGrpc.getTxnMethod(), putIf(key, Compare.CompareResult.GREATER, 0, value, "guarded"));
+        history.add(
+                "write under the lock " + key,
+                startNs,
+                answer.getHeader().getRevision(),
+                answer.getSucceeded(),
+                (before, after) -> answer.getSucceeded()
+                        ? before.holder(LOCK).equals(key)
+                                && after.value("guarded").equals(value)
+                        : after.modRevision(key) == 0);
+        lockedWrites.addAndGet(answer.getSucceeded() ? 1 : 0);
+        call(
+                LockGrpc.getUnlockMethod(),
+                UnlockRequest.newBuilder().setKey(copyFromUtf8(key)).build());
+    }
+
+    /** Watches all keys on one node for a while, after the events that the watcher has. Ends with an exception. */
+    void watch(final List<Event> events) {
+        final long from =
+                events.isEmpty() ? 1 : events.get(events.size() - 1).getKv().getModRevision() + 1;
+        final WatchRequest request = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(END)
+                        .setRangeEnd(END)
+                        .setStartRevision(from))
+                .build();
+        for (final Iterator<WatchResponse> answers = answers(WatchGrpc.getWatchMethod(), request);
+                answers.hasNext(); ) {
+            final List<Event> received = answers.next().getEventsList();
+            received.stream()
+                    .filter(event -> event.getType() == Event.EventType.DELETE)
+                    .forEach(event -> history.onDelete(event.getKv().getKey().toStringUtf8()));
+            events.addAll(received);
+        }
+    }
+
+    /** Puts a key that tells the watchers that no further event matters. */
+    void putLast() {
+        call(KVGrpc.getPutMethod(), PutRequest.newBuilder().setKey(LAST).build());
+    }
+
+    /** Returns the position of the event of {@link #putLast}, or -1. It is among the latest events. */
+    static int indexOfLast(final List<Event> events) {
+        for (int i = events.size() - 1; i >= Math.max(0, events.size() - MOST_LATER_EVENTS); i--) {
+            if (events.get(i).getKv().getKey().equals(LAST)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private List<KeyValue> read(final String prefix) {
+        final long startNs = System.nanoTime();
+        final RangeResponse answer = call(
+                KVGrpc.getRangeMethod(),
+                RangeRequest.newBuilder()
+                        .setKey(copyFromUtf8(prefix))
+                        .setRangeEnd(copyFromUtf8(prefix + "~"))
+                        .build());
+        history.add("read", startNs, answer.getHeader().getRevision(), false, (before, after) -> answer.getKvsList()
+                .equals(after.under(prefix)));
+        return answer.getKvsList();
+    }
+
+    private long grant() {
+        return call(
+                        LeaseGrpc.getLeaseGrantMethod(),
+                        LeaseGrantRequest.newBuilder().setTTL(TTL_S).build())
+                .getID();
+    }
+
+    private static TxnRequest putIf(
+            final String compared,
+            final Compare.CompareResult relation,
+            final long modRevision,
+            final String value,
+            final String... keys) {
+        final TxnRequest.Builder request = TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(copyFromUtf8(compared))
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setResult(relation)
+                        .setModRevision(modRevision));
+        for (final String key : keys) {
+            request.addSuccess(RequestOp.newBuilder()
+                    .setRequestPut(
+                            PutRequest.newBuilder().setKey(copyFromUtf8(key)).setValue(copyFromUtf8(value))));
+        }
+        return request.build();
+    }
+
+    private <Q, A> A call(final MethodDescriptor<Q, A> method, final Q request) {
+        final Iterator<A> answers = answers(method, request);
+        final A answer = Objects.requireNonNull(answers.next());
+        require(!answers.hasNext(), "one answer", "a call has several: %s", method.getBareMethodName());
+        return answer;
+    }
+
+    /** Fails at once if the node cannot be reached. */
+    private <Q, A> Iterator<A> answers(final MethodDescriptor<Q, A> method, final Q request) {
+        final ManagedChannel node = nodes.get(ThreadLocalRandom.current().nextInt(nodes.size()));
+        node.resetConnectBackoff();
+        return ClientCalls.blockingServerStreamingCall(
+                node, method, CallOptions.DEFAULT.withDeadlineAfter(CALL_TIMEOUT_MS, TimeUnit.MILLISECONDS), request);
+    }
+}

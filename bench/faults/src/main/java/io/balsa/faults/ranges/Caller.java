@@ -1,0 +1,114 @@
+package io.balsa.faults.ranges;
+
+import static io.balsa.faults.ranges.Texts.bytes;
+import static io.balsa.faults.ranges.Texts.text;
+
+import io.balsa.client.ClientException;
+import io.balsa.client.IndeterminateOutcomeException;
+import io.balsa.ranges.KeyReader;
+import io.balsa.ranges.RangeStore;
+import io.balsa.ranges.Transaction;
+import io.balsa.simulation.SimRandom;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Makes one call at a time, and reports it in lines for the {@link Journal}. The fields of a line are separated by tabs: its kind, the
+ * number of the caller, the time, and a text.
+ */
+final class Caller {
+    /** The kinds of lines, beside each {@link ListCall.Ending}. */
+    static final String BEGIN = "BEGIN";
+
+    static final String COMMITTING = "COMMITTING";
+    static final String WRONG = "WRONG";
+
+    private static final double ABORTED_SHARE = 0.02;
+
+    final RangeStore store;
+    final SimRandom random;
+    private final int number;
+    private final Consumer<String> journal;
+    private int elements;
+
+    Caller(final RangeStore store, final long seed, final int number, final Consumer<String> journal) {
+        this.store = store;
+        this.number = number;
+        this.journal = journal;
+        random = SimRandom.of(seed, "caller", number);
+    }
+
+    /** Returns a number that no caller has used. */
+    long newElement() {
+        return ++elements * 10_000L + number;
+    }
+
+    /** Runs a function that writes. Some of these calls throw an exception at their end. */
+    void write(final List<ListStep> appends, final Function<Transaction, List<ListStep>> function) {
+        final boolean aborts = random.happens(ABORTED_SHARE);
+        call(
+                appends,
+                () -> store.run(tx -> {
+                    final List<ListStep> steps = function.apply(tx);
+                    if (aborts) {
+                        throw new CancellationException("aborted on purpose");
+                    }
+                    report(COMMITTING, "");
+                    return steps;
+                }));
+    }
+
+    /** Reports a call with the steps that it returns, and returns whether it has succeeded. */
+    boolean call(final List<ListStep> appends, final Supplier<List<ListStep>> work) {
+        report(BEGIN, ListStep.textOf(appends));
+        try {
+            report(ListCall.Ending.OK, ListStep.textOf(work.get()));
+            return true;
+        } catch (final IndeterminateOutcomeException e) {
+            report(ListCall.Ending.INFO, String.valueOf(e.getMessage()));
+        } catch (final ClientException | CancellationException e) {
+            report(ListCall.Ending.FAIL, String.valueOf(e.getMessage()));
+        } catch (final RuntimeException | Error e) {
+            e.printStackTrace();
+            report(WRONG, e.toString());
+            report(ListCall.Ending.INFO, e.toString());
+        }
+        return false;
+    }
+
+    /** Reports a wrong read at once, because the store may discard an exception of the function, and run it again. */
+    void require(final boolean holds, final Supplier<String> problem) {
+        if (!holds) {
+            report(WRONG, problem.get());
+        }
+    }
+
+    /** Scans, and checks the bounds, the order and the limit of the result. Returns the entries as text, in that order. */
+    Map<String, String> scan(
+            final KeyReader reader, final String from, final String until, final boolean isBackward, final int limit) {
+        final List<Map.Entry<byte[], byte[]>> entries = isBackward
+                ? reader.scanBackward(bytes(from), bytes(until), limit)
+                : reader.scan(bytes(from), bytes(until), limit);
+        final Map<String, String> found = new LinkedHashMap<>();
+        entries.forEach(entry -> found.put(text(entry.getKey()), text(entry.getValue())));
+        final NavigableSet<String> inside = new TreeSet<>(found.keySet()).subSet(from, true, until, false);
+        final List<String> keys =
+                entries.stream().map(entry -> text(entry.getKey())).toList();
+        require(
+                keys.equals(List.copyOf(isBackward ? inside.descendingSet() : inside)) && keys.size() <= limit,
+                () -> "wrong keys in a scan: from=" + from + ", until=" + until + ", backward=" + isBackward
+                        + ", limit=" + limit + ", keys=" + keys);
+        return found;
+    }
+
+    private void report(final Object kind, final String text) {
+        journal.accept(kind + "\t" + number + "\t" + System.nanoTime() + "\t" + text.replace('\n', ' '));
+    }
+}

@@ -1,0 +1,140 @@
+package io.balsa.faults.registers;
+
+import io.balsa.client.ClientException;
+import io.balsa.faults.run.Fault;
+import io.balsa.faults.run.HostOperator;
+import io.balsa.faults.run.Patience;
+import io.balsa.faults.run.Server;
+import io.balsa.faults.run.Site;
+import io.balsa.rig.Background;
+import io.balsa.simulation.SimRandom;
+import io.balsa.simulation.groups.RangeMachine;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/** {@code RaftHost}s whose groups split and move all the time. There is one host more than a group has replicas. */
+public final class HostsSubject extends RegisterSubject {
+    private static final long RETRY_MS = 200;
+    private static final long PLACEMENT_MS = 5_000;
+
+    private final boolean hasPlacement;
+    private final HostOperator operator;
+    private final HostClient splitter;
+    private CompletableFuture<Void> moving = CompletableFuture.completedFuture(null);
+    private volatile boolean isMoving = true;
+    private int splits;
+
+    /** @param hasPlacement false if only an operator moves the replicas */
+    public HostsSubject(final Site site, final boolean hasPlacement) {
+        super(site, RegisterServer.HOST);
+        this.hasPlacement = hasPlacement;
+        operator = new HostOperator(site);
+        splitter = new HostClient(clientConfig);
+        site.servers().forEach(server -> ProcessSettings.addThoseOfHost(server.identity(), hasPlacement));
+    }
+
+    @Override
+    public void begin() {
+        beginCalls();
+        final SimRandom hosts = site.random("moves", 0);
+        moving = Background.run(() -> {
+            while (isMoving) {
+                move(1 + hosts.below(site.servers().size()));
+            }
+        });
+    }
+
+    /** Creates the first groups on all hosts except the last one, and starts the callers. */
+    void beginCalls() {
+        Patience.insist("the groups are created", () -> operator.admin()
+                .create(
+                        0,
+                        RangeMachine.FIRST_GROUPS,
+                        IntStream.range(1, site.servers().size()).toArray()));
+        work.add(splitter);
+        work.add(new HostClient(clientConfig));
+    }
+
+    private void move(final int hostId) {
+        try {
+            if (hasPlacement) {
+                Patience.letPass(PLACEMENT_MS);
+                operator.drainOrReadmit(hostId);
+            } else {
+                operator.admin().balance(line -> {});
+                operator.admin().drain(hostId, line -> {});
+            }
+            operator.survey();
+        } catch (final ClientException expectedDuringFaults) {
+            // The run fails if no move succeeds.
+            Patience.letPass(RETRY_MS);
+        }
+    }
+
+    @Override
+    public int leaderId() {
+        moving.getNow(null);
+        return operator.leaderOf(0);
+    }
+
+    @Override
+    public List<Fault> ownFaults() {
+        return List.of(new Fault("lost disk", Fault.Reach.SERVER, this::wipe));
+    }
+
+    /** Any one disk may be lost, so the groups must have recovered from the loss before. They invite the emptied host. */
+    private boolean wipe(final Server target, final long ms) throws IOException {
+        awaitHealth();
+        target.wipe();
+        Patience.letPass(ms);
+        target.start(this);
+        target.awaitStart();
+        return true;
+    }
+
+    private void awaitHealth() {
+        Patience.await("all groups are healthy", () -> HostOperator.problemOf(operator.survey()));
+    }
+
+    /** The registers allow only so many splits. They are spread over the run, and each comes right before a fault. */
+    @Override
+    public void beforeFault(final Fault fault, final double share) throws IOException {
+        super.beforeFault(fault, share);
+        while (splits < share * RangeMachine.REGISTERS) {
+            split(random.below(RangeMachine.REGISTERS));
+        }
+    }
+
+    void split(final int register) {
+        splitter.split(register, ++splits);
+    }
+
+    @Override
+    public Map<String, Long> counts() {
+        return Map.of(
+                "calls", work.answered(),
+                "splits", (long) Math.max(0, operator.groups() - RangeMachine.FIRST_GROUPS),
+                "moves", operator.moves());
+    }
+
+    @Override
+    public void finish() {
+        isMoving = false;
+        moving.join();
+        if (!hasPlacement) {
+            Patience.insist("a last balance succeeds", () -> operator.admin().balance(line -> {}));
+        }
+        awaitHealth();
+        super.finish();
+    }
+
+    @Override
+    public void close() {
+        isMoving = false;
+        splitter.close();
+        super.close();
+    }
+}

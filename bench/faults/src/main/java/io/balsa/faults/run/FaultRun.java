@@ -1,0 +1,112 @@
+package io.balsa.faults.run;
+
+import io.balsa.rig.ChildFailure;
+import io.balsa.simulation.SimViolation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** One run, from the start of the servers to the verdict. Threading: one thread. */
+public final class FaultRun {
+    /** A short run goes on for up to this many rounds, until everything has happened once. */
+    private static final int MOST_EXTRA_ROUNDS = 4;
+
+    private final long originNs = System.nanoTime();
+    private final Site site;
+    private final Subject subject;
+    private final FaultSchedule faults;
+    private final Consumer<String> out;
+
+    /** @param out receives the progress and the summary */
+    public FaultRun(final Site site, final Subject subject, final Consumer<String> out) {
+        this.site = site;
+        this.subject = subject;
+        this.out = out;
+        faults = new FaultSchedule(site, subject);
+    }
+
+    /**
+     * Runs for a time, and at least until each kind of fault has taken effect. Closes the subject.
+     *
+     * @param history the file for other checkers, which is also written if the run fails
+     * @throws SimViolation if the system has failed, or the run has not tested it
+     */
+    public void run(final Duration time, final Path history) throws IOException {
+        try (subject) {
+            start();
+            disturb(time);
+            show("the faults end");
+            subject.finish();
+            site.servers().forEach(Server::stop);
+        } catch (final ChildFailure e) {
+            throw new SimViolation("crash", String.valueOf(e.getMessage()), e);
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof SimViolation violation
+                    ? violation
+                    : new SimViolation("crash", "a client has failed: " + e.getCause(), e);
+        } finally {
+            subject.writeHistory(history);
+            out.accept("\nfaults            " + faults.counts() + "\nat least          " + subject.counts());
+        }
+        out.accept(subject.check());
+        SimViolation.require(isCovered(), "coverage", "something has never happened: %s; run for longer", counts());
+    }
+
+    private void start() throws IOException {
+        show("the servers start");
+        for (final Server server : site.servers()) {
+            server.start(subject);
+        }
+        site.servers().forEach(Server::awaitStart);
+        subject.begin();
+    }
+
+    private void disturb(final Duration time) throws IOException {
+        final long startNs = System.nanoTime();
+        double share = 0;
+        awaitProgress();
+        while (share < 1 || (!isCovered() && faults.completedRounds() < MOST_EXTRA_ROUNDS)) {
+            faults.strikeNext(share, this::show);
+            awaitProgress();
+            share = Math.min(1, (double) (System.nanoTime() - startNs) / time.toNanos());
+        }
+    }
+
+    private void awaitProgress() throws IOException {
+        final long nowNs = System.nanoTime();
+        Patience.await("the clients make progress without a fault", () -> {
+            site.servers().forEach(server -> server.process().requireRunning());
+            return subject.hasProgressSince(nowNs) ? "" : "see the logs";
+        });
+        for (final Server server : site.servers()) {
+            server.requireNoLostEntries();
+        }
+    }
+
+    private boolean isCovered() {
+        return !counts().containsValue(0L);
+    }
+
+    private Map<String, Long> counts() {
+        final Map<String, Long> all = new TreeMap<>(faults.counts());
+        all.putAll(subject.counts());
+        return all;
+    }
+
+    private void show(final String step) {
+        out.accept("%4d s %s   %s"
+                .formatted(
+                        TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - originNs),
+                        new TreeMap<>(subject.counts())
+                                .entrySet().stream()
+                                        .map(count -> "%6d %s".formatted(count.getValue(), count.getKey()))
+                                        .collect(Collectors.joining(" ")),
+                        step));
+    }
+}
