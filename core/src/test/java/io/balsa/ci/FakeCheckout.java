@@ -20,7 +20,7 @@ final class FakeCheckout {
     /** Writes a report for each class that it is asked to test. {@code $REPORT} is the content of its one test. */
     private static final String MAVEN = """
         [ "$1" != -version ] || exec echo Apache Maven 3.9.0
-        [[ $* != *process-test-classes* ]] || touch "${2%/*}/ranges/target/test-classpath.txt"
+        [[ $* != *process-test-classes* ]] || touch "${2%/*}/bench/faults/target/test-classpath.txt"
         for argument; do
           case $argument in -Dtest=*) classes=${argument#*=} ;; verify) classes=io/balsa/core/PlainTest ;; esac
         done
@@ -68,7 +68,7 @@ final class FakeCheckout {
         write("core/pom.xml", "");
         write("core/src/test/java/io/balsa/core/PlainTest.java", "");
         write("simulator/src/test/mutations/nodes/found.txt", "");
-        write("ranges/target/test-classpath.txt", "");
+        write("bench/faults/target/test-classpath.txt", "");
         for (final String release : List.of("2104c0d", "c8d1c88", "237dc85", "6353196-ranges")) {
             write("target/releases/" + release + ".jar", "");
         }
@@ -76,13 +76,13 @@ final class FakeCheckout {
     }
 
     private void addPrograms() throws IOException {
-        for (final String script : List.of("bench", "simulate", "site", "ranges-faults")) {
+        for (final String script : List.of("bench", "simulate", "site", "faults")) {
             program("scripts/" + script, "");
         }
         for (final String script : List.of("dist/try", "site/try", "examples/projects/try")) {
             program(script, "");
         }
-        for (final String tool : "shellcheck actionlint gradle mkdocs python3 curl ip mkfs.ext4".split(" ", -1)) {
+        for (final String tool : "shellcheck actionlint gradle mkdocs python3 curl ip nft mkfs.ext4".split(" ", -1)) {
             program("../tools/" + tool, "");
         }
         program("../tools/mvn", MAVEN);

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.kv.KvServer;
+import io.balsa.rig.Child;
+import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 
 /** Three node processes, each of which can run another build. */
@@ -96,7 +97,7 @@ final class MixedCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.stream().filter(node -> node.process != null).forEach(node -> node.process.destroyForcibly());
+        nodes.stream().filter(node -> node.process != null).forEach(node -> node.process.close());
     }
 
     final class Node {
@@ -105,7 +106,7 @@ final class MixedCluster implements AutoCloseable {
         private final int clientPort = Ports.free();
         private final int monitoringPort = Ports.free();
         private Build build;
-        private Process process;
+        private Child process;
 
         private Node(final int id) {
             this.id = id;
@@ -114,15 +115,7 @@ final class MixedCluster implements AutoCloseable {
         void start(final Build next) throws IOException {
             System.out.println(this + " starts: " + next);
             build = next;
-            final List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC",
-                    "-D" + KvServer.PARENT_PROPERTY + "="
-                            + ProcessHandle.current().pid(),
-                    "--class-path=" + build.jar(),
-                    KvServer.class.getName(),
+            final List<String> arguments = new ArrayList<>(List.of(
                     "--cluster-id=" + CLUSTER_ID,
                     "--node-id=" + id,
                     "--members=" + nodes.stream().map(Node::member).collect(joining(",")),
@@ -131,26 +124,23 @@ final class MixedCluster implements AutoCloseable {
                     "--set=snapshot.entries=300",
                     "--set=log.tail.entries=" + tailEntries));
             if (!build.isFirstRelease()) {
-                command.add("--set=max.command.version=" + build.commandVersion());
-                command.add("--set=state.compare.entries=50");
-                command.add("--set=monitoring.port=" + monitoringPort);
+                arguments.add("--set=max.command.version=" + build.commandVersion());
+                arguments.add("--set=state.compare.entries=50");
+                arguments.add("--set=monitoring.port=" + monitoringPort);
             }
-            process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                    .start();
+            process = Child.start(
+                    JavaProgram.of(KvServer.class, arguments)
+                            .withClassPath(List.of(build.jar()))
+                            .lightCommand(),
+                    log());
         }
 
-        void stop() throws InterruptedException {
-            process.destroy();
-            assertThat(process.waitFor(1, TimeUnit.MINUTES))
-                    .as("%s stops", this)
-                    .isTrue();
-            assertThat(process.exitValue()).as("exit code of %s", this).isZero();
+        void stop() {
+            process.terminate().awaitSuccess(Duration.ofMinutes(1));
         }
 
         private StatusReport status() {
-            assertThat(process.isAlive()).as("%s runs", this).isTrue();
+            process.requireRunning();
             return StatusProbe.ask(address(), CLUSTER_ID, Duration.ofSeconds(30));
         }
 

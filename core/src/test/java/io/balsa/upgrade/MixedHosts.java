@@ -1,21 +1,19 @@
 package io.balsa.upgrade;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.ReplicaReport;
+import io.balsa.rig.Child;
+import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
-import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.agrona.IoUtil;
 
@@ -53,9 +51,7 @@ final class MixedHosts implements AutoCloseable {
 
     /** Returns the replicas of the running hosts, by group. Sends no request to a group. */
     Map<Integer, List<ReplicaReport>> groups() {
-        running()
-                .forEach(host ->
-                        assertThat(host.process.isAlive()).as("%s runs", host).isTrue());
+        running().forEach(host -> host.process.requireRunning());
         return HostAdmin.of(ClientConfig.builder().members(addresses(running())).build())
                 .surveyWithout(hosts.stream()
                         .filter(host -> host.process == null)
@@ -65,14 +61,14 @@ final class MixedHosts implements AutoCloseable {
     }
 
     void createGroups() {
-        hosts.forEach(host -> host.order(CountingHost.CREATE));
+        hosts.forEach(host -> host.process.tell(CountingHost.CREATE));
         awaitCaughtUp();
     }
 
     /** Waits until each host leads a third of the groups. */
     void spreadLeaders() {
         Await.until("the leaders are spread", () -> {
-            hosts.forEach(host -> host.order(CountingHost.SPREAD));
+            hosts.forEach(host -> host.process.tell(CountingHost.SPREAD));
             return holdsInEachGroup(replicas -> replicas.stream()
                     .allMatch(replica -> replica.leaderId() == CountingHost.leaderOf(replica.groupId())));
         });
@@ -113,7 +109,7 @@ final class MixedHosts implements AutoCloseable {
         private final int peerPort = Ports.free();
         private final int clientPort = Ports.free();
         private Path jar;
-        private Process process;
+        private Child process;
 
         private Host(final int id) {
             this.id = id;
@@ -122,26 +118,21 @@ final class MixedHosts implements AutoCloseable {
         void start(final Path build) throws IOException {
             System.out.println(this + " starts: " + build);
             jar = build;
-            process = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                            "-XX:TieredStopAtLevel=1",
-                            "-XX:+UseSerialGC",
-                            "--class-path=" + jar + File.pathSeparator + OldClient.pathOf(CountingHost.class),
-                            CountingHost.class.getName(),
-                            "cluster.id=7",
-                            "node.id=" + id,
-                            "members=" + hosts.stream().map(Host::member).collect(joining(",")),
-                            "data.dir=" + folder.resolve("host-" + id),
-                            "election.ticks=" + ELECTION_TIMEOUT_MS / 10,
-                            "segment.bytes=1048576",
-                            "snapshot.log.bytes=4194304",
-                            "snapshot.entries=100",
-                            "log.tail.entries=0")
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                    .start();
+            final JavaProgram program = JavaProgram.of(
+                    CountingHost.class,
+                    "cluster.id=7",
+                    "node.id=" + id,
+                    "members=" + hosts.stream().map(Host::member).collect(joining(",")),
+                    "data.dir=" + folder.resolve("host-" + id),
+                    "election.ticks=" + ELECTION_TIMEOUT_MS / 10,
+                    "segment.bytes=1048576",
+                    "snapshot.log.bytes=4194304",
+                    "snapshot.entries=100",
+                    "log.tail.entries=0");
+            process = Child.start(
+                    program.withClassPath(List.of(jar, OldClient.pathOf(CountingHost.class)))
+                            .lightCommand(),
+                    log());
         }
 
         /** Starts the build that ran last. */
@@ -149,28 +140,15 @@ final class MixedHosts implements AutoCloseable {
             start(jar);
         }
 
-        void stop() throws IOException, InterruptedException {
-            process.getOutputStream().close();
-            assertThat(process.waitFor(1, TimeUnit.MINUTES))
-                    .as("%s stops", this)
-                    .isTrue();
-            assertThat(process.exitValue()).as("exit code of %s", this).isZero();
+        void stop() throws IOException {
+            process.endInput().awaitSuccess(Duration.ofMinutes(1));
             process = null;
         }
 
         void kill() {
             System.out.println(this + " is killed");
-            process.destroyForcibly().onExit().join();
+            process.close();
             process = null;
-        }
-
-        private void order(final String order) {
-            try {
-                process.getOutputStream().write((order + "\n").getBytes(UTF_8));
-                process.getOutputStream().flush();
-            } catch (final IOException e) {
-                throw new UncheckedIOException(this + " has ended", e);
-            }
         }
 
         private String member() {

@@ -2,7 +2,7 @@ package io.balsa.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.FreePorts;
+import io.balsa.rig.Ports;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -31,7 +31,7 @@ final class ApiServerTest {
         try (GatewayNode node = GatewayNode.start(folder)) {
             settings = EtcdSettings.of(properties, node.node().config());
         }
-        final int port = FreePorts.find(GatewayProcess.FIRST_PORT, 1).get(0);
+        final int port = Ports.free();
         final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
 
         for (int round = 0; round < ROUNDS; round++) {

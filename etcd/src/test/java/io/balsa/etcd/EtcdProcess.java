@@ -1,25 +1,19 @@
 package io.balsa.etcd;
 
-import io.balsa.client.FreePorts;
+import io.balsa.rig.Child;
+import io.balsa.rig.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** A process of a real etcd, with one member. */
 final class EtcdProcess implements AutoCloseable {
-    /**
-     * Ports below this one belong to earlier processes, which may not listen yet. The first one depends on this process, because two test
-     * processes may run at the same time.
-     */
-    private static final AtomicInteger FIRST_PORT =
-            new AtomicInteger(22_000 + (int) (ProcessHandle.current().pid() % 100) * 20);
-
-    private final Process process;
+    private final Child process;
     private final int port;
 
-    private EtcdProcess(final Process process, final int port) {
+    private EtcdProcess(final Child process, final int port) {
         this.process = process;
         this.port = port;
     }
@@ -36,24 +30,21 @@ final class EtcdProcess implements AutoCloseable {
 
     /** Starts etcd with an empty store. Connections have to wait until it listens. */
     static EtcdProcess start(final Path folder, final String... options) throws IOException {
-        final List<Integer> ports = FreePorts.find(FIRST_PORT.get(), 2);
-        FIRST_PORT.set(ports.get(1) + 1);
-        final String clients = "http://127.0.0.1:" + ports.get(0);
-        final String peers = "http://127.0.0.1:" + ports.get(1);
-        final ProcessBuilder builder = new ProcessBuilder(
+        final int port = Ports.free();
+        final String clients = "http://127.0.0.1:" + port;
+        final String peers = "http://127.0.0.1:" + Ports.free();
+        final List<String> command = new ArrayList<>(List.of(
                 "etcd",
                 "--name=one",
-                "--data-dir=" + folder.resolve("etcd-" + ports.get(0)),
+                "--data-dir=" + folder.resolve("etcd-" + port),
                 "--listen-client-urls=" + clients,
                 "--advertise-client-urls=" + clients,
                 "--listen-peer-urls=" + peers,
                 "--initial-advertise-peer-urls=" + peers,
                 "--initial-cluster=one=" + peers,
-                "--logger=zap");
-        builder.command().addAll(List.of(options));
-        builder.redirectErrorStream(true)
-                .redirectOutput(folder.resolve("etcd-" + ports.get(0) + ".log").toFile());
-        return new EtcdProcess(builder.start(), ports.get(0));
+                "--logger=zap"));
+        command.addAll(List.of(options));
+        return new EtcdProcess(Child.start(command, folder.resolve("etcd-" + port + ".log")), port);
     }
 
     int port() {
@@ -62,6 +53,6 @@ final class EtcdProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.balsa.client.FreePorts;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
@@ -47,8 +46,7 @@ final class LongAnswersTest {
 
     @BeforeEach
     void start() throws IOException {
-        final List<Integer> ports = FreePorts.find(GatewayProcess.FIRST_PORT, 3);
-        node = new GatewayProcess(folder, 1, "1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1), ports.get(2), "768m");
+        node = new GatewayProcess(folder, "768m");
         client = new ApiClient(node.port());
         final Random random = new Random(1);
         final byte[] value = new byte[VALUE_BYTES];

@@ -7,7 +7,6 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.balsa.client.FreePorts;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.WatchCancelRequest;
@@ -48,8 +47,7 @@ final class ManyClientsTest {
 
     @BeforeEach
     void start() throws IOException {
-        final List<Integer> ports = FreePorts.find(GatewayProcess.FIRST_PORT, 3);
-        node = new GatewayProcess(folder, 1, "1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1), ports.get(2), "256m");
+        node = new GatewayProcess(folder, "256m");
         writer = new ApiClient(node.port());
         put(SHARED, 1);
     }

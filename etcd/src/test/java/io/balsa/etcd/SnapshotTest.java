@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
-import io.balsa.client.FreePorts;
 import io.balsa.client.ReadMode;
 import io.balsa.etcd.ApiClient.Call;
 import io.balsa.etcd.bolt.ScratchFile;
@@ -110,9 +109,7 @@ final class SnapshotTest {
     void shouldExportAndHashAStoreWhenItsValuesExceedTheHeap() throws Exception {
         final int count = 140;
         final ByteString value = ByteString.copyFrom(new byte[1_000_000]);
-        final List<Integer> ports = FreePorts.find(GatewayProcess.FIRST_PORT, 3);
-        final String members = "1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1);
-        try (GatewayProcess node = new GatewayProcess(folder, 1, members, ports.get(2));
+        try (GatewayProcess node = new GatewayProcess(folder, "1g");
                 ApiClient client = new ApiClient(node.port())) {
             for (int i = 0; i < count; i++) {
                 client.kv()

@@ -5,6 +5,7 @@ import static io.balsa.rocksdb.SmallDisk.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.rig.Disk;
 import io.balsa.statemachine.NoRoomException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,12 +35,12 @@ class FullDiskTest {
     @TempDir
     private Path folder;
 
-    private SmallDisk disk;
+    private Disk disk;
     private SharedDatabase database;
 
     @BeforeEach
     void mount() throws IOException {
-        disk = closedLater(SmallDisk.mount(folder.resolve("disk"), 128));
+        disk = closedLater(SmallDisk.mount(folder.resolve("disk")));
     }
 
     @AfterEach

@@ -11,6 +11,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftHost;
+import io.balsa.rig.Disk;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.typed.Codec;
@@ -56,7 +57,7 @@ class FullHostTest {
     @ParameterizedTest(name = "shared {0}")
     @ValueSource(booleans = {false, true})
     void shouldContinueWithoutARestartWhenTheDiskHasRoomAgain(final boolean isShared) throws Exception {
-        final SmallDisk disk = SmallDisk.mount(folder.resolve("3"), 128);
+        final Disk disk = SmallDisk.mount(folder.resolve("3"));
         opened.push(disk);
         final List<RaftHost> hosts = List.of(launch(1, isShared), launch(2, isShared), launch(3, isShared));
         hosts.stream().map(host -> host.create(1, 1, 2, 3)).toList().forEach(CompletableFuture::join);
@@ -80,7 +81,7 @@ class FullHostTest {
 
     @Test
     void shouldOpenADatabaseThatHadNoRoomAtTheStart() throws Exception {
-        final SmallDisk disk = SmallDisk.mount(folder.resolve("3"), 128);
+        final Disk disk = SmallDisk.mount(folder.resolve("3"));
         opened.push(disk);
         final RaftHost first = launch(3, false);
         first.create(1, 3).join();

@@ -1,44 +1,25 @@
 package io.balsa.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.balsa.rig.Disk;
 import io.balsa.statemachine.NoRoomException;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
-/** A real file system of a fixed size, in memory. Mounting it needs root. */
-record SmallDisk(Path path) implements AutoCloseable {
-    static SmallDisk mount(final Path path, final int mib) throws IOException {
-        Files.createDirectories(path);
-        assumeTrue(run("mount -t tmpfs -o size=" + mib + "m tmpfs \"$0\"", path) == 0, "no permission to mount");
-        return new SmallDisk(path);
-    }
+/** For tests that fill a real file system. */
+final class SmallDisk {
+    private SmallDisk() {}
 
-    private static int run(final String command, final Path path) throws IOException {
-        return new ProcessBuilder("sh", "-c", command, path.toString())
-                .start()
-                .onExit()
-                .join()
-                .exitValue();
-    }
-
-    /** Takes all free space except for some bytes. */
-    void fill(final long leftBytes) throws IOException {
-        final byte[] page = new byte[4096];
-        try (OutputStream filler =
-                Files.newOutputStream(path.resolve("filler"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            while (path.toFile().getUsableSpace() > leftBytes) {
-                filler.write(page);
-            }
+    /** Skips the test unless it may mount. */
+    static Disk mount(final Path path) {
+        try {
+            return new Disk(path, 128);
         } catch (final IOException e) {
-            // Another writer has taken the last page.
-            assertThat(path.resolve("filler")).exists();
+            return abort("cannot mount: " + e.getMessage());
         }
     }
 
@@ -56,14 +37,5 @@ record SmallDisk(Path path) implements AutoCloseable {
             assertThat(Thread.interrupted()).as("timed out").isFalse();
             LockSupport.parkNanos(20_000_000);
         }
-    }
-
-    void free() throws IOException {
-        Files.deleteIfExists(path.resolve("filler"));
-    }
-
-    @Override
-    public void close() throws IOException {
-        assertThat(run("umount -l \"$0\"", path)).isZero();
     }
 }

@@ -135,6 +135,11 @@ public final class Child implements AutoCloseable {
         }
     }
 
+    /** Forgets the lines so far, so that {@link #awaitLine} sees only newer ones. */
+    public void discardLines() {
+        lines.clear();
+    }
+
     /** Stops the process with SIGSTOP, or continues it. */
     public void pause(final boolean isPaused) throws IOException {
         requireRunning();

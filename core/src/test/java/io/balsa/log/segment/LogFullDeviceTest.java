@@ -3,16 +3,15 @@ package io.balsa.log.segment;
 import static io.balsa.log.segment.LogFixture.append;
 import static io.balsa.log.segment.LogFixture.messageOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.balsa.disk.FileDisk;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
+import io.balsa.rig.Disk;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,17 +24,16 @@ class LogFullDeviceTest {
 
     @Test
     void shouldReportAFullDiskKeepItsEntriesAndContinueWhenThereIsRoom() throws Exception {
-        final Path mount = Files.createDirectory(folder.resolve("mount"));
-        final Path image = folder.resolve("image");
-        try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
-            file.setLength(16 << 20);
+        try (Disk disk = mount()) {
+            fill(disk.path());
         }
-        assumeTrue(run("mkfs.ext4", "-q", "-F", image.toString()), "mkfs.ext4 is not there or failed");
-        assumeTrue(run("mount", "-o", "loop", image.toString(), mount.toString()), "no right to mount a file system");
+    }
+
+    private Disk mount() {
         try {
-            fill(mount);
-        } finally {
-            assertThat(run("umount", mount.toString())).as("unmounted").isTrue();
+            return new Disk(folder.resolve("mount"), 16);
+        } catch (final IOException e) {
+            return abort("cannot mount: " + e.getMessage());
         }
     }
 
@@ -70,17 +68,5 @@ class LogFullDeviceTest {
 
     private static DataDirectory open(final Path mount) {
         return DataDirectory.open(new FileDisk(), mount.resolve("node"), 7, 1, 1, CONFIG);
-    }
-
-    private static boolean run(final String... command) throws InterruptedException {
-        try {
-            final Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0;
-        } catch (final IOException e) {
-            return false;
-        }
     }
 }

@@ -2,7 +2,6 @@ package io.balsa.ranges.upgrade;
 
 import static io.balsa.ranges.Texts.bytes;
 import static io.balsa.ranges.Texts.texts;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,17 +14,19 @@ import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.Transaction;
 import io.balsa.ranges.tools.RangesCommand;
+import io.balsa.rig.Child;
+import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
-import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,9 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class OldStoreTest {
-    private static final String TODAY = System.getProperty("java.class.path");
-    private static final String OLD = Path.of(System.getProperty("balsa.releases", ""), "6353196-ranges.jar")
-            .toString();
+    private static final List<Path> TODAY = List.of();
+    private static final List<Path> OLD =
+            List.of(Path.of(System.getProperty("balsa.releases", ""), "6353196-ranges.jar"));
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
@@ -47,33 +49,25 @@ class OldStoreTest {
     private final int[] ports = IntStream.range(0, 6).map(i -> Ports.free()).toArray();
     private final String addresses =
             IntStream.range(3, 6).mapToObj(i -> "127.0.0.1:" + ports[i]).collect(Collectors.joining(","));
-    private final List<Process> processes = new ArrayList<>();
-    private final List<BufferedReader> clients = new ArrayList<>();
+    private final List<Child> processes = new ArrayList<>();
+    private final List<Child> clients = new ArrayList<>();
 
     @AfterEach
     void stop() {
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        processes.forEach(Child::close);
     }
 
-    private Process java(final String path, final Class<?> main, final String... arguments) throws IOException {
-        final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx256m",
-                "-Djava.io.tmpdir=" + folder,
-                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                "-cp",
-                path + File.pathSeparator + TODAY,
-                main.getName()));
-        command.addAll(List.of(arguments));
-        processes.add(new ProcessBuilder(command)
-                .redirectError(folder.resolve(processes.size() + ".log").toFile())
-                .start());
+    /** @param first jars that stand before today's class path */
+    private Child java(final List<Path> first, final Class<?> main, final String... arguments) throws IOException {
+        final JavaProgram program = JavaProgram.of(main, arguments);
+        final List<String> command = program.withClassPath(Stream.concat(first.stream(), program.classPath().stream())
+                        .toList())
+                .lightCommand("-Xmx256m", "-Djava.io.tmpdir=" + folder);
+        processes.add(Child.listenTo(command, folder.resolve(processes.size() + ".log"), line -> false));
         return processes.get(processes.size() - 1);
     }
 
-    private Process host(final String path, final int id) throws IOException {
+    private Child host(final List<Path> path, final int id) throws IOException {
         final String members = IntStream.range(0, 3)
                 .mapToObj(i -> (i + 1) + "=127.0.0.1:" + ports[i] + ":" + ports[3 + i])
                 .collect(Collectors.joining(","));
@@ -104,21 +98,24 @@ class OldStoreTest {
         }
     }
 
-    private void awaitHealthUnderLoad() throws IOException {
+    private void awaitHealthUnderLoad() {
         Patience.until(this::isHealthy);
-        for (final BufferedReader client : clients) {
-            for (int fresh = 0; fresh < 5; fresh += client.ready() ? 0 : 1) {
-                assertThat(client.readLine()).as("see the logs in " + folder).startsWith("version");
+        for (final Child client : clients) {
+            client.discardLines();
+            for (int fresh = 0; fresh < 5; fresh++) {
+                assertThat(client.awaitLine("", PATIENCE))
+                        .as("see the logs in " + folder)
+                        .startsWith("version");
             }
         }
     }
 
     @Test
     void shouldUpgradeHostByHostUnderLoad() throws Exception {
-        final List<Process> hosts = List.of(host(OLD, 1), host(OLD, 2), host(OLD, 3));
+        final List<Child> hosts = List.of(host(OLD, 1), host(OLD, 2), host(OLD, 3));
         awaitHealthUnderLoad();
-        for (final String path : List.of(OLD, TODAY)) {
-            clients.add(java(path, Transfers.class, addresses).inputReader(UTF_8));
+        for (final List<Path> path : List.of(OLD, TODAY)) {
+            clients.add(java(path, Transfers.class, addresses));
         }
         awaitHealthUnderLoad();
         try (RangeStore store = RangeStore.open(addresses);
@@ -126,8 +123,7 @@ class OldStoreTest {
             final List<String> content = texts(before.scan(new byte[0], null, Integer.MAX_VALUE));
             for (int id = 1; id <= 3; id++) {
                 assertThatThrownBy(() -> addOne(store)).hasMessageContaining("upgrade the hosts");
-                hosts.get(id - 1).destroy();
-                hosts.get(id - 1).waitFor();
+                hosts.get(id - 1).terminate().awaitSuccess(PATIENCE);
                 host(TODAY, id);
                 awaitHealthUnderLoad();
             }

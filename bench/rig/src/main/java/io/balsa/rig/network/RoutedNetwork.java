@@ -120,7 +120,7 @@ public final class RoutedNetwork implements Network {
     public void delay(final List<Integer> senders, final List<Integer> receivers, final long ms) throws IOException {
         if (delayLine.isEmpty()) {
             delayLine.add(start("perl", "-e", DELAY_LINE, Long.toString(ms)));
-            ip(List.of(), "link set slow txqueuelen 100000 up", "route add default dev slow table 7");
+            ip(List.of(), "link set slow txqueuelen 10000 up", "route add default dev slow table 7");
             Shell.run("nft", "insert rule ip rig links iifname slow counter accept");
         }
         addRule(senders, receivers, "meta mark set 1");

@@ -1,0 +1,52 @@
+package io.balsa.rig;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskTest {
+    @TempDir
+    private Path folder;
+
+    private Disk mount() {
+        try {
+            return new Disk(folder.resolve("disk"), 32);
+        } catch (final IOException e) {
+            return abort("cannot mount: " + e.getMessage());
+        }
+    }
+
+    @Test
+    void shouldKeepOnlyWhatWasSyncedWhenThePowerIsCut() throws IOException {
+        try (Disk disk = mount()) {
+            final Path file = Files.writeString(disk.path().resolve("file"), "synced");
+            Shell.run("sync", file, disk.path());
+            final Path other = Files.writeString(disk.path().resolve("other"), "not synced");
+
+            disk.cutPower();
+
+            assertThat(disk.boot()).isTrue();
+            assertThat(file).hasContent("synced");
+            assertThat(other.toFile().length()).isZero();
+        }
+    }
+
+    @Test
+    void shouldRefuseWritesOnlyWhileItIsFull() throws IOException {
+        try (Disk disk = mount()) {
+            final Path file = disk.path().resolve("file");
+
+            assertThat(disk.fill(0)).isTrue();
+            assertThatThrownBy(() -> Files.write(file, new byte[64 << 10])).isInstanceOf(IOException.class);
+            disk.free();
+
+            assertThat(Files.write(file, new byte[64 << 10])).hasSize(64 << 10);
+        }
+    }
+}
