@@ -26,7 +26,7 @@ final class Applier {
     private final ReadQueue reads;
     private @Nullable ApplyPool pool;
     private Runnable wakeCycle = () -> {};
-    /** On a host with groups, null until the first query. */
+    /** Null until the first query, unless the memory is reserved. */
     private volatile @Nullable QueryRunner queries;
 
     Applier(
@@ -45,7 +45,7 @@ final class Applier {
         limit = new WorkLimit(memory.batchLimit);
         entries = new EntryBatches(state, cursor, memberships, reply, memory.maxResponseLength);
         reads.announceIn(progress);
-        if (!memory.hasGroups) {
+        if (memory.limits.reservesMemory()) {
             state.hashes().reserve();
             queries();
         }

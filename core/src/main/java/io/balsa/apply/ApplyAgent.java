@@ -74,7 +74,7 @@ public final class ApplyAgent implements Agent {
                 reads,
                 egress,
                 gatewayId,
-                new ApplyMemory(batchLimit, maxResponseLength, 0, false));
+                new ApplyMemory(ApplyLimits.reserved(batchLimit, maxResponseLength)));
     }
 
     /** Creates an agent that shares memory with the other agents of its loop. */
@@ -152,7 +152,7 @@ public final class ApplyAgent implements Agent {
         if (late != null) {
             late.tick();
         }
-        final QueryRunner queries = memory.hasGroups && !isLent() ? applier.openQueries() : null;
+        final QueryRunner queries = memory.limits.reservesMemory() || isLent() ? null : applier.openQueries();
         if (queries != null) {
             queries.dropAbandoned();
         }

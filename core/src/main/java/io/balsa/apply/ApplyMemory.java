@@ -18,11 +18,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ApplyMemory {
     /** Each pool holds this many times what one group can take, so that a few stuck groups leave enough for the others. */
-    private static final long GROUPS_PER_POOL = 8;
+    static final long GROUPS_PER_POOL = 8;
 
+    final ApplyLimits limits;
     final int batchLimit;
     final int maxResponseLength;
-    final boolean hasGroups;
     final BufferPool replies;
     final BufferPool lateAnswers;
     final BufferPool effects = new BufferPool(2L * CallEffects.MOST_POOLED_BYTES);
@@ -35,20 +35,13 @@ public final class ApplyMemory {
     private final UnsafeBuffer shortEntry = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     private LongPredicate isOpen = connectionId -> true;
 
-    /**
-     * Creates the scratch and empty pools.
-     *
-     * @param batchLimit maximum number of entries, and of queries, per batch, at least 1
-     * @param readQueueBytes maximum length of the waiting queries of one group
-     * @param hasGroups false if there is only one agent, which then reserves its memory in advance
-     */
-    public ApplyMemory(
-            final int batchLimit, final int maxResponseLength, final int readQueueBytes, final boolean hasGroups) {
-        this.batchLimit = batchLimit;
-        this.maxResponseLength = maxResponseLength;
-        this.hasGroups = hasGroups;
+    /** Creates the scratch and empty pools. */
+    public ApplyMemory(final ApplyLimits limits) {
+        this.limits = limits;
+        batchLimit = limits.batchLimit();
+        maxResponseLength = limits.maxResponseLength();
         applyScratch = new ApplyScratch(maxResponseLength);
-        queries = new BufferPool(GROUPS_PER_POOL * readQueueBytes);
+        queries = new BufferPool(limits.queryPoolBytes());
         replies = new BufferPool(GROUPS_PER_POOL * 2 * (PendingReply.MOST_STAGED_BYTES + maxResponseLength));
         lateAnswers = new BufferPool(
                 GROUPS_PER_POOL * LateAnswers.MOST_BYTES,
@@ -62,12 +55,12 @@ public final class ApplyMemory {
 
     /** Returns false if a channel is closed, so that nothing needs to be kept for it. */
     public boolean isOpen(final long connectionId) {
-        return !hasGroups || isOpen.test(connectionId);
+        return isOpen.test(connectionId);
     }
 
     /** Creates a queue for the queries of one group. */
     public ReadQueue newReadQueue(final int capacityBytes, final int maxQueryLength) {
-        return new ReadQueue(capacityBytes, maxQueryLength, hasGroups ? queries : null);
+        return new ReadQueue(capacityBytes, maxQueryLength, limits.reservesMemory() ? null : queries);
     }
 
     /** Returns a buffer in which the loop builds an entry that is no longer than the opening of a session. */

@@ -14,12 +14,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: thread-safe. Its lock also passes a replica's state from the duty cycle to the apply thread.
  */
 public final class ApplyPool {
-    /** The ring of a single replica holds a batch of items of this length, within the limits below. */
+    /** A ring holds a batch of items of this length, up to {@link ApplyLimits#mostRingBytes}. */
     private static final long USUAL_ITEM_BYTES = 1024;
 
     private static final int LEAST_RING_BYTES = 4 << 10;
-    private static final int MOST_RING_BYTES = 16 << 20;
-    private static final int MOST_GROUP_RING_BYTES = 128 << 10;
 
     /** Each turn needs a ring. With several for each thread, a thread need not wait for the duty cycle between two turns. */
     private static final int RINGS_PER_THREAD = 16;
@@ -36,18 +34,17 @@ public final class ApplyPool {
      * Creates the agents. Rings are created at their first use.
      *
      * @param memory the memory of any loop
-     * @param threadCount must be 1 for a host without groups
+     * @param threadCount must be 1 if the limits say {@link ApplyLimits#sharesScratch}
      */
     public ApplyPool(final ApplyMemory memory, final int threadCount, final int maxQueryLength) {
-        final int mostBytes = memory.hasGroups ? MOST_GROUP_RING_BYTES : MOST_RING_BYTES;
+        final int mostBytes = memory.limits.mostRingBytes();
         ringBytes = BitUtil.findNextPositivePowerOfTwo(
                 (int) Math.max(LEAST_RING_BYTES, Math.min(mostBytes, memory.batchLimit * USUAL_ITEM_BYTES)));
         this.maxQueryLength = maxQueryLength;
         permits = new Permits(threadCount * RINGS_PER_THREAD);
         while (threads.size() < threadCount) {
-            // A single replica is never called on two threads at once, so one scratch does for both.
             threads.add(new ApplyThread(
-                    this, memory.hasGroups ? new ApplyScratch(memory.maxResponseLength) : memory.applyScratch));
+                    this, memory.limits.sharesScratch() ? memory.applyScratch : new ApplyScratch(memory.maxResponseLength)));
         }
     }
 

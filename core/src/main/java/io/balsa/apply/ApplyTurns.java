@@ -36,7 +36,7 @@ public final class ApplyTurns {
     private final MembershipHandler memberships;
     private final ArrayDeque<MembershipEntry> membershipEntries = new ArrayDeque<>(1);
 
-    /** On a host with groups, null between two turns. */
+    /** Null between two turns, unless the agent {@linkplain ApplyLimits#keepsRing keeps its ring}. */
     private @Nullable EntryRing entries;
 
     /** The apply thread clears this last, so the duty cycle then sees all that the turn has done. */
@@ -110,7 +110,7 @@ public final class ApplyTurns {
     public int lend() {
         waitsForRing = false;
         if (progress.isLent()) {
-            return entries == null || memory.hasGroups ? 0 : feed(entries);
+            return entries == null || !memory.limits.keepsRing() ? 0 : feed(entries);
         }
         final int work = progress.isAwaitingRestore() ? 0 : tryStart();
         if (!progress.isLent() && !waitsForRing) {
@@ -148,7 +148,7 @@ public final class ApplyTurns {
 
     /** Lets other groups use the ring, unless an unfinished entry is in it. */
     private void shareRing() {
-        if (memory.hasGroups && (entries == null || !applier.entries.isInEntry())) {
+        if (!memory.limits.keepsRing() && (entries == null || !applier.entries.isInEntry())) {
             releaseRing();
         }
     }
@@ -207,7 +207,7 @@ public final class ApplyTurns {
             fedIndex++;
             count++;
         }
-        if (isEntryWaiting && memory.hasGroups) {
+        if (isEntryWaiting && !memory.limits.keepsRing()) {
             // The reads of other groups overwrite the cursor's buffer.
             isEntryWaiting = false;
             log.seek(fedIndex + 1);

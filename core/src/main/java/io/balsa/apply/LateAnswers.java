@@ -27,10 +27,8 @@ import org.jspecify.annotations.Nullable;
  * owner of the state calls the other methods.
  */
 final class LateAnswers implements AutoCloseable {
-    private static final int MOST_ANSWERS = 256;
+    static final int MOST_ANSWERS = 256;
     static final int MOST_BYTES = 16 << 20;
-    /** One of many groups keeps only this many objects for reuse. */
-    private static final int KEPT_ANSWERS = 8;
 
     private final MachineCalls calls;
     private final int maxResponseLength;
@@ -58,7 +56,7 @@ final class LateAnswers implements AutoCloseable {
         maxResponseLength = memory.maxResponseLength;
         pool = memory.lateAnswers;
         this.wakeCycle = wakeCycle;
-        free = new OneToOneConcurrentArrayQueue<>(memory.hasGroups ? KEPT_ANSWERS : MOST_ANSWERS);
+        free = new OneToOneConcurrentArrayQueue<>(memory.limits.keptAnswers());
         waiting = new WaitingAnswers(memory.waitingAnswerBytes);
         mostUnsent = Math.min(MOST_ANSWERS, MOST_BYTES / maxResponseLength);
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many agents share one loop's memory and two apply threads. The test runs the steps of all threads itself. */
 class SharedApplyTest {
-    private final ApplyMemory memory = new ApplyMemory(4, 400, 1 << 14, true);
+    private final ApplyMemory memory = new ApplyMemory(ApplyLimits.pooled(4, 400, 1 << 14));
     private final ApplyPool pool = new ApplyPool(memory, 2, 100);
     private final EgressRing egress = new EgressRing(4096);
     private final List<String> answers = new ArrayList<>();
@@ -230,7 +230,7 @@ class SharedApplyTest {
     @Test
     void shouldLimitTheLateAnswersOfAllGroupsAndStillStartOneOfEach() {
         final int queryBytes = 1 << 20;
-        final ApplyMemory large = new ApplyMemory(4, 8 << 20, 1 << 14, true);
+        final ApplyMemory large = new ApplyMemory(ApplyLimits.pooled(4, 8 << 20, 1 << 14));
         final MachineCalls calls = new MachineCalls(new Group(false), large.scratch(), new ApplyProgress());
         final List<LateAnswers> groups = new ArrayList<>();
         final List<Runnable> started = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.balsa.node.settings;
 
+import io.balsa.apply.ApplyLimits;
 import io.balsa.apply.ApplyMemory;
 import io.balsa.apply.SessionTable;
 import io.balsa.codec.EntryFrame;
@@ -157,11 +158,12 @@ public final class PartSettings {
 
     /** Creates the memory for applying entries and answering queries on one loop. */
     public static ApplyMemory applyMemory(final NodeConfig config, final boolean hasGroups) {
+        final int batch = config.getInt(NodeSetting.APPLY_BATCH);
+        final int responseBytes = config.getInt(NodeSetting.MAX_RESPONSE_BYTES);
         return new ApplyMemory(
-                config.getInt(NodeSetting.APPLY_BATCH),
-                config.getInt(NodeSetting.MAX_RESPONSE_BYTES),
-                config.getInt(NodeSetting.READ_QUEUE_BYTES),
-                hasGroups);
+                hasGroups
+                        ? ApplyLimits.pooled(batch, responseBytes, config.getInt(NodeSetting.READ_QUEUE_BYTES))
+                        : ApplyLimits.reserved(batch, responseBytes));
     }
 
     /** Returns the length in bytes of the longest message that the node sends to a peer. */
