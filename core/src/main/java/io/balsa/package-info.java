@@ -6,7 +6,8 @@
  * <pre>
  *   1  bytes from a socket        gateway/ClientGateway.doWork
  *   2  request on the ring        gateway/RequestDispatcher -> client/IngressRing.offerCommand
- *   3  duty cycle takes a batch   node/host/DutyCycle.doWork -> Replica.submit -> ClientRequests
+ *   3  duty cycle takes a batch   node/host/DutyCycle.doWork -> Replicas.drain -> Replica.submit -> ClientRequests
+ *      on a host with groups      the request first moves from the ring to the queue of its group: node/host/RequestQueues
  *   4  index and term assigned    consensus/Raft.propose -> Leader
  *   5  entry into the buffer      log/LogStore.append -> AppendBuffer
  *   6  effects leave the core     consensus/Raft.drain -> node/replica/OutputRouter

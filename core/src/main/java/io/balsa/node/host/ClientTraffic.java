@@ -4,6 +4,8 @@ import io.balsa.client.ClientPort;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.IngressRing;
 import io.balsa.monitoring.TimeHistogram;
+import io.balsa.node.replica.Replica;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +74,14 @@ final class ClientTraffic {
         return queues == null ? 0 : measure(queues.takeIn());
     }
 
-    /** Passes a batch of client requests to a replica. Returns the amount of work. */
-    int submit(final Slot slot, final long nowNs) {
-        return queues == null ? slot.replica().submit(batchSource, nowNs) : queues.submit(slot, nowNs);
+    /** Passes a batch of requests from the ring to the sole replica. Returns the amount of work. */
+    int submit(final Replica replica, final long nowNs) {
+        return replica.submit(batchSource, nowNs);
+    }
+
+    /** Passes a batch of requests from the queue of a group to its replica. Returns the amount of work. */
+    int submitQueued(final Slot slot, final long nowNs) {
+        return Objects.requireNonNull(queues).submit(slot, nowNs);
     }
 
     private int takeBatch(final IngressHandler requests) {

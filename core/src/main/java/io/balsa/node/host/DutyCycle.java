@@ -72,7 +72,7 @@ public final class DutyCycle implements Agent {
 
     private int cycle() {
         // Inputs
-        int work = pace.takeInArrivals(isPending, replicas.drainDueInNs()) + clients.receive();
+        int work = pace.takeInArrivals(isPending, drainDueInNs()) + clients.receive();
         final long nowNs = pace.beginCycle();
         work += chores.doWork();
         work += peers.doWork(nowNs);
@@ -93,6 +93,10 @@ public final class DutyCycle implements Agent {
         work += rest.endOn(disk.doWorkInline(), nowNs);
         peers.flush();
         return work;
+    }
+
+    private long drainDueInNs() {
+        return replicas.isPending() ? 0 : replicas.drainDueInNs();
     }
 
     private int takeInTime(final long nowNs) {
@@ -141,7 +145,7 @@ public final class DutyCycle implements Agent {
      * arrives earlier.
      */
     public long beginSleep() {
-        return chores.isPending() ? 0 : Math.min(pace.beginSleep(), replicas.drainDueInNs());
+        return chores.isPending() ? 0 : Math.min(pace.beginSleep(), drainDueInNs());
     }
 
     /** Returns the nanoseconds from now until the next tick, at least 0. Until then, there is no work without new inputs. */

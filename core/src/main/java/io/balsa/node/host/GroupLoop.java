@@ -60,6 +60,7 @@ final class GroupLoop implements Chores, Executor {
     private final List<Closing> closing = new ArrayList<>();
     private final Host host;
     private final Loop loop;
+    private final GroupReplicas replicas;
     private final SharedLog log;
     private final PeerRouter router;
     private final TaskQueue tasks;
@@ -84,7 +85,8 @@ final class GroupLoop implements Chores, Executor {
         tasks = new TaskQueue(bell::ring);
         questions = new PortQuestions(isFirst, bell::ring);
         log = host.closing(HostFiles.openLoop(host.environment(), config, directory, number, bell::onSynced));
-        loop = host.addLoop(bell, log);
+        replicas = new GroupReplicas(config, host.environment().clock(), bell.arrivals()::wakeUp);
+        loop = host.addLoop(bell, log, replicas);
         final LongSupplier freeBytes = host.environment().disk().freeBytes(config.dataDirectory());
         final SnapshotThread snapshots = loop.services().snapshots();
         // Without room for a snapshot, the log could never become shorter again.
@@ -102,7 +104,7 @@ final class GroupLoop implements Chores, Executor {
                 number,
                 isFirst ? host.addresses() : AnnouncementHandler.NONE,
                 host.networkCounters(),
-                loop.replicas()::fail);
+                replicas::fail);
     }
 
     /** Opens the sockets on the first loop, or a way to them on a further loop. */
@@ -127,7 +129,7 @@ final class GroupLoop implements Chores, Executor {
         final ClientPort port = host.clientPort();
         onClose = whenClosed;
         loop.services().applyMemory().useChannels(port::isOpen);
-        queues = new RequestQueues(host.config(), loop, port, portThread);
+        queues = new RequestQueues(host.config(), loop.ingress(), replicas, port, portThread);
 
         host.connect(loop, router, loop.newTraffic(isFirst ? port : null, queues), this);
     }
@@ -173,7 +175,7 @@ final class GroupLoop implements Chores, Executor {
             final @Nullable NewGroup split) {
         final NodeConfig config = host.config();
         final HostServices services = state.services();
-        final Slot slot = loop.replicas().newSlot();
+        final Slot slot = replicas.newSlot();
         final ReplicaLinks links = router.newLinks(group.id);
         final ReplicaBuilder builder = new ReplicaBuilder(
                 config,
@@ -194,7 +196,7 @@ final class GroupLoop implements Chores, Executor {
         replica.applier().state().users().useConnections(connectionId -> host.clientPort()
                 .userOf(connectionId));
         replica.applier().state().users().limitAdministrators(config.adminUsers());
-        loop.replicas().add(slot, replica);
+        replicas.add(slot, replica);
         group.published.share(fitness);
         group.published.useSync(log.sync());
         group.onStarted(replica, splits);
@@ -226,7 +228,7 @@ final class GroupLoop implements Chores, Executor {
         }
         if (group.isRunning()) {
             group.onStopped();
-            loop.replicas().remove(group.id);
+            replicas.remove(group.id);
             replica.close();
         }
         final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -314,7 +316,7 @@ final class GroupLoop implements Chores, Executor {
         closing.removeIf(Closing::tryFinish);
         events().tick(nowNs);
         fitness.tick(nowNs, log.canCreate());
-        awakeCount = loop.replicas().awakeCount();
+        awakeCount = replicas.awakeCount();
     }
 
     @Override
@@ -332,12 +334,12 @@ final class GroupLoop implements Chores, Executor {
         onClose.run();
     }
 
-    Replicas replicas() {
-        return loop.replicas();
+    GroupReplicas replicas() {
+        return replicas;
     }
 
     GroupEvents events() {
-        return loop.replicas().events();
+        return replicas.events();
     }
 
     SharedLog log() {

@@ -108,7 +108,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         starts = new GroupStarts(host, loops.get(0).log().identity(), machines, children, this::restartIf);
         for (final GroupLoop loop : loops) {
             final int number = loops.indexOf(loop);
-            loop.replicas().allowGroups(this::onFailure);
+            loop.replicas().onFailure(this::onFailure);
             loop.router().notices().connect(new NoticeHandler(this, children, config));
             IntStream.concat(
                             IntStream.of(loop.log().groupIds()),

@@ -111,11 +111,9 @@ public final class Host implements AutoCloseable {
                 TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.TICK_MS)));
     }
 
-    Loop addLoop(final Doorbell bell, final LoopStorage storage) {
-        final Replicas replicas = new Replicas(config, environment.clock(), bell.arrivals()::wakeUp);
+    Loop addLoop(final Doorbell bell, final LoopStorage storage, final Replicas replicas) {
         final boolean hasGroups = groupWorker != null;
         final HostServices services = new HostServices(
-                replicas,
                 environment.clock(),
                 environment::timeMs,
                 replies,

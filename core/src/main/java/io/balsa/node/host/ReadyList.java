@@ -30,9 +30,16 @@ final class ReadyList {
         return slots.get(position);
     }
 
+    /** Returns a slot whose turn begins now. That turn covers all work that has come so far. */
+    Slot beginTurn(final int position) {
+        final Slot slot = slots.get(position);
+        slot.staysReady = false;
+        return slot;
+    }
+
     /** Adds a slot. If it is in the list, its turn may be partly over, so it gets another one. */
     void add(final Slot slot) {
-        slot.hasWorked |= slot.isReady;
+        slot.staysReady |= slot.isReady;
         if (!slot.isReady) {
             slot.isReady = true;
             slots.add(slot);
@@ -81,8 +88,7 @@ final class ReadyList {
         }
         for (int i = 0; i < served; i++) {
             final Slot slot = ended.get(i);
-            slot.isReady = slot.hasWorked && slot.isRunning();
-            slot.hasWorked = false;
+            slot.isReady = slot.staysReady && slot.isRunning();
             if (slot.isReady) {
                 slots.add(slot);
             }

@@ -44,7 +44,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
     private final LongHashSet shedIds = new LongHashSet();
     private final AtomicLong shedCount = new AtomicLong();
     private final IngressRing ingress;
-    private final Replicas replicas;
+    private final GroupReplicas replicas;
     private final ClientPort port;
     private final Executor portThread;
     private final BufferPool pool;
@@ -54,11 +54,11 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
     private final RecordQueue kept;
     private @Nullable Slot current;
 
-    RequestQueues(final NodeConfig config, final Loop loop, final ClientPort port, final Executor portThread) {
+    RequestQueues(final NodeConfig config, final IngressRing ingress, final GroupReplicas replicas, final ClientPort port, final Executor portThread) {
         this.port = port;
         this.portThread = portThread;
-        ingress = loop.ingress();
-        replicas = loop.replicas();
+        this.ingress = ingress;
+        this.replicas = replicas;
         // The buffer of a queue can be three times as long as its records.
         limitBytes = Math.min(config.getInt(NodeSetting.INGRESS_RING_BYTES), Integer.MAX_VALUE / 4);
         batch = config.getInt(NodeSetting.INGRESS_BATCH);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Slot implements Schedule {
     static final AtomicIntegerFieldUpdater<Slot> WOKEN = AtomicIntegerFieldUpdater.newUpdater(Slot.class, "woken");
 
-    private final Replicas loop;
+    private final GroupReplicas loop;
     private int groupId;
     private @Nullable Replica replica;
     private @Nullable RecordQueue requests;
@@ -31,12 +31,12 @@ final class Slot implements Schedule {
     Slot nextWoken;
 
     boolean isReady;
-    boolean hasWorked;
+    /** Whether work has come since the turn of this cycle began. */
+    boolean staysReady;
+
     volatile int woken;
 
-    // Fields of Replicas
-    /** Whether the turn of this cycle has reached its end. */
-    boolean isFinished;
+    // Field of GroupReplicas
     /** Whether the core was drained after the last input, so that the next turn only applies. */
     boolean isDrained;
 
@@ -53,7 +53,7 @@ final class Slot implements Schedule {
     long alarmTick = AlarmWheel.NEVER;
     int alarmNumber;
 
-    Slot(final Replicas loop) {
+    Slot(final GroupReplicas loop) {
         this.loop = loop;
     }
 

@@ -71,17 +71,17 @@ public final class SoleGroup {
                     PartSettings.uses(config, Feature.LOG_ORIGINS) ? environment::nextRandom : () -> 0);
             final boolean hasApplyThread = PartSettings.hasApplyThread(config, service);
             host = new Host(environment, config, resources, storage.identity(), hasApplyThread ? 1 : 0, null);
-            final Loop loop = host.addLoop(bell, storage);
+            final SoleReplica sole = new SoleReplica(bell.arrivals()::wakeUp);
+            final Loop loop = host.addLoop(bell, storage, sole);
 
             final HostServices services = loop.services();
-            final Slot slot = loop.replicas().newSlot();
             final StartingState state = new StartingState(config, recovery, service, services);
             resources.<AutoCloseable>add(state::closeTimers);
             state.load();
             final DirectPeers sockets = new DirectPeers(config.nodeId());
             final Membership first = Membership.ofVoters(config.firstMembers());
             final GroupSeat seat =
-                    new GroupSeat(Replica.GROUP_ID, first, slot, sockets, published, services.stageTimes());
+                    new GroupSeat(Replica.GROUP_ID, first, sole, sockets, published, services.stageTimes());
             final ReplicaBuilder builder = new ReplicaBuilder(config, seat, raftConfig, state, origin);
             builder.awaitLaterMembers();
             final NodeArchive archive = resources.add(new NodeArchive(
@@ -89,7 +89,7 @@ public final class SoleGroup {
             addDiskWork(builder.peerIndexes(), archive, recovery.identity(), services.stageTimes());
             replica = builder.start(host.addresses());
             resources.<AutoCloseable>add(replica::closeTurns);
-            loop.replicas().add(slot, replica);
+            sole.start(replica);
             published.share(loop.stall());
             published.useSync(storage.sync());
 

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param replyBytes memory that a replica reserves for stored replies at its start
  */
 public record HostServices(
-        ReplicaTable replicas,
         NanoClock clock,
         LongSupplier timeMs,
         EgressRing replies,
@@ -40,7 +39,6 @@ public record HostServices(
     /** Returns these services with a view of the egress ring for one group. */
     public HostServices forGroup(final int groupId) {
         return new HostServices(
-                replicas,
                 clock,
                 timeMs,
                 replies.forGroup(groupId),

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TurnsTest {
     private static final int ELECTION_TICKS = 40;
 
-    private final Replicas loop = new Replicas(
+    private final GroupReplicas loop = new GroupReplicas(
             NodeConfig.builder()
                     .clusterId(1)
                     .nodeId(1)
