@@ -5,6 +5,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -14,9 +15,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.balsa.apply.OwnedState;
+import io.balsa.apply.RightsGuard;
+import io.balsa.apply.SessionTable;
+import io.balsa.apply.SessionUsers;
+import io.balsa.apply.Splits;
+import io.balsa.apply.StateHashes;
+import io.balsa.apply.StateSnapshots;
+import io.balsa.apply.call.ThrownExceptions;
+import io.balsa.apply.progress.ApplyProgress;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -24,6 +35,7 @@ import java.io.FileReader;
 import java.io.FileWriter;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.reflect.Method;
 import java.net.DatagramSocket;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -44,6 +56,7 @@ import java.util.stream.Stream;
 import org.agrona.AbstractMutableDirectBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,6 +174,22 @@ class ArchitectureTest {
 
     private static final DescribedPredicate<JavaClass> FILES = belongTo("files", File.class, Files.class);
 
+    /** What only the owner of a replica's state may use. */
+    private static final DescribedPredicate<JavaClass> STATE = belongTo(
+            "state",
+            OwnedState.class,
+            ApplyProgress.class,
+            RightsGuard.class,
+            SessionTable.class,
+            SessionUsers.class,
+            Splits.class,
+            StateHashes.class,
+            StateSnapshots.class,
+            ThrownExceptions.class);
+    /** A replay has only one thread, so the packages for backups are left out. */
+    private static final DescribedPredicate<JavaClass> RUNS_REPLICAS =
+            resideOutsideOfPackages(tree("apply"), tree("backup"), tree("node.restore"));
+
     private static final JavaClasses BALSA = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.balsa");
@@ -249,6 +278,40 @@ class ArchitectureTest {
                 .callConstructorWhere(describe(
                         "creates a ring",
                         call -> call.getTargetOwner().getName().endsWith("Ring"))));
+    }
+
+    /** A part that is kept in a field could be used while another thread has the state. The loader owns the state that it keeps. */
+    @Test
+    void shouldKeepNoPartOfTheStateOutsideApply() {
+        final Stream<String> keepers = BALSA.stream()
+                .filter(RUNS_REPLICAS)
+                .flatMap(type -> type.getFields().stream())
+                .filter(field -> field.getAllInvolvedRawTypes().stream().anyMatch(STATE))
+                .map(JavaField::getFullName);
+
+        assertThat(keepers).containsExactly("io.balsa.node.snapshot.SnapshotLoader$Load.state");
+    }
+
+    /** The guard returns a nullable view, so NullAway finds each caller that forgets the check. */
+    @Test
+    void shouldReachTheStateOnlyThroughItsGuard() {
+        final List<String> unguarded = BALSA.stream()
+                .filter(RUNS_REPLICAS)
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(call -> call.getTargetOwner().getPackageName().startsWith("io.balsa.apply"))
+                .filter(call -> !STATE.test(call.getTargetOwner()))
+                .filter(call -> STATE.test(call.getTarget().getRawReturnType()))
+                .filter(call -> call.getTarget().resolveMember().stream()
+                        .noneMatch(method -> method.reflect() instanceof Method reflected
+                                && reflected.getAnnotatedReturnType().isAnnotationPresent(Nullable.class)))
+                .map(call -> call.getOriginOwner().getSimpleName() + " calls " + call.getName())
+                .distinct()
+                .toList();
+
+        assertThat(unguarded)
+                .as("only the classes that assemble a replica need no check")
+                .containsExactlyInAnyOrder(
+                        "StartingState calls state", "NodeRecovery calls state", "ReplicaBuilder calls state");
     }
 
     /** In {@code client}, {@code kv} and {@code node}, the top package has both the API's entry points and its values, so it is left out. */

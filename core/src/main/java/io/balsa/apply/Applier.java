@@ -5,7 +5,6 @@ import io.balsa.apply.call.ThrownExceptions;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
 import io.balsa.log.LogCursor;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +45,7 @@ final class Applier {
         entries = new EntryBatches(state, cursor, memberships, reply, memory.maxResponseLength);
         reads.announceIn(progress);
         if (memory.limits.reservesMemory()) {
-            state.hashes().reserve();
+            state.hashes.reserve();
             queries();
         }
     }
@@ -140,19 +139,6 @@ final class Applier {
         return !entries.isPaused() && queries().isReady();
     }
 
-    /** See {@link ApplyAgent#tryAnswer}. */
-    boolean tryAnswer(
-            final long connectionId,
-            final long correlationId,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        return !progress.hasFailed()
-                && !progress.has(OpenWork.SPLIT)
-                && !entries.isSplitUnwritten()
-                && queries().answer(limit, connectionId, correlationId, buffer, offset, length);
-    }
-
     /** Called when a snapshot has replaced the state. */
     void onRestored() {
         entries.onRestored();
@@ -214,7 +200,7 @@ final class Applier {
         reply.clear();
     }
 
-    private QueryRunner queries() {
+    QueryRunner queries() {
         QueryRunner runner = queries;
         if (runner == null) {
             runner = new QueryRunner(reads, state, reply, memory, this::wake);

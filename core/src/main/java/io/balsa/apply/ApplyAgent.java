@@ -1,17 +1,15 @@
 package io.balsa.apply;
 
 import io.balsa.apply.call.MachineCalls;
-import io.balsa.apply.call.ThrownExceptions;
+import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
 import io.balsa.client.EgressRing;
-import io.balsa.codec.CommandFrame;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.StateMachine;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * replies still applies the same entries and stores the same replies in the {@link SessionTable}. Such a node can later answer a client
  * that sends a command again.
  *
- * <p>Threading: the duty cycle, at any time; the agent never moves to another thread. The state does move, see {@link ApplyProgress}. The
- * cycle may call a method that "needs the state" only while the state {@link #isAtHand}.
+ * <p>Threading: the duty cycle, at any time; the agent never moves to another thread. The state does move, see {@link ApplyProgress}.
+ * {@link #tryState} is its guard: it hands out the state only while the duty cycle owns it.
  *
  * <p>Ownership: the agent owns the cursor, the state machine, the session table and the consumer side of the read queue. {@link #onClose}
- * closes only the state machine and the timers.
+ * closes only the state machine, and calls {@link #freeState}.
  *
  * <p>Errors: if applying an entry throws an exception, the agent wraps it in an {@link ApplyException} that names the entry. Each later
  * {@link #doWork} throws it again, so no entry is ever skipped. Most exceptions of the state machine do not stop the agent, and are only
@@ -41,9 +39,9 @@ public final class ApplyAgent implements Agent {
     private final ApplyMemory memory;
     private final ReplicatedState state;
     private final ApplyProgress progress;
-    private final MachineCalls calls;
     private final RightsGuard rights;
     private final Applier applier;
+    final OwnedState owned;
     private @Nullable ApplyTurns turns;
     private int fullTicks;
 
@@ -91,10 +89,10 @@ public final class ApplyAgent implements Agent {
         this.memory = memory;
         state = new ReplicatedState(stateMachine, sessions, memory.scratch());
         progress = state.progress;
-        calls = state.calls;
         rights = state.rights;
-        final PendingReply reply = new PendingReply(egress, calls, memory.replies, gatewayId);
+        final PendingReply reply = new PendingReply(egress, state.calls, memory.replies, gatewayId);
         applier = new Applier(state, cursor, memberships, reads, reply, memory);
+        owned = new OwnedState(state, applier);
     }
 
     @Override
@@ -152,7 +150,7 @@ public final class ApplyAgent implements Agent {
         if (late != null) {
             late.tick();
         }
-        final QueryRunner queries = memory.limits.reservesMemory() || isLent() ? null : applier.openQueries();
+        final QueryRunner queries = memory.limits.reservesMemory() || progress.isLent() ? null : applier.openQueries();
         if (queries != null) {
             queries.dropAbandoned();
         }
@@ -160,22 +158,39 @@ public final class ApplyAgent implements Agent {
 
     /** Returns whether the state machine delays the duty cycle, and {@link #runOn} is possible now. */
     public boolean needsThread() {
-        return turns == null && applier.limit.isSlow() && isAtHand() && !applier.entries.isInEntry();
+        return turns == null && applier.limit.isSlow() && progress.isAtHand() && !applier.entries.isInEntry();
     }
 
     /** Moves the work of this agent to the apply thread. The duty cycle must then run the result in place of {@link #doWork}. */
     public ApplyTurns runOn(final ApplyPool pool) {
         turns = new ApplyTurns(applier, pool);
+        owned.runOn(turns);
         return turns;
     }
 
-    /** Returns whether the apply thread has the state; see {@link ApplyTurns}. */
-    public boolean isLent() {
-        return progress.isLent();
+    /** Returns the state, or null while an apply thread or the snapshot thread has it. That thread wakes the duty cycle when it is done. */
+    public @Nullable OwnedState tryState() {
+        return progress.isAtHand() ? owned : null;
     }
 
-    /** Returns whether the snapshot thread has the state; see {@link StateSnapshots#awaitRestore}. Any thread may call this. */
-    public boolean isAwaitingRestore() {
+    /** Like {@link #tryState}, for a caller that retries at the end of each cycle. Under load, the state is otherwise always lent then. */
+    public @Nullable OwnedState tryKeepState() {
+        if (turns != null) {
+            turns.want();
+        }
+        return tryState();
+    }
+
+    /** Like {@link #tryState}, for a caller that assembles a replica, or runs the agent without other threads. It throws instead. */
+    public OwnedState state() {
+        if (!progress.isAtHand()) {
+            throw new IllegalStateException("the duty cycle uses the state while another thread has it");
+        }
+        return owned;
+    }
+
+    /** Returns whether a received snapshot is being loaded. Unlike a turn of the apply thread, that can take long. Any thread may call this. */
+    public boolean isLoading() {
         return progress.isAwaitingRestore();
     }
 
@@ -184,31 +199,21 @@ public final class ApplyAgent implements Agent {
         return progress.lacksRoom();
     }
 
-    /** Returns whether the duty cycle may use the state: neither the apply thread nor the snapshot thread has it. */
-    public boolean isAtHand() {
-        return progress.isAtHand();
-    }
-
-    /** Like {@link #isAtHand}, for a caller that retries at the end of each cycle. Under load, the state is otherwise always lent then. */
-    public boolean tryKeepAtHand() {
-        if (turns != null) {
-            turns.want();
-        }
-        return isAtHand();
-    }
-
     /** Returns whether an answer waits for room in the egress ring. No thread reports that room, so the next cycle must try again. */
     public boolean isHeldUp() {
-        return turns == null && isAtHand() && applier.hasWork(applier.readableIndex()) && !applier.canSend();
+        return turns == null && progress.isAtHand() && applier.hasWork(applier.readableIndex()) && !applier.canSend();
     }
 
-    /** Returns whether work is left, or another thread could hang. Needs the state. */
-    public boolean needsTicks() {
+    /** Returns whether the duty cycle has the state, no work is left, and no other thread could hang. */
+    public boolean isDone() {
         final LateAnswers late = applier.lateAnswers();
-        return (late != null && late.isOpen())
-                || hangingTicks() > 0
-                || lacksRoom()
-                || applier.hasWork(applier.readableIndex());
+        return progress.isAtHand()
+                && !isBackPressured()
+                && (late == null || !late.isOpen())
+                && hangingTicks() == 0
+                && !lacksRoom()
+                && !applier.hasWork(applier.readableIndex())
+                && !owned.exceptions().isInDoubt();
     }
 
     /** Returns for how many ticks the apply thread has been in its current turn, or {@link #unansweredTicks} if that is more. */
@@ -229,44 +234,12 @@ public final class ApplyAgent implements Agent {
 
     /** Returns whether new commands must wait for the apply thread or for a split. */
     public boolean isBackPressured() {
-        return (turns != null && (isLent() || turns.isFarBehind())) || progress.has(OpenWork.SPLIT);
-    }
-
-    /**
-     * Returns whether the state machine accepts a command for the log; see {@link StateMachine#canTake}. Needs the state.
-     *
-     * @param offset offset of the payload of the command's entry
-     * @param length length of that payload, including the header before the command
-     */
-    public boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {
-        progress.requireNotLent();
-        if (progress.isAwaitingRestore() || progress.hasFailed()) {
-            return true;
-        }
-        final int headLength = CommandFrame.ENTRY_HEAD_LENGTH;
-        return !lacksRoom()
-                && (!progress.has(OpenWork.TIMERS) || state.clock.hasRoom())
-                && calls.canTake(buffer, offset + headLength, length - headLength, pendingBytes);
+        return (turns != null && (progress.isLent() || turns.isFarBehind())) || progress.has(OpenWork.SPLIT);
     }
 
     /** Returns whether a query may be queued. If the loop's memory for queries is used up, only a replica that can answer gets more. */
     public boolean takesQueries() {
-        return !memory.queries.isExhausted() || (isAtHand() && applier.canAnswer());
-    }
-
-    /**
-     * Answers a query from the current state, even if other queries are waiting. Needs the state.
-     *
-     * @return false if the node must first do other work; the caller may try again after the next {@link #doWork}
-     */
-    public boolean tryAnswer(
-            final long connectionId,
-            final long correlationId,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        progress.requireNotLent();
-        return applier.tryAnswer(connectionId, correlationId, buffer, offset, length);
+        return !memory.queries.isExhausted() || (progress.isAtHand() && applier.canAnswer());
     }
 
     /** Returns the index of the last applied entry, or 0 before the first one. Any thread may call this. */
@@ -294,34 +267,29 @@ public final class ApplyAgent implements Agent {
         return applier.queryCount();
     }
 
-    /** Returns the state. It belongs to the duty cycle only while it {@link #isAtHand}. */
-    public ReplicatedState state() {
-        return state;
+    /** Returns the number of exceptions that the state machine has thrown for entries since the start. Any thread may call this. */
+    public long exceptionCount() {
+        return state.calls.exceptions().totalCount();
     }
 
-    /** Returns a new view that takes and loads snapshots. Do not keep it, because {@link #runOn} outdates it. */
-    public StateSnapshots snapshots() {
-        return new StateSnapshots(state, applier, turns);
+    /** Returns the memory reserved for stored replies, in bytes. */
+    public long reservedReplyBytes() {
+        return state.sessions.reservedReplyBytes();
     }
 
-    /** Returns the exceptions that the state machine has thrown for entries. */
-    public ThrownExceptions exceptions() {
-        return calls.exceptions();
+    /** Returns whether any command version of the state machine supports users. Any thread may call this. */
+    public boolean knowsUsers() {
+        return state.users.areKnown();
     }
 
-    /** Returns whether the last applied command had the mark of a {@link io.balsa.codec.SplitVerdict}; false unless the state is at hand. */
-    public boolean wasLastCommandMarked() {
-        return isAtHand() && applier.entries.wasLastCommandMarked();
+    /** Returns the mark for a call from the duty cycle to the service. During a turn, the watched mark belongs to the apply thread. */
+    public RunningCall runningCall() {
+        return progress.isLent() ? new RunningCall() : state.calls.running();
     }
 
-    /** Returns the splits of this replica. */
+    /** Returns the splits without the guard. Only for the simulator, whose threads never run at the same time. */
     public Splits splits() {
         return state.splits;
-    }
-
-    /** Returns the object that keeps the rights of the state machine in force. */
-    public RightsGuard rights() {
-        return rights;
     }
 
     /** Returns the state on disk, or null for a state machine in memory. Any thread may call this. */
@@ -346,8 +314,13 @@ public final class ApplyAgent implements Agent {
         return true;
     }
 
+    /** Frees the timers, and the handed state of an open split. No thread may use the state any more. */
+    public void freeState() {
+        CloseHelper.closeAll(state.splits::discard, state.clock::close);
+    }
+
     @Override
     public void onClose() {
-        CloseHelper.closeAll(state.machine, state::closeTimers);
+        CloseHelper.closeAll(state.machine, this::freeState);
     }
 }

@@ -44,7 +44,8 @@ public final class ApplyPool {
         permits = new Permits(threadCount * RINGS_PER_THREAD);
         while (threads.size() < threadCount) {
             threads.add(new ApplyThread(
-                    this, memory.limits.sharesScratch() ? memory.applyScratch : new ApplyScratch(memory.maxResponseLength)));
+                    this,
+                    memory.limits.sharesScratch() ? memory.applyScratch : new ApplyScratch(memory.maxResponseLength)));
         }
     }
 

@@ -61,7 +61,7 @@ final class EntryBatches {
         this.memberships = memberships;
         this.reply = reply;
         commandEntries = new CommandEntries(state.sessions, calls, reply, state.splits, maxResponseLength);
-        sessionEntries = new SessionEntries(state.sessions, state.users(), reply);
+        sessionEntries = new SessionEntries(state.sessions, state.users, reply);
     }
 
     LogCursor cursor() {
@@ -78,7 +78,7 @@ final class EntryBatches {
         memberships = queue;
         rights = null;
         // A slow hash does not pause the duty cycle, so the other nodes need no warning.
-        state.hashes().beforeFirstStateHash(null);
+        state.hashes.beforeFirstStateHash(null);
         return previous;
     }
 
@@ -120,7 +120,7 @@ final class EntryBatches {
             } while (isInEntry);
         });
         hasChanged = false;
-        state.hashes().onLoading(disk.lengthBytes());
+        state.hashes.onLoading(disk.lengthBytes());
         calls.exceptions().onRestored(progress.appliedIndex());
     }
 
@@ -130,8 +130,8 @@ final class EntryBatches {
             // Position the cursor here, not in the constructor: a snapshot may be loaded first, and the log may no
             // longer contain index 1.
             cursor.seek(progress.appliedIndex() + 1);
-            state.hashes().restart(progress.appliedIndex());
-            nextHashIndex = state.hashes().nextIndex();
+            state.hashes.restart(progress.appliedIndex());
+            nextHashIndex = state.hashes.nextIndex();
             progress.unmark(OpenWork.CURSOR);
         }
         final long untilIndex = Math.min(progress.commitIndex(), nextHashIndex);
@@ -139,8 +139,8 @@ final class EntryBatches {
                 ? applyUntil(untilIndex, limit, scratch)
                 : 0;
         if (progress.appliedIndex() == nextHashIndex && !state.splits.isTentative()) {
-            state.hashes().onApplied(nextHashIndex);
-            nextHashIndex = state.hashes().nextIndex();
+            state.hashes.onApplied(nextHashIndex);
+            nextHashIndex = state.hashes.nextIndex();
         }
         return count;
     }

@@ -62,7 +62,7 @@ final class QueryRunner {
         this.state = state;
         progress = state.progress;
         calls = state.calls;
-        users = state.users();
+        users = state.users;
         this.reply = reply;
         this.memory = memory;
         this.wakeCycle = wakeCycle;

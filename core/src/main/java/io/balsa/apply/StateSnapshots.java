@@ -59,7 +59,6 @@ public final class StateSnapshots {
 
     /** Like {@link #beginSnapshot(SnapshotHead)}, but on the apply thread if there is one. The duty cycle gives the result to the taker. */
     public void beginSnapshot(final SnapshotHead head, final Consumer<@Nullable AppliedSnapshot> taker) {
-        progress.requireNotLent();
         if (turns == null) {
             taker.accept(beginSnapshot(head));
         } else {
@@ -134,10 +133,10 @@ public final class StateSnapshots {
                         "the snapshot contains the files of a state on disk, so only a DiskStateMachine can load it");
             }
             disk.load(snapshot, progress.isAwaitingRestore());
-            state.hashes().onLoading(disk.lengthBytes());
+            state.hashes.onLoading(disk.lengthBytes());
             return;
         }
-        state.hashes().onLoading(snapshot.remaining());
+        state.hashes.onLoading(snapshot.remaining());
         if (disk == null) {
             state.machine.loadSnapshot(snapshot);
         } else {

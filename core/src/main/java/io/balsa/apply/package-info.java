@@ -16,9 +16,12 @@
  *                                  StateMachine
  * }</pre>
  *
- * <p>{@code ApplyAgent} stays on the duty cycle. The {@link io.balsa.apply.ReplicatedState} has one <em>owner</em> at a time: the cycle, an
+ * <p>{@code ApplyAgent} stays on the duty cycle. The {@code ReplicatedState} has one <em>owner</em> at a time: the cycle, an
  * apply thread, or the snapshot thread. The owner runs turns with the {@code Applier}, and takes or loads snapshots with
  * {@link io.balsa.apply.StateSnapshots}. {@link io.balsa.apply.progress.ApplyProgress} records the owner, and the parts that have work.
+ *
+ * <p>Other packages reach the state only through an {@link io.balsa.apply.OwnedState}. {@link io.balsa.apply.ApplyAgent#tryState} returns
+ * null instead of this view while another thread is the owner. So NullAway rejects a caller that forgets the check.
  *
  * <h2>Exactly once (Raft dissertation, section 6.3)</h2>
  *

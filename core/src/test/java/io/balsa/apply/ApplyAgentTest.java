@@ -453,6 +453,6 @@ class ApplyAgentTest {
         final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + CommandEntryDecoder.BLOCK_LENGTH;
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[headLength + command.length()]);
         payload.putBytes(headLength, command.getBytes(StandardCharsets.UTF_8));
-        return agent.canTake(payload, 0, payload.capacity(), 0);
+        return agent.state().canTake(payload, 0, payload.capacity(), 0);
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
@@ -102,16 +103,31 @@ class ApplyTurnsTest {
     @Test
     void shouldKeepTheStateForACycleWhenTheGatewayHasMissedIt() {
         turns.lend();
-        assertThat(agent.tryKeepAtHand()).isFalse();
+        assertThat(agent.tryKeepState()).isNull();
         thread.doWork();
         agent.onCommit(session);
 
         turns.takeBack();
         turns.lend();
 
-        assertThat(agent.tryKeepAtHand()).isTrue();
+        assertThat(agent.tryKeepState()).isNotNull();
         turns.lend();
-        assertThat(agent.isLent()).isTrue();
+        assertThat(agent.tryState()).isNull();
+    }
+
+    @Test
+    void shouldHandOutTheStateOnlyWhileTheCycleOwnsIt() {
+        turns.lend();
+        thread.doWork();
+        assertThat(agent.tryState()).as("until the state is taken back").isNull();
+        assertThatThrownBy(agent::state).hasMessageContaining("another thread has it");
+
+        turns.takeBack();
+        assertThat(agent.tryState()).isSameAs(agent.state());
+
+        agent.state().snapshots().awaitRestore();
+        assertThat(agent.tryState()).isNull();
+        assertThat(agent.tryKeepState()).isNull();
     }
 
     @Test

@@ -168,7 +168,8 @@ class CommandVersionTest {
 
         private SnapshotFile takeSnapshot() {
             final SnapshotAgent writer = new SnapshotAgent(store, () -> {});
-            writer.offer(Objects.requireNonNull(apply.snapshots()
+            writer.offer(Objects.requireNonNull(apply.state()
+                    .snapshots()
                     .beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), Membership.ofVoters(1)))));
             while (!writer.isEnded()) {
                 writer.doWork();
@@ -178,7 +179,7 @@ class CommandVersionTest {
 
         private void loadSnapshot() {
             try (SnapshotReader reader = store.newReader(Objects.requireNonNull(store.latest()))) {
-                apply.snapshots().restore(reader);
+                apply.state().snapshots().restore(reader);
             }
         }
 

@@ -116,12 +116,12 @@ class DiskStateTest {
     @ValueSource(booleans = {false, true})
     void shouldStoreAFailedCommandOnlyAfterOtherNodesConfirmIt(final boolean isConfirmed) {
         final ApplyAgent agent = applyAll(start());
-        agent.exceptions().requireConfirmation();
+        agent.state().exceptions().requireConfirmation();
         final long index = log.command(1, 7, 0, new byte[] {TallyMachine.THROW});
 
         applyAll(agent);
         if (isConfirmed) {
-            agent.exceptions().confirm(index);
+            agent.state().exceptions().confirm(index);
         }
         agent.doWork();
 
@@ -135,7 +135,7 @@ class DiskStateTest {
             log.command(1, sequence, sequence - 1, "a");
         }
         final ApplyAgent agent = log.agent(new TallyMachine(), 3);
-        agent.snapshots().keepOnDisk(state);
+        agent.state().snapshots().keepOnDisk(state);
 
         assertThat(Allocation.leastBytesPerRound(() -> applyTo(agent, agent.appliedIndex() + 200)))
                 .isZero();
@@ -175,8 +175,8 @@ class DiskStateTest {
         final DiskState state = new DiskState(onDisk, disk, DATA, identity, () -> 0);
         state.recover(log.cursor(), log.lastIndex());
         final ApplyAgent agent = log.agent(onDisk, 3);
-        agent.snapshots().keepOnDisk(state);
-        agent.snapshots().replay();
+        agent.state().snapshots().keepOnDisk(state);
+        agent.state().snapshots().replay();
         return agent;
     }
 

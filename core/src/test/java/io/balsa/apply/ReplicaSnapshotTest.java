@@ -58,7 +58,7 @@ class ReplicaSnapshotTest {
             send(here, file, there);
             final ApplyAgent second = replica(log);
             try (SnapshotReader reader = there.newReader(Objects.requireNonNull(there.latest()))) {
-                second.snapshots().restore(reader);
+                second.state().snapshots().restore(reader);
             }
 
             assertThat(second.appliedIndex()).isEqualTo(index);
@@ -85,7 +85,8 @@ class ReplicaSnapshotTest {
                 },
                 "snapshot");
         thread.start();
-        agent.offer(Objects.requireNonNull(apply.snapshots()
+        agent.offer(Objects.requireNonNull(apply.state()
+                .snapshots()
                 .beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), MEMBERSHIP))));
         SnapshotResult result = agent.poll();
         while (result == null) {

@@ -271,7 +271,8 @@ class ReplicatedClockTest {
 
         private void takeSnapshot() {
             final SnapshotAgent writer = new SnapshotAgent(store, () -> {});
-            writer.offer(Objects.requireNonNull(apply.snapshots()
+            writer.offer(Objects.requireNonNull(apply.state()
+                    .snapshots()
                     .beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), Membership.ofVoters(1)))));
             while (!writer.isEnded()) {
                 writer.doWork();
@@ -280,7 +281,7 @@ class ReplicatedClockTest {
 
         private void loadSnapshot() {
             try (SnapshotReader reader = store.newReader(Objects.requireNonNull(store.latest()))) {
-                apply.snapshots().restore(reader);
+                apply.state().snapshots().restore(reader);
             }
         }
 

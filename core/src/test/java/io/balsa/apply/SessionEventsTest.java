@@ -286,6 +286,7 @@ class SessionEventsTest {
                     0);
             final SnapshotAgent writer = new SnapshotAgent(store, () -> {});
             writer.offer(Objects.requireNonNull(source.apply
+                    .state()
                     .snapshots()
                     .beginSnapshot(store.nextHead(
                             source.apply.appliedIndex(), source.apply.appliedTerm(), Membership.ofVoters(1)))));
@@ -293,7 +294,7 @@ class SessionEventsTest {
                 writer.doWork();
             }
             try (SnapshotReader reader = store.newReader(Objects.requireNonNull(store.latest()))) {
-                apply.snapshots().restore(reader);
+                apply.state().snapshots().restore(reader);
             }
         }
 

@@ -56,7 +56,7 @@ class SharedApplyTest {
     @ValueSource(booleans = {false, true})
     void shouldClearMarksWhenWorkIsDone(final boolean usesThreads) {
         final Group group = new Group(usesThreads);
-        final ApplyProgress progress = group.agent.state().progress;
+        final ApplyProgress progress = group.agent.state().state.progress;
         group.commit("command");
         offer(group.reads, 1, "query");
         group.reads.onReady(1, 0);
@@ -72,7 +72,7 @@ class SharedApplyTest {
     void shouldFailWhenPartHasWorkWithoutMark() {
         final Group group = new Group(false);
         offer(group.reads, 1, "query");
-        group.agent.state().progress.unmark(OpenWork.QUERIES);
+        group.agent.state().state.progress.unmark(OpenWork.QUERIES);
 
         assertThatThrownBy(group.agent::doWork).hasMessage("a part has work, but has not set its mark: part=queries");
     }
@@ -193,7 +193,7 @@ class SharedApplyTest {
         assertThat(offer(queue, 1, "x".repeat(4000))).isFalse();
         final Group group = new Group(false);
         assertThat(group.agent.takesQueries()).isTrue();
-        group.agent.snapshots().awaitRestore();
+        group.agent.state().snapshots().awaitRestore();
         assertThat(group.agent.takesQueries()).isFalse();
     }
 

@@ -83,13 +83,14 @@ class SnapshotAgentTest {
         }
 
         private AppliedSnapshot begin(final SnapshotStore store) {
-            return Objects.requireNonNull(apply.snapshots()
+            return Objects.requireNonNull(apply.state()
+                    .snapshots()
                     .beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), MEMBERSHIP)));
         }
 
         private void restore(final SnapshotStore store) {
             try (SnapshotReader reader = store.newReader(Objects.requireNonNull(store.latest()))) {
-                apply.snapshots().restore(reader);
+                apply.state().snapshots().restore(reader);
             }
         }
 
@@ -323,7 +324,7 @@ class SnapshotAgentTest {
         assertThat(loaded.apply.appliedIndex()).isZero();
         assertThatThrownBy(loaded.apply::doWork).isInstanceOf(ApplyException.class);
         assertThatThrownBy(() -> loaded.restore(store)).isInstanceOf(ApplyException.class);
-        assertThatThrownBy(() -> loaded.apply.snapshots().beginSnapshot(file.head()))
+        assertThatThrownBy(() -> loaded.apply.state().snapshots().beginSnapshot(file.head()))
                 .isInstanceOf(ApplyException.class);
     }
 
@@ -347,10 +348,12 @@ class SnapshotAgentTest {
         final SnapshotFile file = take(replica);
         assertThatThrownBy(() -> replica.restore(store)).hasMessageContaining("index=100, appliedIndex=100");
         assertThatThrownBy(() -> replica.apply
+                        .state()
                         .snapshots()
                         .beginSnapshot(store.nextHead(101, file.head().term(), MEMBERSHIP)))
                 .hasMessageContaining("index=101");
         assertThatThrownBy(() -> replica.apply
+                        .state()
                         .snapshots()
                         .beginSnapshot(store.nextHead(100, file.head().term() + 1, MEMBERSHIP)))
                 .hasMessageContaining("appliedTerm=" + file.head().term());
@@ -376,7 +379,7 @@ class SnapshotAgentTest {
         replica.machine.withoutSnapshots = true;
         replica.applyUntil(1);
 
-        assertThat(replica.apply.snapshots().beginSnapshot(store.nextHead(1, 1, MEMBERSHIP)))
+        assertThat(replica.apply.state().snapshots().beginSnapshot(store.nextHead(1, 1, MEMBERSHIP)))
                 .isNull();
     }
 

@@ -194,7 +194,7 @@ class ExceptionComparisonTest {
     }
 
     private long exceptions(final int nodeId) {
-        return cluster.node(nodeId).replica().applier().exceptions().totalCount();
+        return cluster.node(nodeId).replica().applier().exceptionCount();
     }
 
     /** Counts sessions, commands and timers. Each command starts a timer. */

@@ -136,7 +136,7 @@ final class GuardedNodeTest {
     }
 
     private boolean isTrusted(final int nodeId) {
-        return cluster.node(nodeId).replica().applier().rights().areRightsTrusted();
+        return cluster.node(nodeId).replica().applier().state().rights().areRightsTrusted();
     }
 
     private static byte[] request(final int operation, final int keyLength, final byte[] body) {

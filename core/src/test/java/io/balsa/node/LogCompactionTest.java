@@ -99,7 +99,7 @@ class LogCompactionTest {
             Spin.until(() -> cluster.doWork() >= 0
                     && cluster.node(loadingId).appliedIndex()
                             == cluster.node(leaderId).appliedIndex());
-            cluster.node(loadingId).replica().applier().snapshots().awaitRestore();
+            cluster.node(loadingId).replica().applier().state().snapshots().awaitRestore();
             cluster.stop(leaderId);
             cluster.start(awayId);
 
@@ -140,7 +140,7 @@ class LogCompactionTest {
             Spin.until(() -> cluster.doWork() >= 0 && store.newestIndex() > 0);
             final SnapshotFile installed = Objects.requireNonNull(store.latest());
             Spin.until(() ->
-                    node.host().dutyCycle().doWork() >= 0 && replica.applier().isAwaitingRestore());
+                    node.host().dutyCycle().doWork() >= 0 && replica.applier().isLoading());
             try (SnapshotWriter writer = SnapshotWriter.create(
                     store,
                     store.nextHead(

@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.StatePeek;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressHandler;
 import io.balsa.client.EgressRing;
@@ -354,7 +355,7 @@ final class SteppedCluster implements AutoCloseable {
                         && node.raft().role() == Role.LEADER
                         && node.raft().commitIndex() == node.raft().lastIndex()
                         // The port would take a reply to an earlier command for the next answer.
-                        && !node.node().replica().applier().isLent()) {
+                        && !StatePeek.isLent(node.node().replica().applier())) {
                     return node;
                 }
             }

@@ -165,13 +165,6 @@ public final class ApplyProgress {
         return isLent;
     }
 
-    /** Threading: the duty cycle, at any time. */
-    public void requireNotLent() {
-        if (isLent) {
-            throw new IllegalStateException("the duty cycle uses the state while the apply thread has it");
-        }
-    }
-
     /** Returns the applied term; during a turn, that of its start. Threading: the duty cycle, at any time. */
     public long termOnCycle() {
         return isLent ? termAtLending : appliedTerm;
@@ -184,7 +177,6 @@ public final class ApplyProgress {
 
     /** Passes the state to the snapshot thread. Threading: the duty cycle. */
     public void awaitRestore() {
-        requireNotLent();
         // The snapshot replaces a batch that waits for room.
         unmark(OpenWork.NO_ROOM);
         isAwaitingRestore = true;

@@ -183,7 +183,7 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                 && raft.unappliedMembershipIndex() == 0
                 && raft.mayVote()
                 && raft.leaderId() != 0
-                && !replica.applier().isAwaitingRestore()
+                && !replica.applier().isLoading()
                 && replica.applier().appliedIndex() >= raft.baseIndex()
                 && (impairment == null
                         || impairment.cause() == Impairment.Cause.FULL_DISK

@@ -175,6 +175,7 @@ final class GroupLoop implements Chores, Executor {
             final @Nullable NewGroup split) {
         final NodeConfig config = host.config();
         final HostServices services = state.services();
+        state.useUsers(connectionId -> host.clientPort().userOf(connectionId), config.adminUsers());
         final Slot slot = replicas.newSlot();
         final ReplicaLinks links = router.newLinks(group.id);
         final ReplicaBuilder builder = new ReplicaBuilder(
@@ -193,9 +194,6 @@ final class GroupLoop implements Chores, Executor {
         builder.watchMove(group.move);
         final ReplicaSplits splits = builder.allowSplits(links, children, split);
         final Replica replica = builder.start(AnnouncementHandler.NONE);
-        replica.applier().state().users().useConnections(connectionId -> host.clientPort()
-                .userOf(connectionId));
-        replica.applier().state().users().limitAdministrators(config.adminUsers());
         replicas.add(slot, replica);
         group.published.share(fitness);
         group.published.useSync(log.sync());

@@ -50,7 +50,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     /** The counters that are summed over all groups. */
     enum Total {
         ELECTIONS(replica -> replica.counters().termsLed()),
-        EXCEPTIONS(replica -> replica.applier().exceptions().totalCount());
+        EXCEPTIONS(replica -> replica.applier().exceptionCount());
 
         private final ToLongFunction<Replica> counter;
 

@@ -210,11 +210,7 @@ public final class HostedGroup {
             unstarted.closeTimers();
         }
         if (open != null && stopped != null) {
-            CloseHelper.closeAll(
-                    stopped::closeTurns,
-                    stopped.applier().splits()::discard,
-                    stopped.applier().state()::closeTimers,
-                    open);
+            CloseHelper.closeAll(stopped::closeTurns, stopped.applier()::freeState, open);
         } else {
             CloseHelper.close(open);
         }

@@ -50,7 +50,7 @@ public final class NodeMetrics {
         final NodeMetrics metrics = new NodeMetrics(host);
         metrics.addCluster(status, replica.counters());
         metrics.addRequests(replica.applier()::commandCount, replica.applier()::queryCount);
-        metrics.addService(replica.applier().exceptions()::totalCount);
+        metrics.addService(replica.applier()::exceptionCount);
         metrics.addStorage();
         metrics.addSnapshots(status);
         metrics.addArchive(archive);

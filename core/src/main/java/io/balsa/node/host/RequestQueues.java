@@ -54,7 +54,12 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
     private final RecordQueue kept;
     private @Nullable Slot current;
 
-    RequestQueues(final NodeConfig config, final IngressRing ingress, final GroupReplicas replicas, final ClientPort port, final Executor portThread) {
+    RequestQueues(
+            final NodeConfig config,
+            final IngressRing ingress,
+            final GroupReplicas replicas,
+            final ClientPort port,
+            final Executor portThread) {
         this.port = port;
         this.portThread = portThread;
         this.ingress = ingress;

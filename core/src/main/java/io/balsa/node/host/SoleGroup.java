@@ -100,9 +100,8 @@ public final class SoleGroup {
             host.addresses().connect(peers, port);
             final ApplyAgent apply = replica.applier();
             port.guardSessions(new SessionOwners(config, environment.clock(), apply, replica.log()));
-            apply.state().users().useConnections(port::userOf);
-            final BlockedCalls blocked =
-                    host.watch(apply.state().runningCall(), hasApplyThread ? null : port::tellBusy);
+            state.useUsers(port::userOf, List.of());
+            final BlockedCalls blocked = host.watch(apply.runningCall(), hasApplyThread ? null : port::tellBusy);
             final AddressExchange addresses = host.addresses();
             host.connect(loop, peers, loop.newTraffic(port, null), nowNs -> addresses.tick());
             metrics = NodeMetrics.ofNode(host, status, replica, archive);

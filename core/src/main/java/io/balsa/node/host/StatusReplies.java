@@ -83,7 +83,7 @@ final class StatusReplies implements StatusSource {
                 .slowSyncs(sync.slowSyncCount())
                 .slowSyncNs(sync.slowSyncNs())
                 .mappedBytes(usage.mappedBytes())
-                .offHeapBytes(usage.offHeapBytes() + apply.state().sessions().reservedReplyBytes())
+                .offHeapBytes(usage.offHeapBytes() + apply.reservedReplyBytes())
                 .processId(ProcessHandle.current().pid())
                 .uptimeMs(status.uptimeMs())
                 .cpuNs(status.cpuNs())

@@ -59,7 +59,7 @@ final class ChildStart implements Part {
 
     @Override
     public void tick(final long nowNs) {
-        if (campaignTicks > 0 && !apply.isAwaitingRestore()) {
+        if (campaignTicks > 0 && !apply.isLoading()) {
             campaignTicks = raft.term() > firstTerm() ? 0 : campaignTicks - 1;
             if (campaignTicks > 0) {
                 raft.campaign();

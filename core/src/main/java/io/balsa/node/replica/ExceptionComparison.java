@@ -1,6 +1,7 @@
 package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.apply.call.ThrownExceptions;
 import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
@@ -69,7 +70,6 @@ final class ExceptionComparison implements ExceptionCountHandler {
     private final Raft raft;
     private final Origins origins;
     private final ApplyAgent apply;
-    private final ThrownExceptions own;
     private Peer[] peers = {};
     private @Nullable PeerPublisher publisher;
     private LongPredicate hasMissedSplit = index -> false;
@@ -93,8 +93,6 @@ final class ExceptionComparison implements ExceptionCountHandler {
         this.raft = raft;
         origins = raft.origins();
         this.apply = apply;
-        own = apply.exceptions();
-        own.requireConfirmation();
     }
 
     /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */
@@ -102,7 +100,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
         publisher = newPublisher;
     }
 
-    /** @param hasMissed returns whether the command at an applied index has not asked for a split on this node */
+    /** @param hasMissed returns whether this node has neither completed nor refused a split at an applied index */
     void watchSplits(final LongPredicate hasMissed) {
         hasMissedSplit = hasMissed;
     }
@@ -120,28 +118,26 @@ final class ExceptionComparison implements ExceptionCountHandler {
      *
      * @throws ApplyException if this node must stop
      */
-    void doWork() {
-        if (!apply.isAtHand()) {
-            return;
-        }
+    void doWork(final OwnedState state) {
+        final ThrownExceptions own = state.exceptions();
         if (question != null && question.firstIndex <= own.restoredIndex()) {
             // A snapshot has replaced the state that the question was about.
             question = null;
         }
         for (final Peer peer : peers) {
-            answer(peer);
+            answer(state, peer);
         }
         if (own.isWaiting()
-                && isFinal(apply.appliedIndex())
+                && isFinal(state, apply.appliedIndex())
                 && (question == null || question.lastIndex != apply.appliedIndex())) {
-            begin();
+            begin(own);
         }
-        if (question != null && unconfirmed != null && mayContinue(question, unconfirmed) && own.isWaiting()) {
+        if (question != null && unconfirmed != null && mayContinue(state, question, unconfirmed) && own.isWaiting()) {
             own.confirm(raft.commitIndex());
         }
     }
 
-    void tick() {
+    void tick(final ThrownExceptions own) {
         if (question == null) {
             return;
         }
@@ -151,7 +147,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
         }
         // The answer may need an election, and the election may need a later entry that changes the members. A follower
         // answers no commands, so it can apply that entry while in doubt.
-        if (!apply.isAwaitingRestore() && own.isWaiting() && !raft.isLeader() && ++followerTicks % electionTicks == 0) {
+        if (own.isWaiting() && !raft.isLeader() && ++followerTicks % electionTicks == 0) {
             own.continueTo(raft.commitIndex());
         }
         if (++ticks % repeatTicks == 0) {
@@ -175,8 +171,8 @@ final class ExceptionComparison implements ExceptionCountHandler {
         return peer == null ? 0 : peer.differentIndex;
     }
 
-    private void begin() {
-        if (!isAboutTheDoubt(question)) {
+    private void begin(final ThrownExceptions own) {
+        if (!isAboutTheDoubt(own, question)) {
             waitedTicks = 0;
         }
         question = new Question(own.firstIndex(), apply.appliedIndex(), own.doubtCount());
@@ -196,7 +192,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
         }
     }
 
-    private boolean isAboutTheDoubt(final @Nullable Question asked) {
+    private static boolean isAboutTheDoubt(final ThrownExceptions own, final @Nullable Question asked) {
         return asked != null && own.isInDoubt() && asked.firstIndex == own.firstIndex();
     }
 
@@ -209,15 +205,17 @@ final class ExceptionComparison implements ExceptionCountHandler {
     }
 
     /** Returns whether an entry is applied for good. */
-    private boolean isFinal(final long index) {
-        return index <= apply.appliedIndex() - (apply.splits().isTentative() ? 1 : 0);
+    private boolean isFinal(final OwnedState state, final long index) {
+        return index <= apply.appliedIndex() - (state.splits().isTentative() ? 1 : 0);
     }
 
-    private void answer(final Peer peer) {
+    private void answer(final OwnedState state, final Peer peer) {
         final Question asked = peer.question;
-        if (asked != null && isFinal(asked.lastIndex)) {
+        if (asked != null && isFinal(state, asked.lastIndex)) {
             peer.question = null;
-            final long count = isWitness ? ThrownExceptions.UNKNOWN : own.countIn(asked.firstIndex, asked.lastIndex);
+            final long count = isWitness
+                    ? ThrownExceptions.UNKNOWN
+                    : state.exceptions().countIn(asked.firstIndex, asked.lastIndex);
             publisher().sendExceptionCount(peer.nodeId, false, asked.firstIndex, asked.lastIndex, count);
             compare(peer, asked, count, asked.count);
         }
@@ -230,14 +228,14 @@ final class ExceptionComparison implements ExceptionCountHandler {
         }
     }
 
-    private boolean mayContinue(final Question asked, final Exception cause) {
+    private boolean mayContinue(final OwnedState state, final Question asked, final Exception cause) {
         final Membership members = raft.membership();
         int alikeVoters = members.isVoter(nodeId) ? 1 : 0;
         int alike = 1;
         int fewer = 0;
         boolean isComplete = hasPeer();
         for (final Peer peer : peers) {
-            if (hasSplitInstead(peer, asked)) {
+            if (hasSplitInstead(state, peer, asked)) {
                 fewer++;
                 continue;
             }
@@ -259,7 +257,7 @@ final class ExceptionComparison implements ExceptionCountHandler {
                             + ", lastIndex=" + asked.lastIndex + ", cause="
                             + cause.getClass().getName()
                             + "; the node stops, because its state differs from theirs. Remove the cause, and start the node "
-                            + (isAboutTheDoubt(asked)
+                            + (isAboutTheDoubt(state.exceptions(), asked)
                                     ? "again; it applies the entries again"
                                     : "with an empty data directory"),
                     cause);
@@ -267,11 +265,12 @@ final class ExceptionComparison implements ExceptionCountHandler {
         return isComplete;
     }
 
-    private boolean hasSplitInstead(final Peer peer, final Question asked) {
+    private boolean hasSplitInstead(final OwnedState state, final Peer peer, final Question asked) {
         return peer.answer == NO_ANSWER
                 && asked.firstIndex <= peer.splitIndex
                 && peer.splitIndex <= asked.lastIndex
-                && hasMissedSplit.test(peer.splitIndex);
+                && hasMissedSplit.test(peer.splitIndex)
+                && !(state.splits().isUnderWay() && apply.appliedIndex() == peer.splitIndex);
     }
 
     private boolean hasPeer() {

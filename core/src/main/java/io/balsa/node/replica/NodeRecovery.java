@@ -169,7 +169,7 @@ public final class NodeRecovery {
     /** Gives the state on disk, if there is one, to its agent. */
     void attach(final ApplyAgent apply) {
         if (diskState != null) {
-            apply.snapshots().keepOnDisk(diskState);
+            apply.state().snapshots().keepOnDisk(diskState);
         }
     }
 
@@ -177,7 +177,7 @@ public final class NodeRecovery {
     void loadSnapshot(final ApplyAgent apply) {
         if (snapshot != null && !isNew) {
             try (SnapshotReader reader = snapshots.newReader(snapshot)) {
-                apply.snapshots().restore(reader);
+                apply.state().snapshots().restore(reader);
             }
         }
     }
@@ -185,10 +185,11 @@ public final class NodeRecovery {
     /** With a state on disk, continues from the snapshot to the index of that state. */
     void replay(final ApplyAgent apply, final RaftStatus raft) {
         if (diskState != null && !isNew) {
-            apply.snapshots().replay();
+            apply.state().snapshots().replay();
         }
         final int nodeId = config.nodeId();
-        apply.rights()
+        apply.state()
+                .rights()
                 .start(
                         log.newCursor(),
                         log.lastIndex(),

@@ -46,6 +46,7 @@ import io.balsa.node.snapshot.LocalReplica;
 import io.balsa.node.snapshot.SnapshotThread;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.NodeCounters;
+import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import java.util.Objects;
@@ -71,6 +72,7 @@ public final class ReplicaBuilder {
     private final HostServices host;
     private final StartingState starting;
     private final ApplyAgent apply;
+    private final @Nullable StateGuard stateGuard;
     private final PeerOrigins peerOrigins;
     private final Transport transport;
     private final PeerIndexes peerIndexes;
@@ -115,6 +117,7 @@ public final class ReplicaBuilder {
         this.starting = starting;
         host = starting.host;
         apply = starting.apply;
+        stateGuard = apply.state().rights().machine();
         log = recovery.log();
         counters = new NodeCounters(nodeId);
         agenda = new Agenda(schedule, BorrowedViews.REVOKED && config.threadingMode() == ThreadingMode.INVOKER);
@@ -148,7 +151,7 @@ public final class ReplicaBuilder {
         snapshots = new SnapshotWork(host.snapshots(), host.addresses()::nodeIds, local, host.replies(), wakeUp);
         snapshots.connect(
                 new SnapshotPublisher(transport, seat.groupId(), seat.peers().codecs()), peerOrigins, onMembership);
-        states = new StateComparison(config, host.clock(), raft, apply, counters);
+        states = new StateComparison(config, host.clock(), raft, apply, apply.state(), counters);
         state = newStateWork();
 
         final StateProof proof = new StateProof(host.clock(), raft, transport, apply);
@@ -205,7 +208,7 @@ public final class ReplicaBuilder {
         final LeaderClock clock = new LeaderClock(
                 host.timeMs(), raft, log, features, apply, versions, machine, config.getInt(NodeSetting.TICK_MS));
         final ChangeRequests changes =
-                new ChangeRequests(config.nodeId(), raft, handOver, adminRequests, apply, host.replies());
+                new ChangeRequests(config.nodeId(), raft, handOver, adminRequests, host.replies());
         agenda.add(Topic.VERSIONS, versions);
         agenda.add(Topic.TIMERS, clock);
         agenda.add(Topic.ADMIN, changes);
@@ -259,6 +262,7 @@ public final class ReplicaBuilder {
         final ReplicaSplits added =
                 new ReplicaSplits(local, starting.recovery.state(), snapshots, features, seat, links, output, children);
         splits = added;
+        apply.state().splits().allow(seat.groupId(), children.refusalsOf(seat.groupId()));
         added.reportTo(states.exceptions());
         if (PartSettings.uses(config, Feature.SPLIT_VERDICTS)) {
             added.markCommandsOf(requests);
@@ -267,6 +271,7 @@ public final class ReplicaBuilder {
         agenda.add(Topic.SPLITS, added);
         if (split != null) {
             snapshots.load(
+                    apply.state(),
                     local.store().newReader(Objects.requireNonNull(local.store().latest())));
             election.leaveToCaller();
             child.start(split);
@@ -276,7 +281,7 @@ public final class ReplicaBuilder {
 
     /** Returns the replica, which from now on gets the messages of its peers. */
     public Replica start(final AnnouncementHandler announcements) {
-        reports.exchangeKeysOf(apply.rights().machine());
+        reports.exchangeKeysOf(stateGuard);
         reports.connect(output);
         reports.reportApplied(catchUpOf(apply, host.snapshots()));
         states.connect(output);
@@ -319,14 +324,7 @@ public final class ReplicaBuilder {
                         adminRequests,
                         new StrandedReads(reads, host.networkCounters(), waitTicks),
                         new MissingLeader(nodeId, waitTicks, features::isConnected),
-                        new WriteObstacles(
-                                config,
-                                raft,
-                                seat.status(),
-                                gracefulStop,
-                                reports,
-                                requests,
-                                apply.rights().machine()),
+                        new WriteObstacles(config, raft, seat.status(), gracefulStop, reports, requests, stateGuard),
                         seat.status()));
         agenda.add(
                 Topic.SUCCESSION, new Succession(config, handOver, features, fitness, apply, requests, gracefulStop));

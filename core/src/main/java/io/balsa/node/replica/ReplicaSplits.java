@@ -1,8 +1,9 @@
 package io.balsa.node.replica;
 
-import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ChildGroup;
+import io.balsa.apply.OwnedState;
 import io.balsa.apply.Split;
+import io.balsa.apply.Splits;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
@@ -29,7 +30,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the splits of a replica, see {@link io.balsa.apply.Splits}, {@link TentativeSplit} and {@link OpenSplit}.
+ * Carries out the splits of a replica, see {@link Splits}, {@link TentativeSplit} and {@link OpenSplit}.
  * {@link ChildStart} continues in the child.
  *
  * <p>A new group has the membership of its parent at the split, with its learners, and joint if that one is. A host that became a member of
@@ -95,7 +96,6 @@ public final class ReplicaSplits implements SplitHandler, Part {
         groupId = seat.groupId();
         nodeId = replica.raft().status().config().nodeId();
         past = new PastSplits(nodeId, replica.raft().status(), state);
-        replica.apply().splits().allow(groupId, host.refusalsOf(groupId));
     }
 
     /** Lets the commands of this replica wait for verdicts, once all members can apply them. */
@@ -106,20 +106,14 @@ public final class ReplicaSplits implements SplitHandler, Part {
     /** Tells a comparison of the splits at which the other members wait. */
     void reportTo(final ExceptionComparison comparison) {
         exceptions = comparison;
-        comparison.watchSplits(this::hasMissed);
-    }
-
-    /** Returns whether the command at an applied index has not asked for a split here. The state must be at hand. */
-    private boolean hasMissed(final long index) {
-        return !past.isComplete(index)
-                && !host.refusalsOf(groupId).contains(index)
-                && !(replica.apply().splits().isUnderWay() && replica.apply().appliedIndex() == index);
+        comparison.watchSplits(
+                index -> !past.isComplete(index) && !host.refusalsOf(groupId).contains(index));
     }
 
     /** A member counts with its last connection, or with what was known before. So an id is also refused while it is down. */
-    private void updateMarks(final ClientRequests marker) {
+    private void updateMarks(final ClientRequests marker, final boolean wasLastMarked) {
         final Membership members = replica.raft().membership();
-        final boolean wasKnown = past.usesVerdicts() || replica.apply().wasLastCommandMarked();
+        final boolean wasKnown = past.usesVerdicts() || wasLastMarked;
         boolean uses = true;
         for (int slot = 0; slot < members.memberCount(); slot++) {
             final int version = links.lastVersion(members.memberAt(slot));
@@ -144,12 +138,12 @@ public final class ReplicaSplits implements SplitHandler, Part {
 
     @Override
     public long quietTicks(final long nowNs) {
-        return replica.apply().isAtHand() && replica.apply().splits().awaited() != null ? 0 : IDLE;
+        final OwnedState owned = replica.apply().tryState();
+        return owned != null && owned.splits().awaited() != null ? 0 : IDLE;
     }
 
     /** An older release sends no invitations. So this replica invites its own host to each child that a snapshot has told it of. */
-    private void standInForOlderMembers() {
-        final List<ChildGroup> children = replica.apply().splits().children();
+    private void standInForOlderMembers(final List<ChildGroup> children) {
         while (seenChildren < children.size() && !features.isAllowed(Feature.GROUP_NOTICES)) {
             final ChildGroup child = children.get(seenChildren++);
             // A restored log gets its origin after the splits of the old cluster. The restore has placed their groups
@@ -189,35 +183,37 @@ public final class ReplicaSplits implements SplitHandler, Part {
     @Override
     public int afterApply() {
         past.update();
+        final OwnedState owned = replica.apply().tryState();
         if (requests != null) {
-            updateMarks(requests);
+            updateMarks(requests, owned != null && owned.wasLastCommandMarked());
         }
-        final ApplyAgent apply = replica.apply();
-        if (!apply.isAtHand()) {
+        if (owned == null) {
             return 0;
         }
-        standInForOlderMembers();
-        final Split split = apply.splits().awaited();
+        standInForOlderMembers(owned.splits().children());
+        final Split split = owned.splits().awaited();
         if (split == null) {
             return 0;
         }
-        final long index = apply.appliedIndex();
-        if (apply.splits().isTentative()) {
-            return isRestarting ? 0 : awaitVerdict(split, new Descent(groupId, index));
+        final long index = replica.apply().appliedIndex();
+        if (owned.splits().isTentative()) {
+            return isRestarting ? 0 : awaitVerdict(owned.splits(), split, new Descent(groupId, index));
         }
-        if (apply.exceptions().isInDoubt()) {
+        if (owned.exceptions().isInDoubt()) {
             // The new group would keep a wrong state. So ask the other members now, not after further entries.
-            apply.exceptions().continueTo(index);
+            owned.exceptions().continueTo(index);
             return 0;
         }
         // A later member was added by a leader that had completed the split.
         final Membership members = replica.raft().membership();
-        if (members.contains(nodeId) && !past.isComplete(index) && !proceed(split, new Descent(groupId, index))) {
+        if (members.contains(nodeId)
+                && !past.isComplete(index)
+                && !proceed(owned, split, new Descent(groupId, index))) {
             return 0;
         }
         open = null;
         past.onComplete(index);
-        apply.splits()
+        owned.splits()
                 .onSettled(new ChildGroup(
                         split.groupId(),
                         index,
@@ -226,14 +222,14 @@ public final class ReplicaSplits implements SplitHandler, Part {
     }
 
     /** Returns the amount of work. */
-    private int awaitVerdict(final Split split, final Descent descent) {
+    private int awaitVerdict(final Splits splits, final Split split, final Descent descent) {
         final TentativeSplit current = tentative == null ? beginTentative(split, descent) : tentative;
         tentative = current;
         if (!current.tryRead()) {
             return 1;
         }
         if (current.isDecided(past.isComplete(descent.index()))) {
-            return current.isRefused() ? onRefused(current, split) : onAccepted();
+            return current.isRefused() ? onRefused(current, split) : onAccepted(splits);
         }
         if (snapshots.newestIndex() >= descent.index()) {
             // The leader's log no longer has the verdict. The replica starts from the snapshot that it has got instead.
@@ -260,10 +256,10 @@ public final class ReplicaSplits implements SplitHandler, Part {
                 descent.index(), replica.raft(), replica.log(), () -> awaited(host.claim(childOf(split, descent))));
     }
 
-    private int onAccepted() {
+    private int onAccepted(final Splits splits) {
         tentative = null;
         replica.raft().onApplyAwaitsLeader(false);
-        replica.apply().splits().onAccepted();
+        splits.onAccepted();
         return 1;
     }
 
@@ -311,8 +307,8 @@ public final class ReplicaSplits implements SplitHandler, Part {
     }
 
     /** Returns whether the split is complete. */
-    private boolean proceed(final Split split, final Descent descent) {
-        final OpenSplit current = open == null ? begin(split, descent) : open;
+    private boolean proceed(final OwnedState owned, final Split split, final Descent descent) {
+        final OpenSplit current = open == null ? begin(owned, split, descent) : open;
         open = current;
         if (host.hasCommitted(split.groupId(), descent)) {
             current.onReport(nodeId, Stage.COMPLETE);
@@ -331,11 +327,11 @@ public final class ReplicaSplits implements SplitHandler, Part {
         return isComplete;
     }
 
-    private OpenSplit begin(final Split split, final Descent descent) {
+    private OpenSplit begin(final OwnedState owned, final Split split, final Descent descent) {
         final Raft raft = replica.raft();
-        final boolean isFirst = raft.isLeader() && replica.apply().appliedTerm() == raft.term();
+        final boolean isFirst = raft.isLeader() && owned.isCurrent(raft.term());
         announceCommit();
-        if (replica.apply().wasLastCommandMarked()) {
+        if (owned.wasLastCommandMarked()) {
             host.renewClaim(split.groupId(), descent);
         }
         return new OpenSplit(

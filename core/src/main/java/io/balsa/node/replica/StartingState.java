@@ -7,6 +7,8 @@ import io.balsa.apply.WitnessMachine;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.statemachine.StateMachine;
+import java.util.List;
+import java.util.function.LongFunction;
 
 /**
  * The state machine of a replica that does not run yet. Loading its snapshot may take long, so that is a step of its own. A
@@ -47,6 +49,12 @@ public final class StartingState {
         recovery.loadSnapshot(apply);
     }
 
+    /** Sets the users of the connections, and the host's {@code admin.users}. Called before the replica's first turn. */
+    public void useUsers(final LongFunction<String> userOfConnection, final List<String> administrators) {
+        apply.state().users().useConnections(userOfConnection);
+        apply.state().users().limitAdministrators(administrators);
+    }
+
     public NodeRecovery recovery() {
         return recovery;
     }
@@ -62,6 +70,6 @@ public final class StartingState {
 
     /** Frees the memory of the timers. The replica must have stopped, or never have started. */
     public void closeTimers() {
-        apply.state().closeTimers();
+        apply.freeState();
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.apply.StateHashes;
 import io.balsa.client.StateDifference;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
@@ -43,14 +44,13 @@ public final class StateComparison implements StateHashHandler, Part {
     private final Raft raft;
     private final Origins origins;
     private final ApplyAgent apply;
-    private final StateHashes own;
     private final NodeCounters counters;
     private final ExceptionComparison exceptions;
     /** All peers that have been connected at any time since this node started. */
     private Replica[] others = {};
 
     private long comparedIndex;
-    /** A tick waits while the apply thread has the state. */
+    /** A tick waits while another thread has the state. */
     private boolean isTickOwed;
 
     private @Nullable PeerPublisher publisher;
@@ -80,6 +80,7 @@ public final class StateComparison implements StateHashHandler, Part {
             final NanoClock clock,
             final Raft raft,
             final ApplyAgent apply,
+            final OwnedState state,
             final NodeCounters counters) {
         nodeId = config.nodeId();
         this.raft = raft;
@@ -87,7 +88,8 @@ public final class StateComparison implements StateHashHandler, Part {
         this.apply = apply;
         this.counters = counters;
         exceptions = new ExceptionComparison(config, raft, apply);
-        own = apply.state().hashes();
+        state.exceptions().requireConfirmation();
+        final StateHashes own = state.hashes();
         own.takeEvery(
                 config.get(NodeSetting.STATE_COMPARE_ENTRIES),
                 clock,
@@ -113,28 +115,31 @@ public final class StateComparison implements StateHashHandler, Part {
 
     @Override
     public int beforeDrain(final long nowNs) {
-        if (isTickOwed && !apply.isLent()) {
-            isTickOwed = false;
-            exceptions.tick();
+        final OwnedState state = apply.tryState();
+        if (state == null) {
+            return 0;
         }
-        exceptions.doWork();
+        if (isTickOwed) {
+            isTickOwed = false;
+            exceptions.tick(state.exceptions());
+        }
+        exceptions.doWork(state);
         return afterApply();
     }
 
     @Override
     public int afterApply() {
-        if (!apply.isLent()) {
-            compareAll();
+        final OwnedState state = apply.tryState();
+        if (state != null) {
+            compareAll(state.hashes());
         }
         return 0;
     }
 
     @Override
     public long quietTicks(final long nowNs) {
-        return exceptions.owesAnswer()
-                        || (apply.isAtHand() && apply.exceptions().isInDoubt())
-                ? 0
-                : IDLE;
+        final OwnedState state = apply.tryState();
+        return exceptions.owesAnswer() || (state != null && state.exceptions().isInDoubt()) ? 0 : IDLE;
     }
 
     /** A received hash waits until this node has applied its index. */
@@ -147,17 +152,17 @@ public final class StateComparison implements StateHashHandler, Part {
         return isWaiting;
     }
 
-    private void compareAll() {
+    private void compareAll(final StateHashes own) {
         int different = 0;
         for (final Replica other : others) {
-            tell(other);
-            compare(other);
+            tell(own, other);
+            compare(own, other);
             different += isDifferent(other) ? 1 : 0;
         }
         counters.onStatesCompared(different, comparedIndex);
     }
 
-    private void tell(final Replica other) {
+    private void tell(final StateHashes own, final Replica other) {
         final long index = own.newestIndex();
         if (publisher != null
                 && index != 0
@@ -172,7 +177,7 @@ public final class StateComparison implements StateHashHandler, Part {
         return publisher != null && Feature.COMPARABLE_HASHES.isIn(publisher.versionWith(other.nodeId));
     }
 
-    private void compare(final Replica other) {
+    private void compare(final StateHashes own, final Replica other) {
         final long index = other.heardIndex;
         if (index == 0 || index > apply.appliedIndex()) {
             return;

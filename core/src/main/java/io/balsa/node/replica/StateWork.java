@@ -3,6 +3,7 @@ package io.balsa.node.replica;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ApplyPool;
 import io.balsa.apply.ApplyTurns;
+import io.balsa.apply.OwnedState;
 import io.balsa.node.CommandStage;
 import io.balsa.node.replica.turn.Agenda;
 import io.balsa.node.replica.turn.Part;
@@ -93,28 +94,25 @@ final class StateWork implements Part {
         if (apply.isHeldUp()) {
             schedule.wakeUp();
         }
-        if (!apply.isLent()) {
+        final OwnedState state = apply.tryState();
+        if (state != null) {
             appliedIndex = apply.appliedIndex();
             stageTimes.reach(CommandStage.APPLIED, appliedIndex);
-            markOthers();
+            markOthers(state);
         }
         return work;
     }
 
-    private void markOthers() {
-        if (!apply.isAtHand()) {
-            return;
-        }
+    private void markOthers(final OwnedState state) {
         if (apply.appliedTerm() != appliedTerm) {
             appliedTerm = apply.appliedTerm();
             agenda.onNews();
         }
-        if (apply.state().hashes().newestIndex() != hashedIndex
-                || apply.exceptions().isInDoubt()) {
-            hashedIndex = apply.state().hashes().newestIndex();
+        if (state.hashes().newestIndex() != hashedIndex || state.exceptions().isInDoubt()) {
+            hashedIndex = state.hashes().newestIndex();
             agenda.mark(Topic.COMPARISON);
         }
-        if (apply.splits().isUnderWay()) {
+        if (state.splits().isUnderWay()) {
             agenda.mark(Topic.SPLITS);
         }
         if (snapshots.mayBeDue(appliedIndex)) {
@@ -141,12 +139,7 @@ final class StateWork implements Part {
 
     @Override
     public long quietTicks(final long nowNs) {
-        final boolean isDone = apply.isAtHand()
-                && appliedIndex >= commitIndex
-                && !apply.isBackPressured()
-                && !apply.needsTicks()
-                && !apply.exceptions().isInDoubt();
-        return isDone ? IDLE : 0;
+        return appliedIndex >= commitIndex && apply.isDone() ? IDLE : 0;
     }
 
     void close() {

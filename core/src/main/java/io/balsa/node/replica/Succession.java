@@ -82,7 +82,7 @@ final class Succession implements Part {
         impairedLeader.tick(
                 handOver,
                 takesNoWrites,
-                apply.isAwaitingRestore(),
+                apply.isLoading(),
                 takesNoWrites && handOver.raft().isLeader() && hasSuccessorWithRoom());
         if (preferredLeader != null) {
             preferredLeader.tick(handOver);

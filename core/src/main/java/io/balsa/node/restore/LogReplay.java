@@ -74,7 +74,8 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
             workFolder = folder;
             try {
                 // A restored node replays none of these records, so they need not name a real node.
-                apply.snapshots()
+                apply.state()
+                        .snapshots()
                         .keepOnDisk(
                                 new DiskState(onDisk, disk, folder, new StorageIdentity(1, 1, 1), apply::appliedIndex));
             } catch (final Throwable e) {
@@ -103,7 +104,7 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
 
     /** Loads a snapshot. The next entry must directly follow the snapshot. */
     public void restore(final SnapshotReader snapshot) {
-        apply.snapshots().restore(snapshot);
+        apply.state().snapshots().restore(snapshot);
     }
 
     @Override
@@ -147,7 +148,7 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
     }
 
     Splits splits() {
-        return apply.splits();
+        return apply.state().splits();
     }
 
     /** Discards the part that the last entry has handed to a new group. */
@@ -184,7 +185,8 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
         final SnapshotStore store =
                 SnapshotStore.open(disk, folder, writer, SnapshotConfig.defaults(), SnapshotStore.NO_LOG);
         // A restored cluster gets new members, so the backup lists only one member: the node that the state comes from.
-        final AppliedSnapshot state = apply.snapshots()
+        final AppliedSnapshot state = apply.state()
+                .snapshots()
                 .beginSnapshot(store.nextHead(appliedIndex(), appliedTerm(), Membership.ofVoters(writer.nodeId())));
         if (state == null) {
             throw new IllegalArgumentException("the state machine does not support snapshots, so it has no backups");
@@ -212,7 +214,7 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(apply.splits()::discard, this::deleteState, apply::onClose, () -> {
+        CloseHelper.closeAll(splits()::discard, this::deleteState, apply::onClose, () -> {
             if (workFolder != null) {
                 Folders.delete(disk, workFolder);
             }

@@ -1,6 +1,7 @@
 package io.balsa.node.snapshot;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.consensus.Raft;
 import io.balsa.disk.StorageException;
 import io.balsa.log.ReplicaLog;
@@ -44,7 +45,8 @@ final class SnapshotInstaller {
             // ended. Until then, the leader sends no entries.
             return Installation.DONE;
         }
-        if (!apply.isAtHand() || apply.splits().isUnderWay()) {
+        final OwnedState state = apply.tryState();
+        if (state == null || state.splits().isUnderWay()) {
             return Installation.LATER;
         }
         final long snapshotOrigin = origin.awaitedNumber();
@@ -84,7 +86,7 @@ final class SnapshotInstaller {
             log.requestSync(raft.holdMessages());
             origin.onLogReplaced(index);
         }
-        jobs.loader.offer(snapshot);
+        jobs.loader.offer(state, snapshot);
         jobs.wake();
         SnapshotEvents.installed(nodeId, file);
         schedule.planNext();

@@ -1,5 +1,6 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.OwnedState;
 import io.balsa.apply.Split;
 import io.balsa.client.EgressRing;
 import io.balsa.log.ReplicaLog;
@@ -81,7 +82,7 @@ final class SnapshotJobs {
         in = new SnapshotQueue(thread.budget.incomingParts);
         out = new SnapshotQueue(thread.budget.outgoingParts);
         writer = new SnapshotAgent(store, wakeReplica);
-        loader = new SnapshotLoader(replica.apply(), wakeReplica);
+        loader = new SnapshotLoader(wakeReplica);
         older = new OldSnapshots(policy.nodeId(), store, wake, wakeReplica);
         stale = replica.apply().diskState() == null
                 ? null
@@ -178,8 +179,8 @@ final class SnapshotJobs {
         return job.written;
     }
 
-    void loadFirst(final SnapshotReader snapshot) {
-        loader.offer(snapshot);
+    void loadFirst(final OwnedState state, final SnapshotReader snapshot) {
+        loader.offer(state, snapshot);
         thread.addSplitJob(this, loader::doWork);
     }
 

@@ -2,6 +2,7 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.Raft;
 import io.balsa.disk.SnapshotRecord;
@@ -94,13 +95,14 @@ final class SnapshotKeeper {
         }
         release.doWork();
         final boolean isDue = schedule.isDue(jobs.logBytes()) && !isWaiting();
-        isHeldUp = isDue && !isStateReady();
-        if (isDue && !isHeldUp) {
+        final OwnedState state = apply.tryState();
+        isHeldUp = isDue && (state == null || !isReady(state));
+        if (isDue && state != null && !isHeldUp) {
             if (tryTakePermit()) {
-                take();
+                take(state);
                 work++;
             }
-        } else if (permit.isHeld() && !writer.isBusy() && (apply.isAtHand() || permitTicks > PERMIT_TICKS)) {
+        } else if (permit.isHeld() && !writer.isBusy() && (state != null || permitTicks > PERMIT_TICKS)) {
             permit.release();
         }
         return work;
@@ -163,18 +165,17 @@ final class SnapshotKeeper {
         fullDisk.makeRoom(apply.appliedIndex() > Math.max(schedule.failedIndex(), store.newestIndex()));
     }
 
-    private boolean isStateReady() {
-        final DiskState state = apply.diskState();
-        return (state == null || state.isWritten())
-                && apply.isAtHand()
-                && !apply.splits().isUnderWay()
+    private boolean isReady(final OwnedState state) {
+        final DiskState disk = apply.diskState();
+        return (disk == null || disk.isWritten())
+                && !state.splits().isUnderWay()
                 // A snapshot would keep a wrong state beyond a restart, and pass it to other nodes.
-                && !apply.exceptions().isInDoubt();
+                && !state.exceptions().isInDoubt();
     }
 
-    private void take() {
+    private void take(final OwnedState state) {
         final SnapshotHead head = store.nextHead(apply.appliedIndex(), apply.appliedTerm(), raft.membership());
-        apply.snapshots().beginSnapshot(policy.isWitness() ? head.withoutState() : head, this::onBegun);
+        state.snapshots().beginSnapshot(policy.isWitness() ? head.withoutState() : head, this::onBegun);
     }
 
     private void onBegun(final @Nullable AppliedSnapshot taken) {

@@ -1,6 +1,7 @@
 package io.balsa.node.snapshot;
 
-import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
+import io.balsa.apply.StateSnapshots;
 import io.balsa.snapshot.SnapshotReader;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
@@ -12,17 +13,18 @@ import org.jspecify.annotations.Nullable;
  * stores and acknowledges new entries, which it applies after the snapshot was loaded.
  *
  * <p>Threading: the consensus duty cycle calls {@link #offer}. After that, it does not use the state machine until the snapshot is loaded,
- * see {@link io.balsa.apply.StateSnapshots#awaitRestore}. All other methods run in a turn of the {@link SnapshotJobs}. Errors: any exception stops the replica,
+ * see {@link StateSnapshots#awaitRestore}. All other methods run in a turn of the {@link SnapshotJobs}. Errors: any exception stops the replica,
  * because the state may be partly replaced. A state on disk that has no room is loaded again later.
  */
 final class SnapshotLoader implements Agent {
-    private final ApplyAgent apply;
+    /** A snapshot, and the state that the duty cycle has passed on for it. */
+    private record Load(StateSnapshots state, SnapshotReader snapshot) {}
+
     private final Runnable onLoaded;
-    private final AtomicReference<@Nullable SnapshotReader> offered = new AtomicReference<>();
+    private final AtomicReference<@Nullable Load> offered = new AtomicReference<>();
 
     /** @param onLoaded wakes the consensus duty cycle */
-    SnapshotLoader(final ApplyAgent apply, final Runnable onLoaded) {
-        this.apply = apply;
+    SnapshotLoader(final Runnable onLoaded) {
         this.onLoaded = onLoaded;
     }
 
@@ -31,28 +33,29 @@ final class SnapshotLoader implements Agent {
         return "snapshot-loader";
     }
 
-    /** Passes a snapshot to the loader, which closes it later. The state must be {@linkplain ApplyAgent#isAtHand at hand}. */
-    void offer(final SnapshotReader snapshot) {
-        apply.snapshots().awaitRestore();
-        offered.setRelease(snapshot);
+    /** Passes the state and a snapshot to the loader, which closes the snapshot later. */
+    void offer(final OwnedState state, final SnapshotReader snapshot) {
+        final Load load = new Load(state.snapshots(), snapshot);
+        load.state.awaitRestore();
+        offered.setRelease(load);
     }
 
     @Override
     public int doWork() {
-        final SnapshotReader snapshot = offered.getAndSet(null);
-        if (snapshot == null) {
+        final Load load = offered.getAndSet(null);
+        if (load == null) {
             return 0;
         }
         boolean mustWait = false;
         try {
-            mustWait = !apply.snapshots().restore(snapshot);
+            mustWait = !load.state.restore(load.snapshot);
         } finally {
             if (!mustWait) {
-                snapshot.close();
+                load.snapshot.close();
             }
         }
         if (mustWait) {
-            offered.setRelease(snapshot);
+            offered.setRelease(load);
             return 0;
         }
         onLoaded.run();
@@ -61,6 +64,7 @@ final class SnapshotLoader implements Agent {
 
     @Override
     public void onClose() {
-        CloseHelper.close(offered.getAndSet(null));
+        final Load load = offered.getAndSet(null);
+        CloseHelper.close(load == null ? null : load.snapshot);
     }
 }

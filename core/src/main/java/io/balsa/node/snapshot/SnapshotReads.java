@@ -1,6 +1,6 @@
 package io.balsa.node.snapshot;
 
-import io.balsa.apply.AdministratorCheck;
+import io.balsa.apply.OwnedState;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.disk.DiskFile;
@@ -97,11 +97,9 @@ final class SnapshotReads implements Agent {
      * Sends the parts that the snapshot thread has read. A client without permission gets a rejection instead. Returns the number of
      * answered requests.
      */
-    int answer(final AdministratorCheck administrators) {
+    int answer(final OwnedState state) {
         int count = 0;
-        for (Answer next = answers.peek();
-                next != null && administrators.isPossible() && isAnswered(next, administrators);
-                next = answers.peek()) {
+        for (Answer next = answers.peek(); next != null && isAnswered(next, state); next = answers.peek()) {
             answers.poll();
             wakeReader.run();
             count++;
@@ -110,10 +108,10 @@ final class SnapshotReads implements Agent {
     }
 
     /** Sends a part of a file, or the reason why the client may not read it. Returns false if the egress ring is full. */
-    private boolean isAnswered(final Answer answer, final AdministratorCheck administrators) {
+    private boolean isAnswered(final Answer answer, final OwnedState state) {
         final Request request = answer.request();
-        final String refusal = administrators.areRightsTrusted()
-                ? administrators.whyNot(request.connectionId(), request.credentials())
+        final String refusal = state.rights().areRightsTrusted()
+                ? state.whyNoAdministrator(request.connectionId(), request.credentials())
                 : "the node does not know the current rights; wait until it has caught up, or ask another node";
         return refusal == null
                 ? isSent(answer)

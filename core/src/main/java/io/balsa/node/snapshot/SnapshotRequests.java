@@ -1,7 +1,7 @@
 package io.balsa.node.snapshot;
 
-import io.balsa.apply.AdministratorCheck;
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.apply.ReadQueue;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * follower asks its leader to confirm the read. After the read is confirmed and its index is applied, the client gets the applied index,
  * and the node takes a snapshot. The client can then request parts of the file, which {@link SnapshotReads} reads.
  *
- * <p>A snapshot contains the whole state. So the state machine decides which clients may get a snapshot; see {@link AdministratorCheck}.
+ * <p>A snapshot contains the whole state. So the state machine decides which clients may get one; see {@link OwnedState#whyNoAdministrator}.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -88,9 +88,7 @@ public final class SnapshotRequests {
 
     /** Returns whether the snapshot thread has read a part for a client. */
     boolean isPending() {
-        return reads != null
-                && reads.isPending()
-                && apply.state().administrators().isPossible();
+        return reads != null && reads.isPending() && apply.tryState() != null;
     }
 
     /** Returns whether a request for a snapshot has no answer yet. */
@@ -136,11 +134,11 @@ public final class SnapshotRequests {
 
     /** Answers all requests that are ready. Returns their number. */
     int doWork() {
-        int count =
-                reads != null && reads.isPending() ? reads.answer(apply.state().administrators()) : 0;
+        final OwnedState state = apply.tryState();
+        int count = reads != null && state != null ? reads.answer(state) : 0;
         if (pending != null) {
             final long index = apply.appliedIndex();
-            while (pending.next(index) && answer(pending, index)) {
+            while (pending.next(index) && answer(state, pending, index)) {
                 pending.remove();
                 openCount--;
                 count++;
@@ -156,18 +154,17 @@ public final class SnapshotRequests {
         }
     }
 
-    private boolean answer(final ReadQueue request, final long index) {
+    private boolean answer(final @Nullable OwnedState state, final ReadQueue request, final long index) {
         if (request.isRefused()) {
             return egress.offerReply(
                     request.connectionId(), request.correlationId(), ResponseStatus.NOT_LEADER.code(), EMPTY, 0, 0);
         }
-        final AdministratorCheck administrators = apply.state().administrators();
-        if (!administrators.isPossible()) {
+        if (state == null) {
             return false;
         }
         final byte[] credentials = new byte[request.length()];
         request.buffer().getBytes(request.offset(), credentials);
-        final String refusal = administrators.whyNot(request.connectionId(), credentials);
+        final String refusal = state.whyNoAdministrator(request.connectionId(), credentials);
         if (refusal != null) {
             return egress.offerText(
                     request.connectionId(), request.correlationId(), ResponseStatus.CHANGE_REFUSED, refusal);

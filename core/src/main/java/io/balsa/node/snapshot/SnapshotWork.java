@@ -1,5 +1,6 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.OwnedState;
 import io.balsa.apply.Split;
 import io.balsa.client.EgressRing;
 import io.balsa.log.UnwantedEntries;
@@ -231,7 +232,7 @@ public final class SnapshotWork {
         if (keeper != null || !replica.log().whyNoRoom().isEmpty()) {
             keeper().tick();
         }
-        if (replica.apply().lacksRoom() && replica.apply().isAwaitingRestore()) {
+        if (replica.apply().lacksRoom() && replica.apply().isLoading()) {
             jobs().wake();
         }
         schedule.tick();
@@ -306,8 +307,8 @@ public final class SnapshotWork {
     }
 
     /** Loads the first snapshot of a new group on another thread, which closes the reader. */
-    public void load(final SnapshotReader snapshot) {
-        jobs().loadFirst(snapshot);
+    public void load(final OwnedState state, final SnapshotReader snapshot) {
+        jobs().loadFirst(state, snapshot);
     }
 
     private final class Unwanted implements UnwantedEntries {

@@ -116,7 +116,7 @@ class SnapshotKeeperTest {
     /** Another thread is changing the state. The received snapshot turned out to be damaged after it was opened. */
     @Test
     void shouldTakeNoSnapshotWhileOneIsBeingLoaded() {
-        apply.snapshots().awaitRestore();
+        apply.state().snapshots().awaitRestore();
 
         schedule.want(0);
         keeper.doWork();
@@ -134,7 +134,7 @@ class SnapshotKeeperTest {
         try (SnapshotWriter file = SnapshotWriter.create(store, store.nextHead(1, 1, MEMBERS))) {
             received = file.publish();
         }
-        apply.snapshots().awaitRestore();
+        apply.state().snapshots().awaitRestore();
 
         assertThat(installer.install(received)).isEqualTo(Installation.DONE);
     }

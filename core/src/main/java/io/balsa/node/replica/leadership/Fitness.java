@@ -1,6 +1,7 @@
 package io.balsa.node.replica.leadership;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.client.Impairment.Cause;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.log.ReplicaLog;
@@ -111,11 +112,10 @@ public final class Fitness {
 
     /** Asks a state on disk whether it has room, once per election timeout. This needs no tick. */
     public void checkState(final long atNs) {
-        if (apply.diskState() != null
-                && (isStateFull || atNs - askedAtNs >= electionTicks * tickNs)
-                && apply.isAtHand()) {
+        final OwnedState state = apply.diskState() == null ? null : apply.tryState();
+        if (state != null && (isStateFull || atNs - askedAtNs >= electionTicks * tickNs)) {
             askedAtNs = atNs;
-            isStateFull = apply.state().isDiskFull();
+            isStateFull = state.isDiskFull();
         }
     }
 
@@ -124,7 +124,8 @@ public final class Fitness {
                 || apply.behindTicks() > Math.min((long) PATIENCE * electionTicks, stallTicks) / 2) {
             return Cause.SLOW_STATE_MACHINE;
         }
-        if (apply.isAtHand() && apply.splits().awaited() != null) {
+        final OwnedState state = apply.tryState();
+        if (state != null && state.splits().awaited() != null) {
             return Cause.SPLIT;
         }
         final boolean isBehind = raft.pendingSnapshotIndex() > raft.commitIndex() || isBehindLeader;
@@ -138,10 +139,10 @@ public final class Fitness {
         if (!raft.mayVote()) {
             return Cause.REJOIN;
         }
-        if (apply.isAwaitingRestore() || isBehind) {
+        if (apply.isLoading() || isBehind) {
             return Cause.CATCH_UP;
         }
-        if (apply.isAtHand() && apply.exceptions().isWaiting()) {
+        if (state != null && state.exceptions().isWaiting()) {
             return Cause.UNCONFIRMED_EXCEPTION;
         }
         return isStuck ? Cause.STUCK_COMMITS : null;

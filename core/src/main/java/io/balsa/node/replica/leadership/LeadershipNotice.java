@@ -163,9 +163,7 @@ public final class LeadershipNotice implements Part {
         }
 
         private void call(final Runnable method) {
-            // During a turn, the mark belongs to the apply thread.
-            final RunningCall mark =
-                    apply.isLent() ? new RunningCall() : apply.state().runningCall();
+            final RunningCall mark = apply.runningCall();
             mark.begin(ServiceCall.LISTENER);
             try {
                 method.run();

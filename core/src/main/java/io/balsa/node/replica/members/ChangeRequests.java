@@ -1,7 +1,6 @@
 package io.balsa.node.replica.members;
 
-import io.balsa.apply.AdministratorCheck;
-import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.client.ClusterOperation;
@@ -37,7 +36,6 @@ public final class ChangeRequests implements Part {
     private final Raft raft;
     private final HandOver handOver;
     private final AdminRequests adminRequests;
-    private final AdministratorCheck administrators;
     private final EgressRing egress;
     private final List<Waiting> waiting = new ArrayList<>();
     /** The joins that may be under way, the newest first. {@link Newcomers} recognises the completed ones. */
@@ -48,29 +46,29 @@ public final class ChangeRequests implements Part {
             final Raft raft,
             final HandOver handOver,
             final AdminRequests adminRequests,
-            final ApplyAgent apply,
             final EgressRing egress) {
         this.nodeId = nodeId;
         this.raft = raft;
         this.handOver = handOver;
         this.adminRequests = adminRequests;
-        administrators = apply.state().administrators();
         this.egress = egress;
     }
 
     /**
      * Adds a request.
      *
+     * @param state null while the node is loading a snapshot
      * @param operation code of a {@link ClusterOperation}; this release may not know it
      * @param credentials the credentials that the client sent
      */
     public void add(
+            final @Nullable OwnedState state,
             final long connectionId,
             final long correlationId,
             final int operation,
             final int targetId,
             final byte[] credentials) {
-        final Outcome refusal = refusal(connectionId, operation, credentials);
+        final Outcome refusal = refusal(state, connectionId, operation, credentials);
         waiting.add(new Waiting(
                 connectionId,
                 correlationId,
@@ -83,22 +81,22 @@ public final class ChangeRequests implements Part {
      * Returns the rejection for a client that may not administer the cluster, or null if the client is allowed. Also returns null on a node
      * that is not the leader, because that node rejects the request later anyway.
      */
-    private @Nullable Outcome refusal(final long connectionId, final int operation, final byte[] credentials) {
+    private @Nullable Outcome refusal(
+            final @Nullable OwnedState state, final long connectionId, final int operation, final byte[] credentials) {
         if (!raft.isLeader()) {
             return null;
         }
-        if (!administrators.isPossible()) {
+        if (state == null) {
             return new Outcome(ResponseStatus.CHANGE_DELAYED, "the node is loading a snapshot");
         }
-        final String reason = administrators.whyNot(connectionId, credentials);
+        final String reason = state.whyNoAdministrator(connectionId, credentials);
         if (reason == null) {
-            return administrators.isCurrent(raft.term()) ? null : delay(operation);
+            return state.isCurrent(raft.term()) ? null : delay(state, operation);
         }
         // A new leader may not have applied the client's login yet. In that case, answer CHANGE_DELAYED, so that the
         // client tries again.
         return new Outcome(
-                administrators.isCurrent(raft.term()) ? ResponseStatus.CHANGE_REFUSED : ResponseStatus.CHANGE_DELAYED,
-                reason);
+                state.isCurrent(raft.term()) ? ResponseStatus.CHANGE_REFUSED : ResponseStatus.CHANGE_DELAYED, reason);
     }
 
     /**
@@ -106,8 +104,8 @@ public final class ChangeRequests implements Part {
      * example, after a restart the state may not contain any users yet. A leadership transfer needs only trusted rights, because it may be
      * the only way to replace a leader that cannot commit.
      */
-    private @Nullable Outcome delay(final int operation) {
-        if (operation == ClusterOperation.LEAD.value() && administrators.areRightsTrusted()) {
+    private @Nullable Outcome delay(final OwnedState state, final int operation) {
+        if (operation == ClusterOperation.LEAD.value() && state.rights().areRightsTrusted()) {
             return null;
         }
         if (operation == ClusterOperation.LIFT_ZONES.value()) {

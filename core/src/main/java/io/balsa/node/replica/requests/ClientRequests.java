@@ -1,6 +1,7 @@
 package io.balsa.node.replica.requests;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.WitnessMachine;
 import io.balsa.client.EgressRing;
@@ -15,7 +16,6 @@ import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryDecoder;
 import io.balsa.consensus.Raft;
-import io.balsa.consensus.Refusal;
 import io.balsa.gateway.CommandOrder;
 import io.balsa.log.LogStore;
 import io.balsa.network.Feature;
@@ -121,11 +121,9 @@ public final class ClientRequests implements IngressHandler {
 
     /** Called at the start of a duty cycle. Returns the number of entries that were appended because timers have expired. */
     public int startCycle() {
-        if (apply.isLent()) {
-            return 0;
-        }
-        if (stateFull && apply.isAtHand()) {
-            stateFull = apply.state().isDiskFull();
+        final OwnedState state = stateFull ? apply.tryState() : null;
+        if (state != null) {
+            stateFull = state.isDiskFull();
         }
         final int count = clock.startCycle();
         if (clock.isBlocked()) {
@@ -150,12 +148,15 @@ public final class ClientRequests implements IngressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        final OwnedState state = apply.tryState();
         // A new leader may not have applied the client's login yet.
-        final boolean isCurrent = raft.isLeader() && apply.isAtHand() && apply.appliedTerm() == raft.term();
-        final Denial denial = isCurrent ? apply.rights().screen(sessionId, buffer, offset, length) : null;
-        return denial == null
-                ? take(connectionId, sessionId, sequence, buffer, offset, length)
-                : deny(connectionId, sessionId, sequence, buffer, offset, denial);
+        if (state != null && raft.isLeader() && state.isCurrent(raft.term())) {
+            final Denial denial = state.rights().screen(sessionId, buffer, offset, length);
+            if (denial != null) {
+                return deny(state, connectionId, sessionId, sequence, buffer, offset, denial);
+            }
+        }
+        return take(state, connectionId, sessionId, sequence, buffer, offset, length);
     }
 
     /**
@@ -167,6 +168,7 @@ public final class ClientRequests implements IngressHandler {
      * newer than the connection.
      */
     private boolean deny(
+            final OwnedState state,
             final long connectionId,
             final long sessionId,
             final long sequence,
@@ -174,7 +176,7 @@ public final class ClientRequests implements IngressHandler {
             final int offset,
             final Denial denial) {
         if (apply.appliedIndex() >= order.startIndex(connectionId, sessionId, raft.term(), log.lastIndex() + 1)
-                && apply.rights().isNew(sessionId, sequence)) {
+                && state.rights().isNew(sessionId, sequence)) {
             final DirectBuffer response = denial.response();
             if (!egress.offerCommandReply(
                     sessionId, sequence, ResponseStatus.OK.code(), response, 0, response.capacity())) {
@@ -188,10 +190,11 @@ public final class ClientRequests implements IngressHandler {
         final UnsafeBuffer substitute = apply.memory().shortEntry();
         substitute.putBytes(0, buffer, offset, CommandFrame.ENTRY_HEAD_LENGTH);
         substitute.putBytes(CommandFrame.ENTRY_HEAD_LENGTH, denial.substitute(), 0, length);
-        return take(connectionId, sessionId, sequence, substitute, 0, CommandFrame.ENTRY_HEAD_LENGTH + length);
+        return take(state, connectionId, sessionId, sequence, substitute, 0, CommandFrame.ENTRY_HEAD_LENGTH + length);
     }
 
     private boolean take(
+            final @Nullable OwnedState state,
             final long connectionId,
             final long sessionId,
             final long sequence,
@@ -204,13 +207,16 @@ public final class ClientRequests implements IngressHandler {
         if (isRefused(length + clock.entryBytes())) {
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
+        if (state == null) {
+            return false;
+        }
         final boolean isRejected =
-                !apply.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()));
+                !state.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()));
         if (isRejected != isLastRejected) {
             isLastRejected = isRejected;
         }
         if (isRejected) {
-            stateFull = apply.state().isDiskFull();
+            stateFull = state.isDiskFull();
             agenda.mark(Topic.HEALTH);
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
@@ -218,7 +224,7 @@ public final class ClientRequests implements IngressHandler {
         if (!order.mayFollow(connectionId, sessionId, ackedSequence, raft.term())) {
             return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.NOT_LEADER);
         }
-        if (!clock.beforeCommand() || !appendCommand(buffer, offset, length)) {
+        if (!clock.beforeCommand() || !appendCommand(state, buffer, offset, length)) {
             return false;
         }
         order.onTaken(connectionId, sessionId, sequence);
@@ -226,11 +232,9 @@ public final class ClientRequests implements IngressHandler {
         return true;
     }
 
-    private boolean appendCommand(final DirectBuffer buffer, final int offset, final int length) {
-        if (!apply.isAtHand()) {
-            return false;
-        }
-        final DirectBuffer concealed = apply.rights().conceal(buffer, offset, length);
+    private boolean appendCommand(
+            final OwnedState state, final DirectBuffer buffer, final int offset, final int length) {
+        final DirectBuffer concealed = state.rights().conceal(buffer, offset, length);
         return concealed == null
                 ? append(EntryType.COMMAND, buffer, offset, length)
                 : append(EntryType.COMMAND, concealed, 0, length);
@@ -316,18 +320,18 @@ public final class ClientRequests implements IngressHandler {
         if (whyNoReads != null) {
             return refuseRead(connectionId, correlationId);
         }
-        if (apply.isLent()) {
+        final OwnedState state = apply.tryState();
+        if (state == null && !apply.isLoading()) {
             return false;
         }
         agenda.mark(Topic.APPLY);
-        if (proof.covers(maxAgeNs, buffer, offset, length)) {
-            return apply.takesQueries() && apply.tryAnswer(connectionId, correlationId, buffer, offset, length);
+        if (state != null && proof.covers(state, maxAgeNs, buffer, offset, length)) {
+            return apply.takesQueries() && state.tryAnswer(connectionId, correlationId, buffer, offset, length);
         }
         if (maxAgeNs < 0) {
             return onQuery(connectionId, correlationId, buffer, offset, length);
         }
-        final boolean canBeProven = proof.canAsk() && !apply.isAwaitingRestore();
-        return canBeProven
+        return state != null && proof.canAsk()
                 ? apply.takesQueries()
                         && reads.offerLocal(raft.requestRead(), connectionId, correlationId, buffer, offset, length)
                 : egress.offerReply(
@@ -382,11 +386,12 @@ public final class ClientRequests implements IngressHandler {
         if (closing) {
             return refuse(connectionId, correlationId);
         }
-        if (raft.isLeader() && apply.isLent()) {
+        final OwnedState state = apply.tryState();
+        if (state == null && raft.isLeader() && !apply.isLoading()) {
             return false;
         }
         agenda.mark(Topic.ADMIN);
-        changes.add(connectionId, correlationId, operation, targetId, credentials);
+        changes.add(state, connectionId, correlationId, operation, targetId, credentials);
         return true;
     }
 
@@ -409,11 +414,10 @@ public final class ClientRequests implements IngressHandler {
     /**
      * Appends an entry.
      *
-     * @return false if the request must wait. That happens if too many entries are uncommitted, or if leadership is changing. It also
-     *     happens while a snapshot is being loaded, because the state machine then cannot check commands
+     * @return false if the request must wait. That happens if too many entries are uncommitted, or if leadership is changing
      */
     private boolean append(final int type, final DirectBuffer buffer, final int offset, final int length) {
-        final long index = apply.isAwaitingRestore() ? Refusal.BACK_PRESSURED : raft.propose(1);
+        final long index = raft.propose(1);
         if (index < 0) {
             return false;
         }

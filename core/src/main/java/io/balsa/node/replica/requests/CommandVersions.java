@@ -1,6 +1,7 @@
 package io.balsa.node.replica.requests;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
@@ -69,12 +70,13 @@ public final class CommandVersions implements Part {
 
     @Override
     public int beforeDrain(final long nowNs) {
-        return tryRaise() ? 1 : 0;
+        final OwnedState state = apply.tryState();
+        return state != null && tryRaise(state) ? 1 : 0;
     }
 
     /** Activates a newer version if that is possible now. */
-    private boolean tryRaise() {
-        if (!raft.isLeader() || apply.isLent() || !isInForceKnown()) {
+    private boolean tryRaise(final OwnedState state) {
+        if (!raft.isLeader() || !isInForceKnown(state)) {
             return false;
         }
         final int version = possibleVersion(!isNew() || clock.nanoTime() - awaitsAllUntilNs < 0);
@@ -85,11 +87,11 @@ public final class CommandVersions implements Part {
      * Returns whether the next entry will be applied with the version that is active now, and no newer version is due. Otherwise the caller
      * must try again later: a command would be rejected only because it came too early.
      */
-    boolean trySettle() {
-        if (isSettled()) {
+    boolean trySettle(final OwnedState state) {
+        if (isSettled(state)) {
             return true;
         }
-        tryRaise();
+        tryRaise(state);
         return false;
     }
 
@@ -108,15 +110,13 @@ public final class CommandVersions implements Part {
      * Returns whether the active command version is known: no entry in the log can still activate another version. This leader must have
      * applied all entries of earlier leaders. If it has appended an entry that activates a version, it must have applied that entry, too.
      */
-    private boolean isInForceKnown() {
-        return !apply.isAwaitingRestore()
-                && apply.appliedTerm() == raft.term()
-                && (raisedTerm != raft.term() || apply.appliedIndex() >= raisedIndex);
+    private boolean isInForceKnown(final OwnedState state) {
+        return state.isCurrent(raft.term()) && (raisedTerm != raft.term() || apply.appliedIndex() >= raisedIndex);
     }
 
-    private boolean isSettled() {
+    private boolean isSettled(final OwnedState state) {
         return apply.commandVersion() >= knownVersion
-                || (isInForceKnown() && (possibleVersion(!isNew()) <= apply.commandVersion() || !hasRoom()));
+                || (isInForceKnown(state) && (possibleVersion(!isNew()) <= apply.commandVersion() || !hasRoom()));
     }
 
     private boolean hasRoom() {

@@ -1,6 +1,7 @@
 package io.balsa.node.replica.requests;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
@@ -99,29 +100,35 @@ public final class LeaderClock implements Part {
 
     /** Called at the start of a duty cycle. Appends a time entry if a timer has expired. Returns the number of appended entries. */
     public int startCycle() {
+        final OwnedState state = isUsed ? apply.tryState() : null;
+        if (state == null) {
+            // The snapshot thread may return the state within this cycle. A command must not get an old time then.
+            time = Time.UNSET;
+            return 0;
+        }
         // If the log still ends with a time entry that was written for a command, that command is waiting for log
         // space. Reuse this time entry: a new one at each attempt could take the space that the command needs.
         final boolean isKept = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
         time = isKept ? Time.KEPT : Time.UNSET;
         isFollowed = false;
-        if (!isUsed || isKept || !raft.isLeader() || apply.isAwaitingRestore()) {
+        if (isKept || !raft.isLeader()) {
             return 0;
         }
-        final long expiryMs = apply.state().nextTimerMs();
+        final long expiryMs = state.nextTimerMs();
         // The log may already have a time entry at or after the timer's expiry time. The timer then expires when that
         // entry is applied.
         final boolean isPending = writtenTerm == raft.term() && writtenMs >= expiryMs;
         if (expiryMs != Timers.NOT_SCHEDULED && !isPending) {
-            final long nowMs = nowMs();
-            if (nowMs >= expiryMs && !tryWrite(nowMs) && log.isFull(FRAME_BYTES)) {
+            final long nowMs = nowMs(state);
+            if (nowMs >= expiryMs && !tryWrite(state, nowMs) && log.isFull(FRAME_BYTES)) {
                 time = Time.BLOCKED;
             }
         } else if (isPending && isSteady && raft.commitIndex() >= writtenIndex) {
             // The cluster works, but this node is still busy with timers. Without further time entries, the state
             // machine would take this period for an outage.
-            final long nowMs = nowMs();
+            final long nowMs = nowMs(state);
             if (nowMs >= writtenMs + stepMs) {
-                tryWrite(nowMs);
+                tryWrite(state, nowMs);
             }
         }
         return time == Time.SET ? 1 : 0;
@@ -130,12 +137,15 @@ public final class LeaderClock implements Part {
     /** Returns the ticks until this node must append a time entry for a timer. */
     @Override
     public long quietTicks(final long nowNs) {
-        final long expiryMs =
-                isUsed && raft.isLeader() && apply.isAtHand() ? apply.state().nextTimerMs() : Timers.NOT_SCHEDULED;
+        final OwnedState state = isUsed && raft.isLeader() ? apply.tryState() : null;
+        if (state == null) {
+            return IDLE;
+        }
+        final long expiryMs = state.nextTimerMs();
         if (expiryMs == Timers.NOT_SCHEDULED) {
             return IDLE;
         }
-        final long nowMs = nowMs();
+        final long nowMs = nowMs(state);
         // The current millisecond may be almost over, so it does not count.
         return Math.max(0, Math.min(Math.max(expiryMs, nowMs) - nowMs, LONGEST_SLEEP_MS) - 1) / tickMs;
     }
@@ -149,19 +159,14 @@ public final class LeaderClock implements Part {
      * Sets the clock for a command, unless it was already set in this duty cycle. The log must have room for the command plus
      * {@link #entryBytes}.
      *
-     * @return false if the command must wait, because the node is loading a snapshot, or the command version may be about to change
+     * @return false if the command must wait, because another thread has the state, or the command version may be about to change
      */
     boolean beforeCommand() {
-        if (!versions.trySettle()) {
+        final OwnedState state = apply.tryState();
+        if (state == null || !versions.trySettle(state)) {
             return false;
         }
-        if (!isUsed) {
-            return true;
-        }
-        if (apply.isAwaitingRestore()) {
-            return false;
-        }
-        if (apply.commandVersion() < timedSince) {
+        if (!isUsed || apply.commandVersion() < timedSince) {
             return true;
         }
         // Only the command that has waited for space uses the time entry of an earlier cycle. The commands after it may
@@ -171,11 +176,11 @@ public final class LeaderClock implements Part {
             return true;
         }
         if (time != Time.SET) {
-            final long nowMs = nowMs();
+            final long nowMs = nowMs(state);
             if (writtenTerm == raft.term() && nowMs < writtenMs + stepMs) {
                 time = Time.SET;
             } else {
-                tryWrite(nowMs);
+                tryWrite(state, nowMs);
             }
         }
         isFollowed = time == Time.SET;
@@ -192,13 +197,12 @@ public final class LeaderClock implements Part {
         }
     }
 
-    private long nowMs() {
-        return clock.timeMs(
-                machineTimeMs.getAsLong(), Math.max(writtenMs, apply.state().timeMs()));
+    private long nowMs(final OwnedState state) {
+        return clock.timeMs(machineTimeMs.getAsLong(), Math.max(writtenMs, state.timeMs()));
     }
 
-    private boolean tryWrite(final long timeMs) {
-        if (apply.commandVersion() < timedSince || !isEntryKnownToMembers() || !log.canTake(FRAME_BYTES)) {
+    private boolean tryWrite(final OwnedState state, final long timeMs) {
+        if (apply.commandVersion() < timedSince || !isEntryKnownToMembers(state) || !log.canTake(FRAME_BYTES)) {
             return false;
         }
         final long index = raft.propose(1);
@@ -218,7 +222,7 @@ public final class LeaderClock implements Part {
     }
 
     /** After the first time entry, the result stays true, even if a member reports an older protocol because of {@code peer.version}. */
-    private boolean isEntryKnownToMembers() {
-        return apply.state().timeMs() != 0 || features.isAllowed(Feature.TIME_ENTRIES);
+    private boolean isEntryKnownToMembers(final OwnedState state) {
+        return state.timeMs() != 0 || features.isAllowed(Feature.TIME_ENTRIES);
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.node.replica.requests;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.apply.SessionUsers;
 import io.balsa.client.SessionGuard;
 import io.balsa.log.LogStore;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 public final class SessionOwners implements SessionGuard {
     private final TlsMode tls;
     private final ApplyAgent apply;
-    private final SessionUsers users;
     private final LogStore log;
     private final NanoClock clock;
     /** A leader that cannot reach a majority steps down within this time. */
@@ -33,7 +33,6 @@ public final class SessionOwners implements SessionGuard {
         this.clock = clock;
         stepDownNs = 3 * PartSettings.electionTimeoutNs(config);
         this.apply = apply;
-        users = apply.state().users();
         this.log = log;
     }
 
@@ -48,19 +47,20 @@ public final class SessionOwners implements SessionGuard {
 
     @Override
     public boolean hasOwners() {
-        return users.areKnown();
+        return apply.knowsUsers();
     }
 
     @Override
     public Decision mayUse(final long sessionId, final String user) {
-        if (!users.areKnown()) {
+        if (!hasOwners()) {
             return Decision.YES;
         }
-        if (!apply.tryKeepAtHand() && apply.isLent()) {
+        final OwnedState state = apply.tryKeepState();
+        if (state == null && !apply.isLoading()) {
             return Decision.LATER;
         }
-        if (!apply.isAwaitingRestore() && sessionId <= apply.appliedIndex()) {
-            return users.mayUse(sessionId, user) ? Decision.YES : Decision.NO;
+        if (state != null && sessionId <= apply.appliedIndex()) {
+            return state.users().mayUse(sessionId, user) ? Decision.YES : Decision.NO;
         }
         if (tls == TlsMode.OFF) {
             // With TLS off, the sessions that this node opens have no owner, and the node cannot authenticate members.

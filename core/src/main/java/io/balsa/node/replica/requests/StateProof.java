@@ -1,6 +1,7 @@
 package io.balsa.node.replica.requests;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.OwnedState;
 import io.balsa.client.ReadMode;
 import io.balsa.consensus.Raft;
 import io.balsa.network.Feature;
@@ -77,12 +78,13 @@ public final class StateProof {
      *
      * @param maxAgeNs maximum age in nanoseconds; negative for a linearizable query that accepts the lease of the leader
      */
-    boolean covers(final long maxAgeNs, final DirectBuffer query, final int offset, final int length) {
-        if (apply.isAwaitingRestore() || apply.exceptions().isInDoubt()) {
+    boolean covers(
+            final OwnedState state, final long maxAgeNs, final DirectBuffer query, final int offset, final int length) {
+        if (state.exceptions().isInDoubt()) {
             return false;
         }
         if (maxAgeNs == ReadMode.ANY_AGE) {
-            return apply.rights().areRightsTrusted() || apply.rights().needsNoRights(query, offset, length);
+            return state.rights().areRightsTrusted() || state.rights().needsNoRights(query, offset, length);
         }
         // Read the clock again: the process may have been paused since the start of the duty cycle.
         final long nowNs = clock.nanoTime();

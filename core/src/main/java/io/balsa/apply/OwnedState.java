@@ -1,0 +1,156 @@
+package io.balsa.apply;
+
+import io.balsa.apply.call.MachineCalls;
+import io.balsa.apply.call.ServiceCall;
+import io.balsa.apply.call.ThrownExceptions;
+import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.progress.OpenWork;
+import io.balsa.codec.CommandFrame;
+import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.Timers;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The duty cycle's view of the state of a replica, while no other thread has that state. Only {@link ApplyAgent#tryState} and its variants
+ * hand it out, so a method that gets this view needs no further check.
+ *
+ * <p>Threading: the duty cycle. The view and its parts are <em>borrowed</em> until the current step of the turn ends, or until the caller
+ * passes the state on with {@link StateSnapshots#awaitRestore}. Pass them as arguments, and never keep them in a field.
+ */
+public final class OwnedState {
+    final ReplicatedState state;
+    private final Applier applier;
+    private @Nullable ApplyTurns turns;
+
+    OwnedState(final ReplicatedState state, final Applier applier) {
+        this.state = state;
+        this.applier = applier;
+    }
+
+    void runOn(final ApplyTurns newTurns) {
+        turns = newTurns;
+    }
+
+    /** Returns the sessions of the clients. */
+    public SessionTable sessions() {
+        return state.sessions;
+    }
+
+    /** Returns the object that knows the user of each session and connection. */
+    public SessionUsers users() {
+        return state.users;
+    }
+
+    /** Returns the object that keeps the rights of the state machine in force. */
+    public RightsGuard rights() {
+        return state.rights;
+    }
+
+    /** Returns the recent hashes of the state, by log index. */
+    public StateHashes hashes() {
+        return state.hashes;
+    }
+
+    /** Returns the exceptions that the state machine has thrown for entries. */
+    public ThrownExceptions exceptions() {
+        return state.calls.exceptions();
+    }
+
+    /** Returns the splits of this replica. */
+    public Splits splits() {
+        return state.splits;
+    }
+
+    /** Returns a new object that takes and loads snapshots. */
+    public StateSnapshots snapshots() {
+        return new StateSnapshots(state, applier, turns);
+    }
+
+    /** Returns whether the state contains all that was acknowledged before a leader's term began, such as a recent login. */
+    public boolean isCurrent(final long term) {
+        return state.progress.appliedTerm() == term;
+    }
+
+    /** Returns the time of the cluster, see {@link Timers#timeMs}. */
+    public long timeMs() {
+        return state.progress.timeMs();
+    }
+
+    /** Returns a lower bound for the next expiry of a timer, or {@link Timers#NOT_SCHEDULED}. */
+    public long nextTimerMs() {
+        return state.clock.nextExpiryMs();
+    }
+
+    /** Returns whether the last applied command had the mark of a {@link io.balsa.codec.SplitVerdict}. */
+    public boolean wasLastCommandMarked() {
+        return applier.entries.wasLastCommandMarked();
+    }
+
+    /** See {@link io.balsa.statemachine.DiskStateMachine#isDiskFull}. */
+    public boolean isDiskFull() {
+        return state.progress.lacksRoom() || state.calls.isDiskFull();
+    }
+
+    /** Returns a hash of the whole state. It is equal on nodes with the same applied index. */
+    public long stateHash() {
+        return state.stateHash();
+    }
+
+    /**
+     * Returns whether the state machine accepts a command for the log; see {@link StateMachine#canTake}.
+     *
+     * @param offset offset of the payload of the command's entry
+     * @param length length of that payload, including the header before the command
+     */
+    public boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {
+        final ApplyProgress progress = state.progress;
+        if (progress.hasFailed()) {
+            return true;
+        }
+        final int headLength = CommandFrame.ENTRY_HEAD_LENGTH;
+        return !progress.lacksRoom()
+                && (!progress.has(OpenWork.TIMERS) || state.clock.hasRoom())
+                && state.calls.canTake(buffer, offset + headLength, length - headLength, pendingBytes);
+    }
+
+    /**
+     * Answers a query from the current state, even if other queries are waiting.
+     *
+     * @return false if the node must first do other work; the caller may try again after the next {@link ApplyAgent#doWork}
+     */
+    public boolean tryAnswer(
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        return !state.progress.hasFailed()
+                && !state.progress.has(OpenWork.SPLIT)
+                && !applier.entries.isSplitUnwritten()
+                && applier.queries().answer(applier.limit, connectionId, correlationId, buffer, offset, length);
+    }
+
+    /** Returns why a client may not administer the cluster, or null if it may; see {@link StateMachine#checkAdministrator}. */
+    public @Nullable String whyNoAdministrator(final long connectionId, final byte[] credentials) {
+        final String user = users().ofConnection(connectionId);
+        if (!users().mayAdminister(user)) {
+            return "this client may not administer the group: user=" + (user.isEmpty() ? "none" : user)
+                    + "; use a certificate whose name is in the host's setting admin.users";
+        }
+        state.calls.running().begin(ServiceCall.ADMISSION);
+        try {
+            state.machine.checkAdministrator(user, credentials);
+            return null;
+        } catch (final CommandRejectedException e) {
+            return String.valueOf(e.getMessage());
+        } catch (final Throwable e) {
+            // Report the exception as a rejection: a client's request must not be able to stop the node.
+            MachineCalls.throwUnlessHarmless(e);
+            return "the state machine could not decide who may administer the cluster: cause=" + MachineCalls.textOf(e);
+        } finally {
+            state.calls.running().end();
+        }
+    }
+}
