@@ -100,6 +100,25 @@ class CommandVersionTest {
                 .isEqualTo(writer.apply.state().stateHash());
     }
 
+    /** The snapshot thread sets the version long before the state machine has its new state. */
+    @Test
+    void shouldShowTheOldVersionUntilASnapshotIsLoaded() {
+        log.version(2);
+        final Replica writer = new Replica(2);
+        writer.applyAll();
+        writer.takeSnapshot();
+        final Replica reader = new Replica(2);
+        final StateSnapshots passedOn = reader.apply.state().snapshots();
+        passedOn.awaitRestore();
+
+        try (SnapshotReader snapshot = store.newReader(Objects.requireNonNull(store.latest()))) {
+            passedOn.restore(snapshot);
+        }
+
+        assertThat(reader.versionWhileLoading).isZero();
+        assertThat(reader.apply.commandVersion()).isEqualTo(2);
+    }
+
     @Test
     void shouldRejectASnapshotWhenTheMachineIsTooOld() {
         log.version(2);
@@ -153,6 +172,7 @@ class CommandVersionTest {
         private final int newest;
         private final ApplyAgent apply;
         private int loads;
+        private int versionWhileLoading = -1;
 
         private Replica(final int newest) {
             this.newest = newest;
@@ -212,6 +232,7 @@ class CommandVersionTest {
         @Override
         public void loadSnapshot(final SnapshotSource source) {
             loads++;
+            versionWhileLoading = apply.commandVersion();
         }
 
         @Override

@@ -150,9 +150,13 @@ public final class ApplyProgress {
 
     /** Passes the state to an apply thread. Threading: the duty cycle. */
     public void lend() {
+        keepForCycle();
+        isLent = true;
+    }
+
+    private void keepForCycle() {
         termAtLending = appliedTerm;
         versionAtLending = commandVersion;
-        isLent = true;
     }
 
     /** Threading: the duty cycle, after the apply thread has ended its turn. */
@@ -165,20 +169,21 @@ public final class ApplyProgress {
         return isLent;
     }
 
-    /** Returns the applied term; during a turn, that of its start. Threading: the duty cycle, at any time. */
+    /** Returns the applied term as of when the cycle last had the state. Threading: the duty cycle, at any time. */
     public long termOnCycle() {
-        return isLent ? termAtLending : appliedTerm;
+        return isAtHand() ? appliedTerm : termAtLending;
     }
 
-    /** Returns the command version; during a turn, that of its start. Threading: the duty cycle, at any time. */
+    /** Returns the command version as of when the cycle last had the state. Threading: the duty cycle, at any time. */
     public int versionOnCycle() {
-        return isLent ? versionAtLending : commandVersion;
+        return isAtHand() ? commandVersion : versionAtLending;
     }
 
     /** Passes the state to the snapshot thread. Threading: the duty cycle. */
     public void awaitRestore() {
         // The snapshot replaces a batch that waits for room.
         unmark(OpenWork.NO_ROOM);
+        keepForCycle();
         isAwaitingRestore = true;
     }
 
