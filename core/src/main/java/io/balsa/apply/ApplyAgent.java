@@ -272,7 +272,7 @@ public final class ApplyAgent implements Agent {
         return state.calls.exceptions().totalCount();
     }
 
-    /** Returns the memory reserved for stored replies, in bytes. */
+    /** Returns the memory reserved for stored replies, in bytes. Any thread may call this. */
     public long reservedReplyBytes() {
         return state.sessions.reservedReplyBytes();
     }

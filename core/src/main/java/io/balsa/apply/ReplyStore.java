@@ -61,6 +61,7 @@ final class ReplyStore {
     private int freshBlock = NONE + 1;
 
     private long usedBlocks;
+    private volatile long reservedBytes;
 
     /** Reserves memory in advance. As long as the replies fit into it, the store never waits for the operating system. */
     ReplyStore(final long initialBytes) {
@@ -77,9 +78,9 @@ final class ReplyStore {
         return usedBlocks * BLOCK_LENGTH;
     }
 
-    /** Returns the size of all allocated memory in bytes. */
+    /** Returns the size of all allocated memory in bytes. Any thread may call this. */
     long reservedBytes() {
-        return chunks.length == 1 ? chunks[0].capacity() : (long) chunks.length * CHUNK_LENGTH;
+        return reservedBytes;
     }
 
     /** Stores a copy of a reply and returns its id. */
@@ -171,10 +172,12 @@ final class ReplyStore {
         if (chunks.length == 0) {
             firstChunk = new UnsafeBuffer(new byte[4 * BLOCK_LENGTH]);
             chunks = new UnsafeBuffer[] {firstChunk};
+            reservedBytes = firstChunk.capacity();
         } else if (freshBlock >> CHUNK_SHIFT == chunks.length) {
             addChunk();
         } else if (positionOf(freshBlock) == chunks[0].capacity()) {
             chunks[0].wrap(Arrays.copyOf(chunks[0].byteArray(), 2 * chunks[0].capacity()));
+            reservedBytes = firstChunk.capacity();
         }
         return freshBlock++;
     }
@@ -188,6 +191,7 @@ final class ReplyStore {
         more[chunks.length] = new UnsafeBuffer(StateMemory.collected(CHUNK_LENGTH, BLOCK_LENGTH));
         chunks = more;
         firstChunk = more[0];
+        reservedBytes = (long) more.length * CHUNK_LENGTH;
     }
 
     private int next(final int block) {

@@ -265,7 +265,7 @@ public final class SessionTable {
         return replies.usedBytes();
     }
 
-    /** Returns the memory reserved for replies, in bytes. */
+    /** Returns the memory reserved for replies, in bytes. Any thread may call this. */
     public long reservedReplyBytes() {
         return replies.reservedBytes();
     }
