@@ -331,7 +331,8 @@ public final class ClientRequests implements IngressHandler {
         if (maxAgeNs < 0) {
             return onQuery(connectionId, correlationId, buffer, offset, length);
         }
-        return state != null && proof.canAsk()
+        final boolean canBeProven = state != null && proof.canAsk();
+        return canBeProven
                 ? apply.takesQueries()
                         && reads.offerLocal(raft.requestRead(), connectionId, correlationId, buffer, offset, length)
                 : egress.offerReply(
