@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many agents share one loop's memory and two apply threads. The test runs the steps of all threads itself. */
 class SharedApplyTest {
-    private final ApplyMemory memory = new ApplyMemory(4, 400, 1 << 14, true);
+    private final ApplyMemory memory = new ApplyMemory(ApplyLimits.pooled(4, 400, 1 << 14));
     private final ApplyPool pool = new ApplyPool(memory, 2, 100);
     private final EgressRing egress = new EgressRing(4096);
     private final List<String> answers = new ArrayList<>();
@@ -56,7 +56,7 @@ class SharedApplyTest {
     @ValueSource(booleans = {false, true})
     void shouldClearMarksWhenWorkIsDone(final boolean usesThreads) {
         final Group group = new Group(usesThreads);
-        final ApplyProgress progress = group.agent.state().progress;
+        final ApplyProgress progress = group.agent.state().state.progress;
         group.commit("command");
         offer(group.reads, 1, "query");
         group.reads.onReady(1, 0);
@@ -72,7 +72,7 @@ class SharedApplyTest {
     void shouldFailWhenPartHasWorkWithoutMark() {
         final Group group = new Group(false);
         offer(group.reads, 1, "query");
-        group.agent.state().progress.unmark(OpenWork.QUERIES);
+        group.agent.state().state.progress.unmark(OpenWork.QUERIES);
 
         assertThatThrownBy(group.agent::doWork).hasMessage("a part has work, but has not set its mark: part=queries");
     }
@@ -193,7 +193,7 @@ class SharedApplyTest {
         assertThat(offer(queue, 1, "x".repeat(4000))).isFalse();
         final Group group = new Group(false);
         assertThat(group.agent.takesQueries()).isTrue();
-        group.agent.snapshots().awaitRestore();
+        group.agent.state().snapshots().awaitRestore();
         assertThat(group.agent.takesQueries()).isFalse();
     }
 
@@ -230,7 +230,7 @@ class SharedApplyTest {
     @Test
     void shouldLimitTheLateAnswersOfAllGroupsAndStillStartOneOfEach() {
         final int queryBytes = 1 << 20;
-        final ApplyMemory large = new ApplyMemory(4, 8 << 20, 1 << 14, true);
+        final ApplyMemory large = new ApplyMemory(ApplyLimits.pooled(4, 8 << 20, 1 << 14));
         final MachineCalls calls = new MachineCalls(new Group(false), large.scratch(), new ApplyProgress());
         final List<LateAnswers> groups = new ArrayList<>();
         final List<Runnable> started = new ArrayList<>();
