@@ -287,11 +287,6 @@ public final class ApplyAgent implements Agent {
         return progress.isLent() ? new RunningCall() : state.calls.running();
     }
 
-    /** Returns the splits without the guard. Only for the simulator, whose threads never run at the same time. */
-    public Splits splits() {
-        return state.splits;
-    }
-
     /** Returns the state on disk, or null for a state machine in memory. Any thread may call this. */
     public @Nullable DiskState diskState() {
         return state.disk;

@@ -1,5 +1,6 @@
 package io.balsa.simulation.run;
 
+import io.balsa.apply.StatePeek;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.node.Environment;
 import io.balsa.node.FatalErrorPolicy;
@@ -129,7 +130,8 @@ final class ServiceHosts implements SimHosts {
                 throw new IllegalStateException("the replica of group " + groupId + " has failed: " + failure, failure);
             }
             final ReplicaView replica = host.replica(groupId);
-            if (replica != null && replica.replica().applier().splits().isUnderWay()) {
+            if (replica != null
+                    && StatePeek.of(replica.replica().applier()).splits().isUnderWay()) {
                 cluster.moments().on(Moment.SPLITTING, machine.nodeId());
             }
         }

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
@@ -81,9 +82,8 @@ final class ListChecker {
         final Map<Integer, Integer> lastSteps = new HashMap<>();
         for (final long element : elements) {
             final ListStep append = ListStep.append(key, element);
-            final Integer writer = writers.get(append);
-            SimViolation.require(
-                    writer != null, "garbage read", "no call has made the append %s: %s", append, elements);
+            final int writer = writers.getOrDefault(append, -1);
+            SimViolation.require(writer >= 0, "garbage read", "no call has made the append %s: %s", append, elements);
             final ListCall call = calls.get(writer);
             SimViolation.require(
                     call.ending() != ListCall.Ending.FAIL, "aborted read", "%s was read; %s", append, call);
@@ -114,7 +114,7 @@ final class ListChecker {
                     "%s of %s\n  is missing in %s",
                     append,
                     call,
-                    reader);
+                    String.valueOf(reader));
             unseenWriters
                     .computeIfAbsent(append.key(), key -> new ArrayList<>())
                     .add(writer);
@@ -164,13 +164,14 @@ final class ListChecker {
     /** Orders a call before the append that follows a length of a list. All appends that no read shows follow the longest read. */
     private void addToNextWriters(
             final OrderGraph graph, final int from, final int key, final int length, final String kind) {
-        final List<Integer> next = length < longest.get(key).size()
+        final List<Integer> next = length < longest.getOrDefault(key, List.of()).size()
                 ? List.of(writerAt(key, length))
                 : unseenWriters.getOrDefault(key, List.of());
         next.forEach(writer -> graph.add(from, writer, kind + " on list " + key));
     }
 
     private int writerAt(final int key, final int index) {
-        return writers.get(ListStep.append(key, longest.get(key).get(index)));
+        return Objects.requireNonNull(writers.get(
+                ListStep.append(key, longest.getOrDefault(key, List.of()).get(index))));
     }
 }

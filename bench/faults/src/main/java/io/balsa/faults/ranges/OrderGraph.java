@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Says which calls must come before which in a serial order. A cycle means that no such order exists. */
@@ -34,7 +35,7 @@ final class OrderGraph {
         });
         for (int i = 0; i < calls.size(); i++) {
             if (calls.get(i).ending() == ListCall.Ending.OK) {
-                add(i, moments.get(calls.get(i).endNs()), REAL_TIME);
+                add(i, Objects.requireNonNull(moments.get(calls.get(i).endNs())), REAL_TIME);
             }
             final Map.Entry<Long, Integer> before =
                     moments.lowerEntry(calls.get(i).beginNs());
