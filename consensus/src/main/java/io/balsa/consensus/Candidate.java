@@ -87,6 +87,10 @@ final class Candidate {
 
     /** Sends requests to all voters that were not asked yet. */
     boolean drain(final RaftOutput output) {
+        return drain(output, state.config().priority());
+    }
+
+    boolean drain(final RaftOutput output, final int priority) {
         boolean sent = false;
         final long term = preVote ? state.term() + 1 : state.term();
         for (long rest = unaskedMask; rest != 0; rest &= rest - 1) {
@@ -96,7 +100,7 @@ final class Candidate {
                     term,
                     preVote,
                     leadershipTransfer,
-                    state.config().priority(),
+                    priority,
                     state.lastIndex(),
                     state.lastTerm(),
                     state.commitIndex(),

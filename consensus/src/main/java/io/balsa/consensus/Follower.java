@@ -1,5 +1,7 @@
 package io.balsa.consensus;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Receives entries from the leader and acknowledges them when they are durable (paper, 5.3).
  *
@@ -42,11 +44,17 @@ final class Follower {
     /** Set when the log has no room for the entries of an append. Cleared when the log stores an entry again. */
     private boolean lacksRoom;
 
+    private @Nullable Failover failover;
+
     Follower(final RaftState state, final TickClock clock, final ReadIndexQueue reads, final LostEntries lostEntries) {
         this.state = state;
         this.clock = clock;
         this.reads = reads;
         this.lostEntries = lostEntries;
+    }
+
+    void reportRoundsTo(final Failover receiver) {
+        failover = receiver;
     }
 
     /** Starts to follow a new leader, whose log is still unknown. */
@@ -349,6 +357,9 @@ final class Follower {
         if (readRound > seenReadRound) {
             seenReadRound = readRound;
             heartbeatReplyOwed = true;
+            if (failover != null) {
+                failover.onNewRound(readRound);
+            }
         }
     }
 

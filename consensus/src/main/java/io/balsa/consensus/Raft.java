@@ -427,6 +427,15 @@ public class Raft {
         return roles.rest(this);
     }
 
+    /**
+     * Returns the rules by which a leader that is down is replaced at once. The first call turns them on, and must come before any message.
+     *
+     * @hidden only nodes and hosts use it
+     */
+    public Failover failover() {
+        return roles.failover();
+    }
+
     /** Reports a broken connection to a peer. Sent messages may be lost. */
     public void onPeerUnreachable(final int peerId) {
         roles.onPeerUnreachable(peerId);
@@ -462,6 +471,10 @@ public class Raft {
             final int priority,
             final long lastIndex,
             final long lastTerm) {
+        if (preVote && !leadershipTransfer && term == state.term() + 1 && roles.hasFailover()) {
+            roles.failover().onPreVote(from, priority, lastIndex, lastTerm);
+            return;
+        }
         if (roles.hearCandidate(from, term, preVote, leadershipTransfer, lastIndex, lastTerm)) {
             // The request of a transfer has already deposed the leader. A rejection would leave the group without one.
             final boolean outranked = !leadershipTransfer && roles.outranks(priority);

@@ -13,6 +13,12 @@ package io.balsa.consensus;
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class ReadRounds {
+    /**
+     * After {@link #markLeases}, only a round with at least this number can give a lease. An answer also confirms all earlier rounds, so the
+     * mark must be a high number, and not a flag of one round.
+     */
+    static final long FIRST_MARKED = 1L << 60;
+
     private static final long[] NONE = {};
 
     /** Number of rounds whose start time is stored. Answers to older rounds do not extend a lease. */
@@ -23,6 +29,13 @@ final class ReadRounds {
     private long[] beganNs = NONE;
     private long newest;
     private long nowNs = NEVER;
+    private boolean marksLeases;
+
+    /** Lets the followers see from the number of a round whether it may give a lease; see {@link Failover}. */
+    void markLeases() {
+        marksLeases = true;
+        forgetTimes();
+    }
 
     /** Returns the number of the newest round, 0 for none. */
     long newest() {
@@ -37,6 +50,9 @@ final class ReadRounds {
     /** Starts a round. */
     long begin(final boolean remembersTime) {
         newest++;
+        if (remembersTime && marksLeases) {
+            newest = Math.max(newest, FIRST_MARKED);
+        }
         if (remembersTime && beganNs.length == 0) {
             beganNs = new long[REMEMBERED];
             forgetTimes();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Roles {
     /** A tick so far in the past that any lease from that time has ended. */
-    private static final long NEVER = Long.MIN_VALUE / 2;
+    static final long NEVER = Long.MIN_VALUE / 2;
     /** Limit of the estimated sync time of another voter, in election timeouts. One very slow sync must not delay elections for long. */
     private static final long LONGEST_SYNC = 10;
 
@@ -38,6 +38,8 @@ final class Roles {
 
     /** Null unless the owner lets the group rest. */
     private @Nullable Rest rest;
+    /** Null unless the owner reports peers that are down. */
+    private @Nullable Failover failover;
 
     private long heardAtTick;
     /** Tick at which this node last sent an answer while a long message was still arriving. */
@@ -108,6 +110,26 @@ final class Roles {
         return rest;
     }
 
+    Failover failover() {
+        if (failover == null) {
+            failover = new Failover(state, this, everHeard ? 0 : NEVER);
+            follower.reportRoundsTo(failover);
+            leader.reads().rounds().markLeases();
+        }
+        return failover;
+    }
+
+    boolean hasFailover() {
+        return failover != null;
+    }
+
+    /** Forgets the leader, and frees this node for an election. {@link Failover} has shown that no lease or restart binds it. */
+    void abandonLeader() {
+        everHeard = false;
+        heardAtTick = NEVER;
+        becomeFollower(state.term(), 0);
+    }
+
     void onLeaseUsed() {
         if (rest != null && isLeader()) {
             rest.onLeaseUsed();
@@ -174,6 +196,9 @@ final class Roles {
     void onFirstStart() {
         everHeard = false;
         heardAtTick = NEVER;
+        if (failover != null) {
+            failover.onFirstStart();
+        }
     }
 
     void delayFirstElection(final int ticks) {
@@ -326,6 +351,9 @@ final class Roles {
         state.raiseTerm(newTerm);
         replies.onTermRaised();
         reads.refuseAll();
+        if (failover != null) {
+            failover.reset();
+        }
     }
 
     void campaign(final boolean preVote, final boolean byTransfer) {
@@ -556,6 +584,9 @@ final class Roles {
         if (rest != null) {
             rest.onUnreachable(peerId);
         }
+        if (failover != null) {
+            failover.onUnreachable(peerId);
+        }
         final int slot = tracker.slotOf(peerId);
         if (isLeader() && slot >= 0) {
             leader.onUnreachable(slot, peerId);
@@ -615,7 +646,8 @@ final class Roles {
         return replied
                 | switch (state.role()) {
                     case FOLLOWER -> follower.drain(output);
-                    case PRE_CANDIDATE -> candidate.drain(output);
+                    case PRE_CANDIDATE ->
+                        failover == null ? candidate.drain(output) : candidate.drain(output, failover.priority());
                     // The term must be durable first. Otherwise, after a crash, this node could campaign in the same
                     // term with a shorter log, and count a vote that was granted for its earlier, longer log.
                     case CANDIDATE -> durable && candidate.drain(output);
@@ -647,6 +679,9 @@ final class Roles {
         if (leaderId != 0) {
             transfer.onLeaderKnown(leaderId);
             firstElection = null;
+            if (failover != null) {
+                failover.reset();
+            }
         }
     }
 }

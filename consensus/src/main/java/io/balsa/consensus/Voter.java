@@ -26,8 +26,9 @@ final class Voter {
      *
      * @param outranked whether this node has a higher priority than the candidate. The node then grants its vote only if the candidate's
      *     log is longer
+     * @return whether the request is granted
      */
-    void onRequest(
+    boolean onRequest(
             final int from,
             final long term,
             final boolean preVote,
@@ -44,7 +45,7 @@ final class Voter {
             // vote. Reject such a request, because the candidate must not be leader twice in one term.
             final boolean granted = acceptable && (free || term > state.term());
             replies.owePreVoteReply(from, granted ? term : state.term(), granted);
-            return;
+            return granted;
         }
         final boolean granted = acceptable && (free || state.votedFor() == from);
         if (granted) {
@@ -52,6 +53,7 @@ final class Voter {
             timer.onHeard();
         }
         replies.oweVoteReply(from, granted);
+        return granted;
     }
 
     /** Rejects a pre-vote request of an older term. The sender learns about the newer term. */
