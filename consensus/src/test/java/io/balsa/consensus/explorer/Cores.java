@@ -94,7 +94,7 @@ final class Cores {
 
     private void happen(final ExploredNode node, final Event event, final int clock) {
         switch (event.kind()) {
-            case DELIVER, DUPLICATE -> node.receive(messages.get(event.argument()));
+            case DELIVER, DUPLICATE, OVERTAKE -> node.receive(messages.get(event.argument()));
             case PERSIST -> node.persist();
             case CRASH -> node.crash(false);
             case CRASH_WITH_LOG_WRITTEN -> node.crash(true);
@@ -118,6 +118,10 @@ final class Cores {
             case TRANSFER -> node.raft().transferLeadership(event.argument());
             case TRANSFER_WITHOUT_TAIL -> node.raft().transferWithoutTail(event.argument());
             case ALLOW_REST -> node.allowRest();
+            case ALLOW_FAILOVER -> node.allowFailover();
+            case BACKLOG -> node.fallBehind();
+            case KILL -> node.links().kill();
+            case REFUSED -> node.onRefused(event.argument() == 1);
             case ALLOW_REJOIN -> node.allowRejoin();
             case BEAT -> node.raft().tick();
             case REST_EARLY -> node.restEarly();

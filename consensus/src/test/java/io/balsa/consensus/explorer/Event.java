@@ -12,6 +12,8 @@ record Event(Kind kind, int nodeId, int argument) {
         DELIVER,
         /** A message arrives, and will arrive once more. */
         DUPLICATE,
+        /** Only in a prologue: the newest message from the node in the argument arrives before the older ones. */
+        OVERTAKE,
         /** The oldest pending write becomes durable. */
         PERSIST,
         /** The node loses everything that is not durable, and restarts. */
@@ -85,7 +87,15 @@ record Event(Kind kind, int nodeId, int argument) {
         /** The beats from the host in the argument stop, or arrive again. */
         SILENCE,
         /** The queue for the node in the argument fills up, or has room again. */
-        CLOG
+        CLOG,
+        /** Only in a prologue: the node follows the rules of {@code Failover}, and wants no lease until a read asks for one. */
+        ALLOW_FAILOVER,
+        /** Only in a prologue: the node has many entries to apply. */
+        BACKLOG,
+        /** The leader loses all its links for good. Its process is dead, or a firewall pretends so. */
+        KILL,
+        /** The node is refused a connection to its leader, which may be healthy. The argument is 1 if that leader marks its leases. */
+        REFUSED
     }
 
     private static final Kind[] KINDS = Kind.values();

@@ -55,6 +55,8 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
     private boolean mayRest;
     private boolean letsLearnersRejoin;
     private boolean awaitsLeader;
+    private boolean hasFailover;
+    private boolean hasBacklog;
     private SimulatedLog log;
     private SimulatedLog durableLog;
     private @Nullable SimulatedLog copiedLog;
@@ -158,6 +160,31 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
         mayRest = true;
     }
 
+    void allowFailover() {
+        hasFailover = true;
+        raft.wantLease(false);
+        raft.failover();
+    }
+
+    boolean hasFailover() {
+        return hasFailover;
+    }
+
+    void fallBehind() {
+        hasBacklog = true;
+        raft.failover().onBacklog(1_000_000);
+    }
+
+    boolean hasBacklog() {
+        return hasBacklog;
+    }
+
+    void onRefused(final boolean marksLeases) {
+        final int leaderId = raft.leaderId();
+        raft.onPeerUnreachable(leaderId);
+        raft.failover().onPeerDown(leaderId, marksLeases, false);
+    }
+
     void restEarly() {
         raft.rest().beginEarly(this, links.presentMask(raft.membership(), id()));
     }
@@ -217,6 +244,9 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
         readId = 0;
         awaitsLeader = false;
         raft = recover();
+        if (hasFailover) {
+            allowFailover();
+        }
         Violation.unless(
                 hasLostDisk || raft.commitIndex() >= membershipIndex,
                 "marks: node %d has forgotten that the membership at index %d is committed",
@@ -365,6 +395,9 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
     }
 
     void read(final long mustSee, final boolean byLease, final long nowNs) {
+        if (byLease && hasFailover) {
+            raft.wantLease(true);
+        }
         final long id = byLease ? raft.requestLeaseRead(nowNs) : raft.requestRead();
         if (id > 0) {
             readId = id;

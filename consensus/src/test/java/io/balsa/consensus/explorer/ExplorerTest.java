@@ -69,6 +69,14 @@ class ExplorerTest {
         "upgrade-loss, 3, 100, 100000",
         "upgrade-early, 3, 100, 20000",
         "upgrade-lease, 3, 100, 30000",
+        "firewall-one, 3, 100, 1000",
+        "firewall-all, 3, 15, 50000",
+        "firewall-expiry, 3, 12, 100000",
+        "firewall-restart, 3, 100, 100",
+        "firewall-old, 3, 100, 10",
+        "kill-backlog, 3, 100, 3000",
+        "kill-witness, 3, 100, 30",
+        "kill-rest, 3, 100, 8000",
         "stale, 5, 6, 5000"
     })
     void shouldFindNoViolationInAnyWorld(final String plan, final int nodes, final int depth, final int leastStates) {

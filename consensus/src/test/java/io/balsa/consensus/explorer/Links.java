@@ -16,6 +16,7 @@ final class Links {
     private int silentMask;
     private int cloggedMask;
     private int lastingMask;
+    private boolean isKilled;
 
     boolean isCut(final int peerId) {
         return (cutMask >> peerId & 1) != 0;
@@ -41,6 +42,15 @@ final class Links {
         cutMask = -1;
     }
 
+    void kill() {
+        cutAll();
+        isKilled = true;
+    }
+
+    boolean isKilled() {
+        return isKilled;
+    }
+
     void happen(final Event event, final Raft raft) {
         final int bit = 1 << event.argument();
         switch (event.kind()) {
@@ -63,7 +73,7 @@ final class Links {
     static void check(final World world, final int nodeCount) {
         for (int id = 1; id <= nodeCount; id++) {
             final ExploredNode node = world.node(id);
-            if (node.isResting()) {
+            if (node.isResting() && !node.links().isKilled) {
                 Violation.unless(!node.isReading(), "endless rest: a read waits on node %d", id);
                 if (node.raft().isLeader()) {
                     checkLeader(world, node);

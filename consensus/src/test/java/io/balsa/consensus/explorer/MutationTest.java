@@ -57,6 +57,12 @@ class MutationTest {
         "owed-commit-forgotten, lasting-commits, 5, endless rest",
         "woken-follower-counts-as-asleep, lasting-reads, 7, endless rest",
         "plain-rest-counts-as-lasting, upgrade-work, 7, endless rest",
+        "refusal-ends-a-lease, firewall-all, 12, linearizable reads",
+        "old-leader-has-no-lease, firewall-old, 9, linearizable reads",
+        "marked-round-forgotten-in-a-restart, firewall-restart, 10, linearizable reads",
+        "refusal-skips-the-pre-vote, firewall-one, 1, needless election",
+        "contest-without-a-loser, kill-rest, 9, slow failover",
+        "early-request-forgotten, kill-witness, 6, slow failover",
         "repaired-node-votes, loss, 5, election safety",
         "commit-believed-of-a-later-term, stale, 5, early report"
     })

@@ -245,6 +245,7 @@ record Plan(
                 awaiting()));
         plans.addAll(RecoveryPlans.all());
         plans.addAll(RestPlans.all());
+        plans.addAll(FailoverPlans.all());
         return plans;
     }
 

@@ -45,7 +45,7 @@ final class ScenarioScript {
     private void add(final Event event) {
         final int id = event.nodeId();
         switch (event.kind()) {
-            case DELIVER -> deliver(id, cores.message(event.argument()));
+            case DELIVER, OVERTAKE -> deliver(id, cores.message(event.argument()));
             case DUPLICATE -> {
                 directive("dup-msgs " + id);
                 deliver(id, cores.message(event.argument()));
@@ -79,6 +79,10 @@ final class ScenarioScript {
             case TRANSFER -> directive("transfer-leadership from=" + id + " to=" + event.argument());
             case TRANSFER_WITHOUT_TAIL -> comment("node " + id + " tells node " + event.argument() + " to campaign");
             case ALLOW_REJOIN,
+                    ALLOW_FAILOVER,
+                    BACKLOG,
+                    KILL,
+                    REFUSED,
                     ALLOW_REST,
                     ALLOW_LASTING,
                     ANNOUNCE,

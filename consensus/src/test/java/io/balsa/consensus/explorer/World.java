@@ -87,6 +87,16 @@ final class World {
         throw new IllegalStateException("no message is under way: from=" + from + ", to=" + to);
     }
 
+    /** Returns the event that delivers the newest message from one node to another. */
+    Event newest(final int from, final int to) {
+        return delivery(
+                Kind.DELIVER,
+                Arrays.stream(underWay)
+                        .filter(message -> linkOf(message) == (from << 8 | to))
+                        .reduce((older, newer) -> newer)
+                        .orElseThrow());
+    }
+
     /** Returns all possible events. */
     List<Event> events() {
         final List<Event> events = new ArrayList<>();
@@ -120,7 +130,8 @@ final class World {
                 final boolean isCut = node(id).links().isCut(peerId);
                 final boolean isCutThere = node(peerId).links().isCut(id);
                 addIf(!isCut, isCutThere ? Kind.NOTICE_CUT : Kind.CUT, id, peerId, events);
-                addIf(isCut && isCutThere && id < peerId, Kind.RELINK, id, peerId, events);
+                final boolean isKilled = node(id).links().isKilled() || node(peerId).links().isKilled();
+                addIf(isCut && isCutThere && id < peerId && !isKilled, Kind.RELINK, id, peerId, events);
                 addIf(!isCut, Kind.SILENCE, id, peerId, events);
                 addIf(!isCut, Kind.CLOG, id, peerId, events);
             }
@@ -142,8 +153,10 @@ final class World {
         addIf(true, Kind.TIMEOUT, id, 0, events);
         addIf(!leads, Kind.TICK, id, 0, events);
         if (!leads) {
+            addRefusal(node, events);
             return;
         }
+        addIf(true, Kind.KILL, id, 0, events);
         addIf(true, Kind.PROPOSE, id, 0, events);
         if (mayHappen(Kind.CHANGE)) {
             final int number = Changes.numberOf(plan.changes().get(spent[Kind.CHANGE.ordinal()]));
@@ -155,6 +168,20 @@ final class World {
         }
         addIf(true, Kind.READ, id, history.committedIndex(), events);
         addIf(true, Kind.LEASE_READ, id, history.committedIndex(), events);
+    }
+
+    /** Without links, a refusal may come at any time, and older messages of the leader may still follow it. */
+    private void addRefusal(final ExploredNode node, final List<Event> events) {
+        final int leaderId = node.raft().leaderId();
+        if (node.hasFailover() && leaderId != 0) {
+            final boolean isCut = !plan.rests() || node.links().isCut(leaderId);
+            addIf(isCut, Kind.REFUSED, node.id(), node(leaderId).hasFailover() ? 1 : 0, events);
+        }
+    }
+
+    /** Returns how often a kind of event has happened since the prologue. */
+    int spent(final Kind kind) {
+        return spent[kind.ordinal()];
     }
 
     private void addIf(
@@ -186,6 +213,7 @@ final class World {
             next = next.withoutLostMessages();
             Links.check(next, states.length);
         }
+        FailoverPlans.check(plan, next);
         return next;
     }
 
