@@ -19,7 +19,8 @@
       8   counts of the exceptions of the state machine; reports that it lags; hosts with many groups
       9   Lagging also for a full disk or a pause; splits that wait for a majority; invitations; groups that are dissolved;
           lasting rests; lists of messages; calls between hosts
-     10   a new voter reports what it has applied
+     10   a new voter reports what it has applied; a readRound below 2^60 gives the leader no lease; the priority in a pre-vote
+          says how ready the candidate is
 
   From version 8 on, a message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 

@@ -54,7 +54,9 @@ public enum Feature {
     /** A learner reports how far it has applied its log. An older one becomes a voter as soon as it has stored the log. */
     APPLY_REPORTS(10, Absent.IGNORED),
     /** A split waits for a verdict in the log. An older host would store the child of a refused split. */
-    SPLIT_VERDICTS(10, Absent.AWAITED);
+    SPLIT_VERDICTS(10, Absent.AWAITED),
+    /** The number of a read round shows whether it may give the leader a lease. An older leader may have a lease at any time. */
+    MARKED_LEASES(10, Absent.IGNORED);
 
     private enum Absent {
         AWAITED,

@@ -47,4 +47,14 @@ public interface FrameHandler {
 
     /** Called when the connection to a peer has ended. Messages that were being sent may be lost. */
     void onPeerDisconnected(int peerId);
+
+    /**
+     * Called at most once after {@link #onPeerDisconnected}, if the peer's machine refuses a new connection. The peer's process has probably
+     * ended, but a firewall may pretend that.
+     *
+     * @param version protocol version of the connection that has ended
+     */
+    default void onPeerDown(final int peerId, final int version) {
+        // Optional: without it, only timeouts replace a leader.
+    }
 }

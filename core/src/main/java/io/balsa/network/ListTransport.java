@@ -199,4 +199,9 @@ public final class ListTransport implements Transport, FrameHandler {
         discard(peers.get(peerId));
         handler.onPeerDisconnected(peerId);
     }
+
+    @Override
+    public void onPeerDown(final int peerId, final int version) {
+        handler.onPeerDown(peerId, version);
+    }
 }

@@ -13,6 +13,7 @@ import io.balsa.tls.TlsRecord;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * If its id is higher, it sends an Introduction directly before each Hello, so that the member can accept the Hello. So even a member that
  * has lost its disk learns this node's address from the first attempt that reaches it.
  *
+ * <p>When a stable connection ends, both nodes try to connect without a pause, because a refusal shows that the member is down. A node that
+ * has nothing to send opens a silent <em>probe</em> for this.
+ *
  * <p>Threading: the transport's thread.
  */
 final class PeerDialer implements Consumer<SelectionKey> {
@@ -52,6 +56,9 @@ final class PeerDialer implements Consumer<SelectionKey> {
      * without TLS. If Introduction and Hello alternated, that peer might never get a Hello.
      */
     private static final int HELLO_ATTEMPTS = 2;
+
+    /** Attempts without a pause after a stable connection has ended. A dying process may close its port a moment after its connections. */
+    private static final int QUICK_ATTEMPTS = 3;
 
     private enum Phase {
         PAUSED,
@@ -82,6 +89,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private boolean isIntroducing;
     /** Number of remaining connection attempts with a Hello. After them, the dialer sends an Introduction again. */
     private int helloAttempts;
+
+    private int quickAttempts;
 
     private long attempt;
     private long resumeAtNs;
@@ -133,6 +142,9 @@ final class PeerDialer implements Consumer<SelectionKey> {
 
     /** Does all work that depends on time. Returns the number of actions. */
     int doWork(final long nowNs) {
+        if (link.isConnected()) {
+            quickAttempts = link.connectedForNs(nowNs) > settings.reconnectMaxNs() ? QUICK_ATTEMPTS : 0;
+        }
         switch (phase) {
             case ESTABLISHED:
                 if (!link.isConnected()) {
@@ -146,7 +158,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 return 0;
             case FAILED:
                 lookup.onFailed(address(), nowNs);
-                resumeAtNs = nowNs + (helloAttempts > 0 ? 0 : backoff.nextPauseNs());
+                resumeAtNs = nowNs + (helloAttempts > 0 || isUrgent() ? 0 : backoff.nextPauseNs());
                 phase = Phase.PAUSED;
                 return 1;
             case PAUSED:
@@ -154,7 +166,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
             case RESOLVING:
                 return resolve(nowNs);
             case CONNECTING, GREETING:
-                if (isIntroducing && link.isConnected()) {
+                if ((isIntroducing || isProbing()) && link.isConnected()) {
                     // The peer has connected meanwhile. Stop this attempt, so that it cannot report a failure later.
                     shutDown();
                     phase = Phase.PAUSED;
@@ -187,7 +199,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 readAnswer(current, key);
             }
         } catch (final IOException e) {
-            fail(String.valueOf(e.getMessage()));
+            fail(e);
         }
     }
 
@@ -203,11 +215,20 @@ final class PeerDialer implements Consumer<SelectionKey> {
         return peer.nodeId() < handshake.identity().nodeId();
     }
 
+    private boolean isProbing() {
+        return !sendsHello() && !isIntroducing;
+    }
+
+    private boolean isUrgent() {
+        return quickAttempts > 0 && link.mayBeDown();
+    }
+
     private int begin() {
         final boolean needsIntroduction = handshake.isAnnouncing() && !link.isConnected();
-        if (!sendsHello() && !needsIntroduction) {
+        if (!sendsHello() && !needsIntroduction && !isUrgent()) {
             return 0;
         }
+        quickAttempts = Math.max(0, quickAttempts - 1);
         isDueNow = false;
         isIntroducing = needsIntroduction && helloAttempts == 0;
         helloAttempts = Math.max(0, helloAttempts - 1);
@@ -231,7 +252,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 connect(address, nowNs);
             }
         } catch (final IOException e) {
-            fail(String.valueOf(e.getMessage()));
+            fail(e);
         }
         return 1;
     }
@@ -251,12 +272,14 @@ final class PeerDialer implements Consumer<SelectionKey> {
     }
 
     private void greet(final SocketChannel current, final SelectionKey key) throws IOException {
-        final ByteBuffer message =
-                isIntroducing ? handshake.introduction(peer.nodeId()) : handshake.hello(peer.nodeId(), attempt);
-        current.write(message);
-        if (message.hasRemaining()) {
-            throw new IOException(
-                    "could not write the whole handshake message to the socket: length=" + message.limit());
+        if (!isProbing()) {
+            final ByteBuffer message =
+                    isIntroducing ? handshake.introduction(peer.nodeId()) : handshake.hello(peer.nodeId(), attempt);
+            current.write(message);
+            if (message.hasRemaining()) {
+                throw new IOException(
+                        "could not write the whole handshake message to the socket: length=" + message.limit());
+            }
         }
         helloAttempts = isIntroducing && sendsHello() ? HELLO_ATTEMPTS : 0;
         answer.clear();
@@ -274,7 +297,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
     }
 
     private void onEnded() {
-        if (isIntroducing) {
+        if (isIntroducing || isProbing()) {
             shutDown();
             phase = Phase.FAILED;
         } else {
@@ -286,7 +309,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
         if (answer.is(RefusedDecoder.TEMPLATE_ID, RefusedDecoder.BLOCK_LENGTH)) {
             counters.increment(NetworkCounter.REFUSED_BY_PEER);
             fail("refused: " + refusalText());
-        } else if (!isIntroducing && answer.is(WelcomeDecoder.TEMPLATE_ID, WelcomeDecoder.BLOCK_LENGTH)) {
+        } else if (sendsHello() && !isIntroducing && answer.is(WelcomeDecoder.TEMPLATE_ID, WelcomeDecoder.BLOCK_LENGTH)) {
             judgeWelcome(current, key);
         } else {
             failMalformed();
@@ -340,10 +363,20 @@ final class PeerDialer implements Consumer<SelectionKey> {
         fail("this address does not belong to a Balsa node; check the members list");
     }
 
+    private void fail(final IOException e) {
+        fail(String.valueOf(e.getMessage()));
+        if (e instanceof ConnectException) {
+            link.onRefused();
+        }
+    }
+
     private void fail(final String failure) {
         shutDown();
-        counters.increment(NetworkCounter.CONNECTS_FAILED);
         phase = Phase.FAILED;
+        if (isProbing()) {
+            return;
+        }
+        counters.increment(NetworkCounter.CONNECTS_FAILED);
         final boolean isNew = !failure.equals(helloFailure) && !failure.equals(introductionFailure);
         if (isIntroducing) {
             introductionFailure = failure;

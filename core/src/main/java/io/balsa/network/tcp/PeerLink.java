@@ -63,6 +63,9 @@ final class PeerLink implements Consumer<SelectionKey> {
     /** Why the connection was closed. Null if there is no closed connection to report to the handler. */
     private @Nullable String lossReason;
 
+    /** Whether the handler knows that the connection has ended, but not that the peer is down. */
+    private boolean mayBeDown;
+
     private boolean wasConnected;
     private long incarnation;
     private long attempt;
@@ -134,6 +137,7 @@ final class PeerLink implements Consumer<SelectionKey> {
         }
         reportLoss();
         reportIncarnation(newIncarnation);
+        mayBeDown = false;
         channel = newChannel;
         key = newKey;
         version = newVersion;
@@ -258,6 +262,19 @@ final class PeerLink implements Consumer<SelectionKey> {
             return 1;
         }
         return 0;
+    }
+
+    /** Returns whether a connection has ended, and no new one has been opened or refused since. */
+    boolean mayBeDown() {
+        return mayBeDown;
+    }
+
+    /** Reports that the peer's machine has refused a connection. */
+    void onRefused() {
+        if (mayBeDown) {
+            mayBeDown = false;
+            handler.onPeerDown(peerId, version);
+        }
     }
 
     /** Closes the connection without telling the handler. */
@@ -412,6 +429,7 @@ final class PeerLink implements Consumer<SelectionKey> {
         final String reason = lossReason;
         if (reason != null) {
             lossReason = null;
+            mayBeDown = true;
             counters.increment(NetworkCounter.CONNECTIONS_LOST);
             log.onDisconnected(reason);
             handler.onPeerDisconnected(peerId);

@@ -123,6 +123,15 @@ final class PeerRelay implements FrameHandler {
         first.onPeerDisconnected(peerId);
     }
 
+    @Override
+    public void onPeerDown(final int peerId, final int version) {
+        for (final Target target : targets) {
+            target.transport.onPeerDown(peerId, version);
+            target.hasNews = true;
+        }
+        first.onPeerDown(peerId, version);
+    }
+
     private void closeLanes(final int peerId) {
         for (final Target target : targets) {
             final PeerLane lane = target.lanes.get(peerId);

@@ -80,7 +80,14 @@ final class CorePace {
             for (long left = Math.min(missed, raft.status().config().maxElectionTicks()); left > 0; left--) {
                 raft.tick();
             }
+        } else if (missed > 0) {
+            raft.failover().onRested(missed);
         }
+    }
+
+    /** See {@link io.balsa.network.FrameHandler#onPeerDown}. */
+    void onLeaderDown(final int version) {
+        election.onLeaderDown(version);
     }
 
     /** A leader that has woken up for new entries can commit nothing until a follower answers. Its own sync can wait for that input. */
@@ -132,6 +139,9 @@ final class CorePace {
 
     /** Drains the core. Once per heartbeat interval, a leader rests as soon as it can, so it needs no tick for that. */
     boolean drainInput() {
+        if (raft.leaderId() == 0) {
+            election.reportBacklog();
+        }
         if (!isLed) {
             election.beforeDrain();
         }

@@ -1,8 +1,11 @@
 package io.balsa.node.replica;
 
+import io.balsa.apply.ApplyAgent;
+import io.balsa.consensus.Failover;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.network.Feature;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.Peers;
 import io.balsa.node.replica.peers.VoteRequests;
@@ -16,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The host {@linkplain Peers#chosenCandidate chooses} among the present voters. That voter campaigns as soon as no lease binds it, and in a
  * new group as soon as all voters are connected. The others hold their own requests back for the longest election timeout. If the chosen
- * voter's log is too short, the next voter is chosen.
+ * voter's log is too short, the next voter is chosen. In a contest of the core's {@link Failover}, no voter holds back, and the choice only
+ * breaks a tie.
  *
  * <p>Safety does not depend on this class: to the core, it is a campaign, a full queue or a late message. Threading: the loop.
  */
@@ -27,6 +31,7 @@ final class Election implements VoteRequests {
     private final Peers peers;
     private final Schedule schedule;
     private final Features features;
+    private final ApplyAgent apply;
 
     /** The term in which this replica has started or last followed a leader. In a later term, an election is already under way. */
     private long calmTerm;
@@ -41,9 +46,10 @@ final class Election implements VoteRequests {
     /** The request of the chosen voter, while a lease still binds this one. The core would ignore it. */
     private @Nullable PreVote early;
 
-    Election(final Raft raft, final GroupSeat seat, final Features features) {
+    Election(final Raft raft, final GroupSeat seat, final Features features, final ApplyAgent apply) {
         this.raft = raft;
         this.features = features;
+        this.apply = apply;
         peers = seat.peers();
         schedule = seat.schedule();
         calmTerm = raft.term();
@@ -70,6 +76,18 @@ final class Election implements VoteRequests {
         } else if (isChanged) {
             choose(peers.chosenCandidate(raft.membership(), ownId()));
         }
+    }
+
+    /** @param version protocol version of the lost connection to the leader */
+    void onLeaderDown(final int version) {
+        reportBacklog();
+        final boolean isFirstChoice = peers.chosenCandidate(raft.membership(), ownId()) == ownId();
+        raft.failover().onPeerDown(raft.leaderId(), Feature.MARKED_LEASES.isIn(version), isFirstChoice);
+    }
+
+    @Override
+    public void reportBacklog() {
+        raft.failover().onBacklog(raft.lastIndex() - apply.appliedIndex());
     }
 
     private void choose(final int memberId) {
@@ -145,7 +163,7 @@ final class Election implements VoteRequests {
 
     /** Returns whether this replica may ask for pre-votes. */
     boolean mayAsk() {
-        return untilAskTicks() <= 0;
+        return untilAskTicks() <= 0 || raft.failover().isContestOpen();
     }
 
     /** Returns through how many ticks a replica without a leader can sleep. */

@@ -132,6 +132,14 @@ final class Inbox implements Peers.Listener {
     }
 
     @Override
+    public void onPeerDown(final int peerId, final int version) {
+        if (peerId == raft.leaderId()) {
+            onNews();
+            core.onLeaderDown(version);
+        }
+    }
+
+    @Override
     public void onNews() {
         agenda.onNews();
         onTurn();

@@ -120,6 +120,8 @@ public final class ReplicaBuilder {
         agenda = new Agenda(schedule, BorrowedViews.REVOKED && config.threadingMode() == ThreadingMode.INVOKER);
 
         raft = new Raft(raftConfig, recovery.recoveredState());
+        // Turns the marks on, before this replica can begin a read round.
+        raft.failover();
         recovery.forEachMembershipEntry(raft::onMembershipEntry);
         origin.onCommit(raft.commitIndex());
         origin.writeWith(log::writeMark);
@@ -133,7 +135,7 @@ public final class ReplicaBuilder {
         final int commandVersion = PartSettings.newestCommandVersion(config, starting.machine);
         reports = new PeerReports(config, raft, peerIndexes, zones, commandVersion, schedule, seat.peers());
         features = new Features(nodeId, raft.status(), reports, transport);
-        election = new Election(raft, seat, features);
+        election = new Election(raft, seat, features, apply);
 
         handOver = new HandOver(raft, reports::isLagging);
         final WitnessRule witnessRule = new WitnessRule(config, raft, features);

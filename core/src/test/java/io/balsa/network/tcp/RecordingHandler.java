@@ -10,12 +10,17 @@ import org.agrona.DirectBuffer;
 final class RecordingHandler implements FrameHandler {
     private final List<String> events = new ArrayList<>();
     private final List<Long> numbers = new ArrayList<>();
+    private final List<String> downs = new ArrayList<>();
     private int parts;
     private boolean isEachRefused;
     private boolean isAnyDamaged;
 
     List<String> events() {
         return events;
+    }
+
+    List<String> downs() {
+        return downs;
     }
 
     List<Long> numbers() {
@@ -61,5 +66,10 @@ final class RecordingHandler implements FrameHandler {
     @Override
     public void onPeerDisconnected(final int peerId) {
         events.add("disconnected " + peerId);
+    }
+
+    @Override
+    public void onPeerDown(final int peerId, final int version) {
+        downs.add("peer=" + peerId + " version=" + version);
     }
 }

@@ -29,6 +29,7 @@ class ElectionTest {
         final Election election = new Election(
                 raft,
                 new GroupSeat(0, JOINT, answering(Schedule.class, 0L), answering(Peers.class, 2), null, null),
+                null,
                 null);
         IntStream.range(0, raft.status().config().electionTicks()).forEach(tick -> raft.tick());
         election.onNews(0b111);
@@ -55,6 +56,7 @@ class ElectionTest {
         final Election election = new Election(
                 raft,
                 new GroupSeat(0, members, answering(Schedule.class, 0L), answering(Peers.class, removedId), null, null),
+                null,
                 null);
         IntStream.range(0, raft.status().config().electionTicks()).forEach(tick -> raft.tick());
         election.onNews(0b111);

@@ -347,6 +347,9 @@ public final class PeerDispatcher implements FrameHandler {
                 || PeerMessage.isOutOfRange(priority, commitIndex, commitTerm)) {
             return "number out of range";
         }
+        if (votes != null) {
+            votes.reportBacklog();
+        }
         if (votes != null && flags.preVote() && votes.isChosen(from)) {
             votes.onRequestOfChosen(
                     new VoteRequests.PreVote(from, term, priority, lastIndex, lastTerm, commitIndex, commitTerm));

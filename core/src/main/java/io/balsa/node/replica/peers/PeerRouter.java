@@ -259,6 +259,17 @@ public final class PeerRouter implements FrameHandler, Transport {
     }
 
     @Override
+    public void onPeerDown(final int peerId, final int version) {
+        for (final ReplicaLinks replica : List.copyOf(replicas.values())) {
+            try {
+                replica.listener().onPeerDown(peerId, version);
+            } catch (final Throwable e) {
+                onFailure.accept(e, replica.groupId);
+            }
+        }
+    }
+
+    @Override
     public boolean onIntroduction(final Announcement announcement) {
         return addresses.onIntroduction(announcement);
     }

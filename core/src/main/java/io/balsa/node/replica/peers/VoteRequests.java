@@ -19,6 +19,9 @@ public interface VoteRequests {
         }
     }
 
+    /** Tells the core how many entries the replica has not applied. Called before each vote request. */
+    void reportBacklog();
+
     boolean isChosen(int memberId);
 
     void onRequestOfChosen(PreVote request);
