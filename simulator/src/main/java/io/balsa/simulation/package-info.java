@@ -81,6 +81,8 @@
  *       include it.
  *   <li>The plans {@code groups}, {@code rest}, {@code splits}, {@code salvage}, {@code reshape} and {@code reuse} run many groups on {@link io.balsa.node.RaftHost}s; see
  *       {@link io.balsa.simulation.groups}. Plan {@code any} does not include them, and their runs have no page.
+ *   <li>In plan {@code failover}, leaders are killed, and firewalls reset and refuse the connections of running ones. Plan {@code firewall}
+ *       adds leases, and plan {@code outage} runs hosts. All three use the real transport. Plan {@code any} does not include them.
  *   <li>In plan {@code beyond}, majorities lose their disks, and the clients continue with the next cluster.
  *   <li>In plan {@code slow}, the links have 1 to 10 Mbit/s, commands are long, and snapshots have megabytes. Some runs have long distances, or
  *       a small disk. {@link io.balsa.simulation.run.SlowLinkRun} checks that the leader stays, and that little is sent twice.

@@ -67,6 +67,11 @@ final class WatchedTransport implements Transport {
             public void onPeerDisconnected(final int peerId) {
                 handler.onPeerDisconnected(peerId);
             }
+
+            @Override
+            public void onPeerDown(final int peerId, final int version) {
+                handler.onPeerDown(peerId, version);
+            }
         };
     }
 

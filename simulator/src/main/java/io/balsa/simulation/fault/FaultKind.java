@@ -149,7 +149,11 @@ public enum FaultKind {
     /** An operator removes a group from all hosts that run. */
     REMOVE_GROUP,
     /** A client splits a busy group, and gives the child the id of another group. */
-    REUSE_ID;
+    REUSE_ID,
+    /** A process is killed. Its machine resets the connections to all nodes at once, and refuses new ones. */
+    KILL,
+    /** A firewall resets and refuses the connections of a running node to another one; with an odd parameter, to all others. */
+    FIREWALL;
 
     /** After these faults, a node no longer has everything that it acknowledged. */
     public static final Set<FaultKind> LOSSES =

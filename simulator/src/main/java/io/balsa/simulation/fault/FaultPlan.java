@@ -350,6 +350,11 @@ public final class FaultPlan {
         return hasApplyThreads && perSecond.keySet().stream().allMatch(aim -> aim.kind() == FaultKind.BLOCKED_COMMAND);
     }
 
+    /** Returns whether connections between nodes are refused. Only the real transport notices that. */
+    public boolean refusesConnections() {
+        return perSecond.keySet().stream().anyMatch(aim -> aim.kind() == FaultKind.FIREWALL);
+    }
+
     /** Returns whether there are no faults. */
     public boolean isQuiet() {
         return perSecond.isEmpty();
@@ -479,6 +484,7 @@ public final class FaultPlan {
                         && !plan.hasApplyThreads
                         && !plan.keepsStateOnDisk
                         && !plan.movesNodes
+                        && !plan.refusesConnections()
                         && !plan.hasZones
                         && !plan.hasWitnesses
                         && !plan.hasStories

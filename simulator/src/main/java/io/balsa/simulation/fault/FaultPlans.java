@@ -429,6 +429,9 @@ public final class FaultPlans {
                     .with(SNAPSHOT, 0.5)
                     .withReaders(1)
                     .withStateOnDisk(),
+            refusing("failover", LEADING).with(MEMBERSHIP, 0.4).with(SLOW_SYNC, 0.3).withReaders(1),
+            refusing("firewall", LEADING).withReadModes().withReaders(2),
+            refusing("outage", Moment.NONE).with(SPLIT, 0.3).withGroups(),
             groups("groups", 6, 0.08).with(SPLIT, 0.5).with(MEMBERSHIP, 0.5),
             new FaultPlan("rest", 10)
                     .with(ISOLATE, 0.2)
@@ -488,6 +491,16 @@ public final class FaultPlans {
             new FaultPlan("stories", 0).withStories().withNodes(STORY_NODES));
 
     private FaultPlans() {}
+
+    /** Nodes are killed, and firewalls pretend the same. */
+    private static FaultPlan refusing(final String name, final Moment moment) {
+        return new FaultPlan(name, 6)
+                .with(FaultKind.KILL, moment, 0.5)
+                .with(FaultKind.FIREWALL, moment, 1)
+                .with(BREAK_CONNECTION, 0.3)
+                .with(PAUSE, 0.2)
+                .with(TRANSFER, 0.3);
+    }
 
     /** Everything that an operator of hosts can do, in any order, also in the middle of a split. */
     private static FaultPlan reshaping() {

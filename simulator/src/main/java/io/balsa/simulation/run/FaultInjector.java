@@ -165,6 +165,14 @@ public final class FaultInjector {
             case PARTITION, ONE_WAY_CUT, BRIDGE, ISOLATE, MUTE, BREAK_CONNECTION, CLOG -> cut(fault);
             case CLIENT_DEAF, CLIENT_PAUSE, CLIENT_KILL, CLIENT_RESTART, GUEST -> client(fault);
             case CRASH, CRASH_IN_OPERATION, CRASH_LOOP, BLACKOUT -> crash(fault);
+            case KILL -> {
+                machine(fault).cutPower(Survival.ALL, fault.durationNs());
+                forPeers(fault, true, cluster.clientNetwork()::reset);
+            }
+            case FIREWALL -> {
+                firewall(fault, true);
+                afterwards(fault, () -> firewall(fault, false));
+            }
             case PAUSE, SLOW_NODE, CLOCK_DRIFT, SLOW_SYNC -> time(fault);
             case SYNC_ERROR, WRITE_ERROR, READ_ERROR, DISK_FULL -> disk(fault);
             case MEMBERSHIP -> {
@@ -262,6 +270,20 @@ public final class FaultInjector {
             case CLIENT_KILL -> client.kill();
             case CLIENT_RESTART -> client.restart();
             default -> cluster.addGuest(fault.node(), fault.parameter());
+        }
+    }
+
+    private void firewall(final Fault fault, final boolean begins) {
+        final SimTcp network = cluster.clientNetwork();
+        forPeers(fault, fault.parameter() % 2 == 1, (host, peer) -> network.firewall(host, peer, begins));
+    }
+
+    /** Runs an action for the host of a fault's node, together with the host of its other node or of each other node. */
+    private void forPeers(final Fault fault, final boolean isAll, final BiConsumer<String, String> action) {
+        for (int peerId = 1; peerId <= cluster.settings().nodeCount(); peerId++) {
+            if (peerId != fault.node() && (isAll || peerId == fault.other())) {
+                action.accept(SimSettings.hostOf(fault.node()), SimSettings.hostOf(peerId));
+            }
         }
     }
 

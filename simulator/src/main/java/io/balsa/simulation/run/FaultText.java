@@ -60,6 +60,7 @@ final class FaultText {
             case CRASH,
                     CRASH_IN_OPERATION,
                     CRASH_LOOP,
+                    KILL,
                     BLACKOUT,
                     RESTART,
                     RETIRE,
@@ -76,6 +77,7 @@ final class FaultText {
             case PARTITION, ISOLATE -> "partition";
             case CLIENT_DEAF, ONE_WAY_CUT, BRIDGE, MUTE, BREAK_CONNECTION, DROP, REPEAT, DELAY, REORDER, ECHO, CLOG ->
                 "network";
+            case FIREWALL -> "network";
             case PAUSE -> "pause";
             case SLOW_NODE, BLOCKED_COMMAND -> "slow";
             case CLOCK_DRIFT -> "clock";
@@ -98,6 +100,7 @@ final class FaultText {
             case PARTITION -> sides(parameter, nodeCount);
             case ISOLATE -> sides(FaultInjector.isolated(fault, nodeCount), nodeCount);
             case MUTE -> "no node hears node " + fault.node();
+            case FIREWALL -> "seems dead to " + (parameter % 2 == 1 ? "all nodes" : "node " + fault.other());
             case ECHO -> "old messages arrive again";
             case ONE_WAY_CUT -> "node " + fault.node() + " is not heard by node " + fault.other();
             case CLOG -> "messages are held back on ways from or to it";

@@ -18,7 +18,8 @@ final class GroupsRun {
 
     GroupsRun(final RunSpec spec) {
         final long seed = spec.seed();
-        cluster = new SimCluster(seed, spec.nodeCount(), 0, 0, SimLoad.ofLongCommands(0), seed % 2 == 0, RunTrace.NONE);
+        final boolean needsTcp = seed % 2 == 0 || spec.plan().refusesConnections();
+        cluster = new SimCluster(seed, spec.nodeCount(), 0, 0, SimLoad.ofLongCommands(0), needsTcp, RunTrace.NONE);
         if (seed % 3 == 0) {
             cluster.useApplyThreads();
         }

@@ -82,7 +82,7 @@ final class Simulation {
                 SimLoad.WRITERS - plan.callers(),
                 plan.readers() + plan.callers(),
                 load,
-                plan.movesNodes(),
+                plan.movesNodes() || plan.refusesConnections(),
                 trace);
         cluster.addCallers(plan.callers());
         if (plan.sparesFollowers(seed)) {

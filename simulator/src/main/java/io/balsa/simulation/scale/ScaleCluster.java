@@ -182,6 +182,18 @@ final class ScaleCluster {
                 .forEach(other -> tcp.reset(SimSettings.hostOf(id), SimSettings.hostOf(other)));
     }
 
+    /** Kills the process of a host. Its machine resets the connections, and refuses new ones. */
+    void kill(final int id) {
+        cutPower(id);
+        tcp.leave(SimSettings.hostOf(id));
+        resetConnections(id);
+    }
+
+    /** From now on, each of two hosts seems dead to the other one. */
+    void firewall(final int id, final int otherId) {
+        tcp.firewall(SimSettings.hostOf(id), SimSettings.hostOf(otherId), true);
+    }
+
     void later(final int ms, final Runnable action) {
         scheduler.after(TimeUnit.MILLISECONDS.toNanos(ms), action);
     }

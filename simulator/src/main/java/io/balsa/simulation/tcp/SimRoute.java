@@ -12,6 +12,7 @@ final class SimRoute {
 
     private int cutsToFirst;
     private int cutsToOther;
+    private int firewalls;
     private long delayNs;
     private double nsPerByte;
 
@@ -36,6 +37,18 @@ final class SimRoute {
             held.clear();
             all.forEach(SimStream::sendAgain);
         }
+    }
+
+    /** See {@link SimTcp#firewall}. */
+    void firewall(final boolean begins) {
+        firewalls += begins ? 1 : -1;
+        if (begins) {
+            reset();
+        }
+    }
+
+    boolean hasFirewall() {
+        return firewalls > 0;
     }
 
     /** See {@link SimTcp#slowDown}. */

@@ -105,6 +105,11 @@ public final class SimTcp {
         route(host, other).reset();
     }
 
+    /** Starts or ends a time in which each of two hosts seems dead to the other one: connections are reset, and new ones are refused. */
+    public void firewall(final String host, final String other, final boolean begins) {
+        route(host, other).firewall(begins);
+    }
+
     /**
      * Makes the network between two hosts slow. New connections then accept many messages at once, as real sockets do.
      *
@@ -143,7 +148,7 @@ public final class SimTcp {
                 return;
             }
             final SimListener listener = listeners.get(address);
-            if (listener == null) {
+            if (listener == null || route.hasFirewall()) {
                 scheduler.after(latencyNs(), client::onRefused);
                 return;
             }

@@ -46,6 +46,7 @@ class EffectsTest {
         run("commands", 1, 2);
         run("disk", 1, 3, 5, 7, 16);
         run("echo", 7, 17);
+        run("failover", 1, 2, 3);
         run("loss", 2, 4, 5, 6, 7, 8, 11, 13, 14, 15, 17);
         run("minority", 4, 11);
         run("move", 1, 2, 3, 4, 5);
