@@ -72,6 +72,7 @@ nav:
   - Internals:
       - docs/architecture.md
       - docs/internals/nodes.md
+      - docs/internals/failover.md
       - docs/internals/lost-entries.md
       - docs/internals/deletions.md
       - docs/internals/hosts.md
