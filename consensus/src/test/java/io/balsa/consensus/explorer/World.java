@@ -130,7 +130,8 @@ final class World {
                 final boolean isCut = node(id).links().isCut(peerId);
                 final boolean isCutThere = node(peerId).links().isCut(id);
                 addIf(!isCut, isCutThere ? Kind.NOTICE_CUT : Kind.CUT, id, peerId, events);
-                final boolean isKilled = node(id).links().isKilled() || node(peerId).links().isKilled();
+                final boolean isKilled =
+                        node(id).links().isKilled() || node(peerId).links().isKilled();
                 addIf(isCut && isCutThere && id < peerId && !isKilled, Kind.RELINK, id, peerId, events);
                 addIf(!isCut, Kind.SILENCE, id, peerId, events);
                 addIf(!isCut, Kind.CLOG, id, peerId, events);

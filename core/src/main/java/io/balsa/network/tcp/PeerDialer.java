@@ -309,7 +309,9 @@ final class PeerDialer implements Consumer<SelectionKey> {
         if (answer.is(RefusedDecoder.TEMPLATE_ID, RefusedDecoder.BLOCK_LENGTH)) {
             counters.increment(NetworkCounter.REFUSED_BY_PEER);
             fail("refused: " + refusalText());
-        } else if (sendsHello() && !isIntroducing && answer.is(WelcomeDecoder.TEMPLATE_ID, WelcomeDecoder.BLOCK_LENGTH)) {
+        } else if (sendsHello()
+                && !isIntroducing
+                && answer.is(WelcomeDecoder.TEMPLATE_ID, WelcomeDecoder.BLOCK_LENGTH)) {
             judgeWelcome(current, key);
         } else {
             failMalformed();

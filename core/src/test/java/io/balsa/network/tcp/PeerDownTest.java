@@ -22,9 +22,8 @@ class PeerDownTest {
     @RegisterExtension
     private final CapturedLog log = new CapturedLog("io.balsa.network");
 
-    private final TcpSettings settings = TcpSettings.forMessagesUpTo(4096)
-            .withReconnect(PAUSE_NS, PAUSE_NS)
-            .withLiveness(PAUSE_NS, 10 * PAUSE_NS);
+    private final TcpSettings settings =
+            TcpSettings.forMessagesUpTo(4096).withReconnect(PAUSE_NS, PAUSE_NS).withLiveness(PAUSE_NS, 10 * PAUSE_NS);
     private final RecordingHandler handler1 = new RecordingHandler();
     private final RecordingHandler handler2 = new RecordingHandler();
     private final TcpNode node1 = new TcpNode(1, ProtocolVersions.upTo(9), settings, handler1);

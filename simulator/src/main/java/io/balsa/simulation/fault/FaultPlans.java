@@ -429,7 +429,10 @@ public final class FaultPlans {
                     .with(SNAPSHOT, 0.5)
                     .withReaders(1)
                     .withStateOnDisk(),
-            refusing("failover", LEADING).with(MEMBERSHIP, 0.4).with(SLOW_SYNC, 0.3).withReaders(1),
+            refusing("failover", LEADING)
+                    .with(MEMBERSHIP, 0.4)
+                    .with(SLOW_SYNC, 0.3)
+                    .withReaders(1),
             refusing("firewall", LEADING).withReadModes().withReaders(2),
             refusing("outage", Moment.NONE).with(SPLIT, 0.3).withGroups(),
             groups("groups", 6, 0.08).with(SPLIT, 0.5).with(MEMBERSHIP, 0.5),

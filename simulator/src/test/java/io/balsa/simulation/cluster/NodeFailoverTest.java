@@ -76,7 +76,9 @@ class NodeFailoverTest {
             }
             final SteppedNode next = Objects.requireNonNull(
                     Objects.requireNonNull(cluster.leader(), "seed=" + seed).node());
-            assertThat(next.raft().termAt(next.raft().commitIndex())).as("seed=%d", seed).isEqualTo(isSplit ? newestTerm() : term + 1);
+            assertThat(next.raft().termAt(next.raft().commitIndex()))
+                    .as("seed=%d", seed)
+                    .isEqualTo(isSplit ? newestTerm() : term + 1);
         }
         assertThat(100 * splits).isLessThanOrEqualTo(mostSplitsPercent * kills);
     }
