@@ -1,7 +1,5 @@
 package io.balsa.consensus;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Receives entries from the leader and acknowledges them when they are durable (paper, 5.3).
  *
@@ -44,17 +42,11 @@ final class Follower {
     /** Set when the log has no room for the entries of an append. Cleared when the log stores an entry again. */
     private boolean lacksRoom;
 
-    private @Nullable Failover failover;
-
     Follower(final RaftState state, final TickClock clock, final ReadIndexQueue reads, final LostEntries lostEntries) {
         this.state = state;
         this.clock = clock;
         this.reads = reads;
         this.lostEntries = lostEntries;
-    }
-
-    void reportRoundsTo(final Failover receiver) {
-        failover = receiver;
     }
 
     /** Starts to follow a new leader, whose log is still unknown. */
@@ -357,6 +349,7 @@ final class Follower {
         if (readRound > seenReadRound) {
             seenReadRound = readRound;
             heartbeatReplyOwed = true;
+            final Failover failover = state.failover();
             if (failover != null) {
                 failover.onNewRound(readRound);
             }

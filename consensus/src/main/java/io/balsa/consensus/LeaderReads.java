@@ -97,6 +97,9 @@ final class LeaderReads {
             return;
         }
         leaseRoundDue = false;
+        if (isLeaseOn() && state.failover() != null) {
+            rounds.mark();
+        }
         final long round = rounds.begin(isLeaseOn());
         own.onRoundBegun(round, state.commitIndex());
         peers.onRoundBegun(round, state.commitIndex());

@@ -471,7 +471,7 @@ public class Raft {
             final int priority,
             final long lastIndex,
             final long lastTerm) {
-        if (preVote && !leadershipTransfer && term == state.term() + 1 && roles.hasFailover()) {
+        if (preVote && !leadershipTransfer && term == state.term() + 1 && state.failover() != null) {
             roles.failover().onPreVote(from, priority, lastIndex, lastTerm);
             return;
         }

@@ -1,5 +1,7 @@
 package io.balsa.consensus;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The state that all roles share: term, vote, leader, terms of the log and commit index (paper, figure 2, "State").
  *
@@ -22,6 +24,7 @@ final class RaftState {
     private long commitIndex;
     private long bindingCommitIndex;
     private long pendingSnapshotIndex;
+    private @Nullable Failover failover;
 
     RaftState(final RaftConfig config, final RecoveredState recovered, final Persistence persistence) {
         this.config = config;
@@ -30,6 +33,16 @@ final class RaftState {
         this.terms = recovered.terms();
         this.commitIndex = recovered.commitIndex();
         this.persistence = persistence;
+    }
+
+    /** Returns null unless the owner reports peers that are down. */
+    @Nullable
+    Failover failover() {
+        return failover;
+    }
+
+    void use(final Failover rules) {
+        failover = rules;
     }
 
     RaftConfig config() {

@@ -14,7 +14,7 @@ package io.balsa.consensus;
  */
 final class ReadRounds {
     /**
-     * After {@link #markLeases}, only a round with at least this number can give a lease. An answer also confirms all earlier rounds, so the
+     * With a {@link Failover}, only a round with at least this number can give a lease. An answer also confirms all earlier rounds, so the
      * mark must be a high number, and not a flag of one round.
      */
     static final long FIRST_MARKED = 1L << 60;
@@ -29,12 +29,10 @@ final class ReadRounds {
     private long[] beganNs = NONE;
     private long newest;
     private long nowNs = NEVER;
-    private boolean marksLeases;
 
-    /** Lets the followers see from the number of a round whether it may give a lease; see {@link Failover}. */
-    void markLeases() {
-        marksLeases = true;
-        forgetTimes();
+    /** Makes the next round and all later ones marked. */
+    void mark() {
+        newest = Math.max(newest, FIRST_MARKED - 1);
     }
 
     /** Returns the number of the newest round, 0 for none. */
@@ -50,9 +48,6 @@ final class ReadRounds {
     /** Starts a round. */
     long begin(final boolean remembersTime) {
         newest++;
-        if (remembersTime && marksLeases) {
-            newest = Math.max(newest, FIRST_MARKED);
-        }
         if (remembersTime && beganNs.length == 0) {
             beganNs = new long[REMEMBERED];
             forgetTimes();

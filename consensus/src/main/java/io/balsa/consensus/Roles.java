@@ -38,8 +38,6 @@ final class Roles {
 
     /** Null unless the owner lets the group rest. */
     private @Nullable Rest rest;
-    /** Null unless the owner reports peers that are down. */
-    private @Nullable Failover failover;
 
     private long heardAtTick;
     /** Tick at which this node last sent an answer while a long message was still arriving. */
@@ -111,16 +109,13 @@ final class Roles {
     }
 
     Failover failover() {
+        Failover failover = state.failover();
         if (failover == null) {
             failover = new Failover(state, this, everHeard ? 0 : NEVER);
-            follower.reportRoundsTo(failover);
-            leader.reads().rounds().markLeases();
+            state.use(failover);
+            leader.reads().rounds().forgetTimes();
         }
         return failover;
-    }
-
-    boolean hasFailover() {
-        return failover != null;
     }
 
     /** Forgets the leader, and frees this node for an election. {@link Failover} has shown that no lease or restart binds it. */
@@ -196,6 +191,7 @@ final class Roles {
     void onFirstStart() {
         everHeard = false;
         heardAtTick = NEVER;
+        final Failover failover = state.failover();
         if (failover != null) {
             failover.onFirstStart();
         }
@@ -351,6 +347,7 @@ final class Roles {
         state.raiseTerm(newTerm);
         replies.onTermRaised();
         reads.refuseAll();
+        final Failover failover = state.failover();
         if (failover != null) {
             failover.reset();
         }
@@ -584,6 +581,7 @@ final class Roles {
         if (rest != null) {
             rest.onUnreachable(peerId);
         }
+        final Failover failover = state.failover();
         if (failover != null) {
             failover.onUnreachable(peerId);
         }
@@ -641,6 +639,7 @@ final class Roles {
     // ---- Output
 
     boolean drainMessages(final RaftOutput output) {
+        final Failover failover = state.failover();
         final boolean durable = state.isHardStateDurable();
         final boolean replied = replies.drain(output, durable);
         return replied
@@ -679,6 +678,7 @@ final class Roles {
         if (leaderId != 0) {
             transfer.onLeaderKnown(leaderId);
             firstElection = null;
+            final Failover failover = state.failover();
             if (failover != null) {
                 failover.reset();
             }
