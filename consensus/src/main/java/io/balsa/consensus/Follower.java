@@ -349,6 +349,10 @@ final class Follower {
         if (readRound > seenReadRound) {
             seenReadRound = readRound;
             heartbeatReplyOwed = true;
+            final Failover failover = state.failover();
+            if (failover != null) {
+                failover.onNewRound(readRound);
+            }
         }
     }
 

@@ -13,6 +13,12 @@ package io.balsa.consensus;
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class ReadRounds {
+    /**
+     * With a {@link Failover}, only a round with at least this number can give a lease. An answer also confirms all earlier rounds, so the
+     * mark must be a high number, and not a flag of one round.
+     */
+    static final long FIRST_MARKED = 1L << 60;
+
     private static final long[] NONE = {};
 
     /** Number of rounds whose start time is stored. Answers to older rounds do not extend a lease. */
@@ -23,6 +29,11 @@ final class ReadRounds {
     private long[] beganNs = NONE;
     private long newest;
     private long nowNs = NEVER;
+
+    /** Makes the next round and all later ones marked. */
+    void mark() {
+        newest = Math.max(newest, FIRST_MARKED - 1);
+    }
 
     /** Returns the number of the newest round, 0 for none. */
     long newest() {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Roles {
     /** A tick so far in the past that any lease from that time has ended. */
-    private static final long NEVER = Long.MIN_VALUE / 2;
+    static final long NEVER = Long.MIN_VALUE / 2;
     /** Limit of the estimated sync time of another voter, in election timeouts. One very slow sync must not delay elections for long. */
     private static final long LONGEST_SYNC = 10;
 
@@ -108,6 +108,23 @@ final class Roles {
         return rest;
     }
 
+    Failover failover() {
+        Failover failover = state.failover();
+        if (failover == null) {
+            failover = new Failover(state, this, everHeard ? 0 : NEVER);
+            state.use(failover);
+            leader.reads().rounds().forgetTimes();
+        }
+        return failover;
+    }
+
+    /** Forgets the leader, and frees this node for an election. {@link Failover} has shown that no lease or restart binds it. */
+    void abandonLeader() {
+        everHeard = false;
+        heardAtTick = NEVER;
+        becomeFollower(state.term(), 0);
+    }
+
     void onLeaseUsed() {
         if (rest != null && isLeader()) {
             rest.onLeaseUsed();
@@ -174,6 +191,10 @@ final class Roles {
     void onFirstStart() {
         everHeard = false;
         heardAtTick = NEVER;
+        final Failover failover = state.failover();
+        if (failover != null) {
+            failover.onFirstStart();
+        }
     }
 
     void delayFirstElection(final int ticks) {
@@ -326,6 +347,10 @@ final class Roles {
         state.raiseTerm(newTerm);
         replies.onTermRaised();
         reads.refuseAll();
+        final Failover failover = state.failover();
+        if (failover != null) {
+            failover.reset();
+        }
     }
 
     void campaign(final boolean preVote, final boolean byTransfer) {
@@ -556,6 +581,10 @@ final class Roles {
         if (rest != null) {
             rest.onUnreachable(peerId);
         }
+        final Failover failover = state.failover();
+        if (failover != null) {
+            failover.onUnreachable(peerId);
+        }
         final int slot = tracker.slotOf(peerId);
         if (isLeader() && slot >= 0) {
             leader.onUnreachable(slot, peerId);
@@ -610,12 +639,14 @@ final class Roles {
     // ---- Output
 
     boolean drainMessages(final RaftOutput output) {
+        final Failover failover = state.failover();
         final boolean durable = state.isHardStateDurable();
         final boolean replied = replies.drain(output, durable);
         return replied
                 | switch (state.role()) {
                     case FOLLOWER -> follower.drain(output);
-                    case PRE_CANDIDATE -> candidate.drain(output);
+                    case PRE_CANDIDATE ->
+                        failover == null ? candidate.drain(output) : candidate.drain(output, failover.priority());
                     // The term must be durable first. Otherwise, after a crash, this node could campaign in the same
                     // term with a shorter log, and count a vote that was granted for its earlier, longer log.
                     case CANDIDATE -> durable && candidate.drain(output);
@@ -647,6 +678,10 @@ final class Roles {
         if (leaderId != 0) {
             transfer.onLeaderKnown(leaderId);
             firstElection = null;
+            final Failover failover = state.failover();
+            if (failover != null) {
+                failover.reset();
+            }
         }
     }
 }
