@@ -1,10 +1,10 @@
 package io.balsa.bench;
 
+import io.balsa.bench.profile.ProfileOptions;
 import io.balsa.compare.comparison.HardwareMismatchException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -133,6 +133,9 @@ public final class Main {
         command.getCommandSpec().version(version);
         command.getSubcommands().forEach((name, subcommand) -> {
             subcommand.getCommandSpec().version(version);
+            if (name.equals("peers")) {
+                PeersCommand.useProfile(subcommand);
+            }
             if (name.equals(JmhCommand.NAME)) {
                 subcommand.setUnmatchedOptionsArePositionalParams(true); // All later options are for JMH.
             }
@@ -150,23 +153,14 @@ public final class Main {
                         .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** Adds the command {@code run} if the arguments name no command. The profile {@code groups} stands for a run of {@code peers}. */
+    /** Adds the command {@code run} if the arguments name no command. A profile with options for {@code peers} is run by that command. */
     static String[] withDefaultCommand(final String... arguments) {
         final List<String> help = List.of("-h", "--help", "-V", "--version");
         final boolean named = arguments.length > 0 && (!arguments[0].startsWith("-") || help.contains(arguments[0]));
         final List<String> completed = new ArrayList<>(named ? List.of() : List.of("run"));
         completed.addAll(List.of(arguments));
-        for (final List<String> spelling : List.of(List.of("--profile", "groups"), List.of("--profile=groups"))) {
-            final int at = Collections.indexOfSubList(completed, spelling);
-            if (at > 0
-                    && completed.get(0).equals("run")
-                    && completed.stream().noneMatch(word -> word.startsWith("--profiles"))) {
-                completed.subList(at, at + spelling.size()).clear();
-                completed.set(0, "peers");
-                if (completed.stream().noneMatch(word -> word.startsWith("--groups"))) {
-                    completed.add("--groups=" + PeersCommand.PROFILE_GROUPS);
-                }
-            }
+        if (completed.get(0).equals("run") && ProfileOptions.isNamedIn(arguments)) {
+            completed.set(0, "peers");
         }
         return completed.toArray(new String[0]);
     }

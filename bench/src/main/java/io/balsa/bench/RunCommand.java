@@ -60,9 +60,9 @@ final class RunCommand implements Callable<Integer> {
             names = "--profile",
             paramLabel = "NAME",
             defaultValue = "quick",
-            description = "The profile: what to measure, and with which settings. A directory in profiles/, or groups,"
-                    + " which takes the options of 'peers'. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description =
+                    "The profile: what to measure, and with which settings. A directory in profiles/. The profile groups"
+                            + " takes the options of 'peers'. Default:" + " ${DEFAULT-VALUE}.")
     private String profileName;
 
     @Option(

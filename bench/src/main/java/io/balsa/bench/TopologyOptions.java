@@ -5,11 +5,9 @@ import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
-import java.math.BigDecimal;
+import io.balsa.bench.profile.TimeOption;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -17,7 +15,6 @@ import picocli.CommandLine.Spec;
 
 /** The options that say how many nodes a measured cluster has, and where they run. Each option overrides a setting of the profile. */
 final class TopologyOptions {
-    private static final Pattern TIME = Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*(us|ms|s|)");
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -40,7 +37,7 @@ final class TopologyOptions {
             description =
                     "Delay each message between two nodes, as in 20ms or 500us. A round trip grows by twice this time.")
     void delay(final String time) {
-        given.put(BenchSetting.CLUSTER_DELAY_MS, millis(spec, "--delay", time));
+        given.put(BenchSetting.CLUSTER_DELAY_MS, TimeOption.millis(spec, "--delay", time));
     }
 
     @Option(
@@ -49,7 +46,7 @@ final class TopologyOptions {
             paramLabel = "TIME",
             description = "Delay each message to and from one follower by this further time.")
     void slowFollower(final String time) {
-        given.put(BenchSetting.CLUSTER_SLOW_FOLLOWER_MS, millis(spec, "--slow-follower", time));
+        given.put(BenchSetting.CLUSTER_SLOW_FOLLOWER_MS, TimeOption.millis(spec, "--slow-follower", time));
     }
 
     @Option(
@@ -97,16 +94,6 @@ final class TopologyOptions {
             description = "Configuration file for ssh. Default: your own.")
     void sshConfig(final String path) {
         given.put(BenchSetting.HOSTS_SSH_CONFIG, path);
-    }
-
-    static String millis(final CommandSpec spec, final String option, final String time) {
-        final Matcher parts = TIME.matcher(time);
-        if (!parts.matches()) {
-            throw new ParameterException(
-                    spec.commandLine(), "not a time: " + option + "=" + time + "; write 500us, 20ms or 0.1s");
-        }
-        final int exponent = Map.of("us", -3, "s", 3).getOrDefault(parts.group(2), 0);
-        return new BigDecimal(parts.group(1)).movePointRight(exponent).toPlainString();
     }
 
     /** Rejects these options, if any was given. The argument ends the sentence, as in "need --load". */

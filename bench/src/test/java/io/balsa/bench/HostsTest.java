@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.balsa.bench.peers.PeersDirectory;
+import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.stats.HistogramLog;
@@ -90,6 +92,37 @@ class HostsTest {
                         List.of(kill.killedNodeId(), kill.newLeaderId()))
                 .containsExactlyInAnyOrder(1, 2));
         assertThat(files.nodes().resolve("node-2.log")).content().contains("node 2 serves: clients=10.0.0.2:");
+        assertThat(hosts.home(2).resolve(DIRECTORY).toFile().list()).containsExactly("balsa-jars");
+    }
+
+    /** Needs the adapter of Aeron, which {@code -Ppeers} builds. Without it, only Balsa runs. */
+    @Test
+    void shouldCompareSystemsOnHosts() throws Exception {
+        final Path aeron = Path.of("../peers/aeron/target/classpath.txt");
+        final List<String> systems = Files.exists(aeron) ? List.of("balsa", "aeron") : List.of("balsa");
+        if (Files.exists(aeron)) {
+            final Path target = Files.createDirectories(home.resolve("peers/aeron/target"));
+            Files.createFile(target.resolveSibling("pom.xml"));
+            Files.copy(aeron, target.resolve("classpath.txt"));
+        }
+        start(
+                "",
+                "peers --hosts h1,h2 --rounds 1 --seconds 1 --warmup-limit 1 --outstanding 4 --rates 0 --hosts-java "
+                        + JAVA);
+
+        assertThat(finish(0)).contains("3 nodes on h1, h2");
+        final Path run = home.resolve("results/peers")
+                .toFile()
+                .listFiles(file -> PeersDirectory.isPeers(file.toPath()))[0]
+                .toPath();
+        assertThat(PeersDirectory.open(run).read().trials())
+                .allSatisfy(trial -> {
+                    assertThat(trial.loads().get(0).commandsPerSecond()).isPositive();
+                    assertThat(trial.loads().get(0).nodeMicrosPerCommand()).isPositive();
+                })
+                .extracting(PeerTrial::system)
+                .containsExactlyInAnyOrderElementsOf(systems);
+        assertThat(run.resolve("nodes/balsa-1-node-1.log")).content().contains("10.0.0.2:");
         assertThat(hosts.home(2).resolve(DIRECTORY).toFile().list()).containsExactly("balsa-jars");
     }
 

@@ -2,12 +2,13 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.SamplePeers;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,14 +26,43 @@ class PeersCommandTest {
         return Main.run(Main.commandLine().setErr(new PrintWriter(said)), arguments);
     }
 
+    private static PeersPlan plan(final String arguments) throws IOException {
+        final CommandLine command = Main.commandLine()
+                .parseArgs(Main.withDefaultCommand(arguments.split(" ", -1)))
+                .subcommand()
+                .commandSpec()
+                .commandLine();
+        return command.<PeersCommand>getCommand().plan(Path.of(".."));
+    }
+
     @Test
-    void shouldRunTheProfileOfGroups() {
-        assertThat(Main.withDefaultCommand("--profile", "groups", "--rounds", "1"))
-                .containsExactly("peers", "--rounds", "1", "--groups=1,100,10000");
-        assertThat(Main.withDefaultCommand("run", "--groups=5", "--profile=groups"))
-                .containsExactly("peers", "--groups=5");
+    void shouldRunTheProfileOfGroups() throws IOException {
+        assertThat(plan("--profile groups --profiles ../profiles --rounds 1"))
+                .isEqualTo(plan("peers --rounds 1 --groups 1,100,10000"));
+        assertThat(plan("run --groups=5 --profile=groups --profiles ../profiles"))
+                .isEqualTo(plan("peers --groups=5"));
         assertThat(Main.withDefaultCommand("--profile=groups", "--profiles=mine"))
                 .startsWith("run");
+    }
+
+    @Test
+    void shouldTakeTheOptionsOfAnOwnProfileAsGiven() throws IOException {
+        final Path file = Files.createDirectory(place.resolve("mine")).resolve("peers.properties");
+        Files.writeString(file, "ycsb = 9\nbytes = 64\nrounds = 7\n");
+        assertThat(plan("--profile mine --rounds 2 --profiles " + place))
+                .isEqualTo(plan("peers --ycsb 9 --bytes 64 --rounds 2"));
+
+        Files.writeString(file, "round = 7\n");
+        assertThat(run("peers", "--profile", "mine", "--profiles", place.toString()))
+                .isEqualTo(Main.EXIT_USAGE);
+        assertThat(said.toString()).contains("unknown key: key=round");
+    }
+
+    @Test
+    void shouldStartANewClusterForEachRoundOnHosts() throws IOException {
+        assertThat(plan("peers --hosts a,b,c,d,e --rounds 2"))
+                .extracting(PeersPlan::nodes, PeersPlan::starts)
+                .containsExactly(5, 2);
     }
 
     @Test
@@ -96,7 +126,15 @@ class PeersCommandTest {
                 "--ycsb 9 --clients 2",
                 "--ycsb 9 --outstanding 1,2",
                 "--ycsb 9 --outstanding 0",
-                "--ycsb 9 --bytes 1025"
+                "--ycsb 9 --bytes 1025",
+                "--hosts a --delay 1",
+                "--hosts a;b",
+                "--hosts a,b,c,d --nodes 3",
+                "--hosts a --ranges transfers --with postgres",
+                "--placement --nodes 3",
+                "--large-state 0",
+                "--set a=1",
+                "--set a=1 --large-state 1"
             })
     void shouldRefuseImpossibleOptions(final String options) {
         assertThat(run(("peers " + options).split(" ", -1))).isEqualTo(Main.EXIT_USAGE);
@@ -113,11 +151,10 @@ class PeersCommandTest {
     }
 
     @Test
-    void shouldRunVariantsOnlyBesidePostgres() {
-        final RangeOptions options = CommandLine.populateCommand(new RangeOptions(), "--ranges", "transfers");
+    void shouldRunVariantsOnlyBesidePostgres() throws IOException {
 
-        assertThat(options.systems(List.of("ignite"))).containsExactly("ranges", "ignite");
-        assertThat(options.systems(List.of("postgres")))
+        assertThat(plan("peers --ranges transfers --with ignite").systems()).containsExactly("ranges", "ignite");
+        assertThat(plan("peers --ranges transfers --with postgres").systems())
                 .containsExactly(
                         "ranges+default",
                         "ranges+default+8",

@@ -11,6 +11,7 @@ import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
+import io.balsa.bench.peers.trial.Hosts;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
@@ -112,7 +113,7 @@ final class AdapterTest {
     }
 
     private PeerTrial measure(final String system, final List<PeerLoad> loads) throws Exception {
-        final PeersPlan plan = new PeersPlan(List.of(system), true, 3, 2, 1, loads, 1, 1, 1, 0);
+        final PeersPlan plan = new PeersPlan(List.of(system), true, 3, 2, 1, loads, 1, 1, 1, 0, Hosts.NONE, Map.of());
         final PeersDirectory directory = PeersDirectory.create(folder, Instant.now(), system);
         final Progress progress = new Progress(System.out, false, System::nanoTime, 0).silent();
         final List<ProcessHandle> started = new ArrayList<>();

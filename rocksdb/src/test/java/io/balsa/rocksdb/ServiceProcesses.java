@@ -2,11 +2,13 @@ package io.balsa.rocksdb;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
-import io.balsa.client.FreePorts;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
+import io.balsa.rig.Child;
+import io.balsa.rig.JavaProgram;
+import io.balsa.rig.Ports;
 import io.balsa.statemachine.StateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,8 +25,8 @@ import java.util.stream.Stream;
 final class ServiceProcesses implements AutoCloseable {
     static final List<Integer> IDS = List.of(1, 2, 3);
 
-    private final List<Integer> ports = FreePorts.find(12_100, 6);
-    private final Process[] processes = new Process[4];
+    private final List<Integer> ports = Stream.generate(Ports::free).limit(6).toList();
+    private final Child[] processes = new Child[4];
     private final Path folder;
     private final Class<?> service;
     private final Duration patience;
@@ -55,10 +57,7 @@ final class ServiceProcesses implements AutoCloseable {
     }
 
     void start(final int id) throws IOException {
-        final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                "--class-path=" + System.getProperty("java.class.path"),
+        final List<String> allFlags = new ArrayList<>(List.of(
                 "-Dnode.cluster.id=7",
                 "-Dnode.node.id=" + id,
                 "-Dnode.data.dir=" + data(id),
@@ -66,13 +65,10 @@ final class ServiceProcesses implements AutoCloseable {
                         + IDS.stream()
                                 .map(each -> each + "=127.0.0.1:" + ports.get(each + 2) + ":" + ports.get(each - 1))
                                 .collect(Collectors.joining(","))));
-        command.addAll(flags);
-        command.addAll(List.of(ServiceProcesses.class.getName(), service.getName()));
-        processes[id] = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        folder.resolve(id + ".log").toFile()))
-                .start();
+        allFlags.addAll(flags);
+        processes[id] = Child.start(
+                JavaProgram.of(ServiceProcesses.class, service.getName()).command(allFlags),
+                folder.resolve(id + ".log"));
     }
 
     void startAll() throws IOException {
@@ -83,13 +79,9 @@ final class ServiceProcesses implements AutoCloseable {
 
     void kill(final int id) {
         if (processes[id] != null) {
-            processes[id].destroyForcibly().onExit().join();
+            processes[id].close();
             processes[id] = null;
         }
-    }
-
-    Process process(final int id) {
-        return processes[id];
     }
 
     Path data(final int id) {
@@ -116,20 +108,12 @@ final class ServiceProcesses implements AutoCloseable {
         return leader[0];
     }
 
-    /** Takes a snapshot on a node, and waits for it. */
-    void snapshot(final int id) {
-        try (StatusProbe probe = StatusProbe.of(address(id), 7)) {
-            final long index = probe.askForSnapshot(patience);
-            await("a snapshot", () -> probe.ask(patience).snapshotIndex() >= index);
-        }
-    }
-
     /** Waits for a condition, which may ask nodes that do not answer yet. Fails if a node has stopped by itself. */
     void await(final String what, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + patience.toNanos();
         ClientException last = null;
         while (System.nanoTime() < deadlineNs
-                && Stream.of(processes).allMatch(each -> each == null || each.isAlive())) {
+                && Stream.of(processes).allMatch(each -> each == null || each.isRunning())) {
             try {
                 if (condition.getAsBoolean()) {
                     return;

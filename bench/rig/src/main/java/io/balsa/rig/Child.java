@@ -89,6 +89,11 @@ public final class Child implements AutoCloseable {
         return process.toHandle();
     }
 
+    /** Returns the guardian of the process. */
+    public Guardian guardian() {
+        return guardian;
+    }
+
     /** Returns whether the process runs or is paused. */
     public boolean isRunning() {
         return process.isAlive();

@@ -43,4 +43,10 @@ public final class Guardian {
             }
         }
     }
+
+    /** Waits until the process has ended, and then the shell. */
+    public void awaitEnd() {
+        process.onExit().join();
+        shell.destroyForcibly().onExit().join();
+    }
 }

@@ -19,6 +19,10 @@ public record ClusterEvent(Kind kind, int nodeId, double fromSeconds, double unt
         /** The leader or the term changed. */
         ELECTION,
         /** A sync of the log took longer than 10 ms. */
-        SLOW_SYNC
+        SLOW_SYNC,
+        /** The node finished or received a snapshot. */
+        SNAPSHOT,
+        /** The log mapped a new segment, or released an old one. */
+        SEGMENT
     }
 }

@@ -61,6 +61,18 @@ public final class ClusterEvents {
                         seconds,
                         report.slowSyncs() - before.slowSyncs(),
                         report.slowSyncNs() - before.slowSyncNs());
+                add(
+                        ClusterEvent.Kind.SNAPSHOT,
+                        report,
+                        seconds,
+                        report.snapshotIndex() > before.snapshotIndex() ? 1 : 0,
+                        0);
+                add(
+                        ClusterEvent.Kind.SEGMENT,
+                        report,
+                        seconds,
+                        report.mappedBytes() != before.mappedBytes() ? 1 : 0,
+                        0);
             }
             collectionsAreTold = oneProcess;
         }

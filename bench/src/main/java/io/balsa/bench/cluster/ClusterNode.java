@@ -1,13 +1,12 @@
 package io.balsa.bench.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvServer;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.StageFile;
 import io.balsa.node.StageSample;
+import io.balsa.rig.Child;
 import io.balsa.rig.machine.Machine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +19,6 @@ import java.util.Properties;
 
 /** One node of a {@link ProcessCluster}: its files and its process, on any machine. */
 final class ClusterNode {
-    private static final int TAIL_LINES = 5;
 
     private final Machine machine;
     private final Member member;
@@ -77,12 +75,8 @@ final class ClusterNode {
     void check(final Path logs) throws IOException {
         if (pid != 0 && !machine.isRunning(pid)) {
             final Path log = saveLog(logs);
-            final List<String> lines = new String(Files.readAllBytes(log), UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("\t"))
-                    .toList();
-            throw new IOException("a node has stopped: node=" + member + ", log=" + log + ", last lines="
-                    + String.join(" | ", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size())));
+            throw new IOException(
+                    "a node has stopped: node=" + member + ", log=" + log + ", last lines=" + Child.lastLines(log));
         }
     }
 

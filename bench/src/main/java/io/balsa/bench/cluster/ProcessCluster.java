@@ -169,13 +169,12 @@ public final class ProcessCluster implements BenchCluster {
         return machines(spec.topology().loadHosts());
     }
 
-    /** Starts a client program, see {@link Machine#spawn}. It gets the cluster's TLS settings, and ends with the cluster. */
-    public Process spawn(
-            final Machine machine, final JavaProgram program, final List<String> jvmFlags, final Path errors)
+    /** Returns the command that runs a client program on a machine, with the cluster's TLS settings. */
+    public List<String> clientCommand(final Machine machine, final JavaProgram program, final List<String> jvmFlags)
             throws IOException {
         final List<String> flags = new ArrayList<>(jvmFlags);
         flags.addAll(keys.clientFlags(machine));
-        return machine.spawn(machine.command(program, flags), errors);
+        return machine.command(program, flags);
     }
 
     /** Watches the nodes that have not been killed. */

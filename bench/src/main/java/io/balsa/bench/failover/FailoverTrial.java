@@ -1,12 +1,10 @@
 package io.balsa.bench.failover;
 
 import io.balsa.bench.cluster.ProcessCluster;
-import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.KvCommands;
 import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
-import io.balsa.bench.load.OpenLoop;
-import io.balsa.bench.load.Pacer;
+import io.balsa.bench.load.RunningLoad;
 import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
@@ -16,13 +14,7 @@ import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.kv.KvClient;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /** Kills the leader under load and checks that no acknowledged command is lost or repeated. */
@@ -63,57 +55,38 @@ public final class FailoverTrial {
                     DRAIN_NS);
             final LatencyTrack track = new LatencyTrack(
                     tag, window.startNs(), window.measuredNs(), INTERVAL_NS, System.currentTimeMillis());
-            final AckLedger ledger = new AckLedger(port, SystemNanoClock.INSTANCE);
-            final Crash crash = crashUnderLoad(port, ledger, window, track);
+            final LeaderKill kill = new LeaderKill(port);
+            final Crash crash;
+            try (RunningLoad load = kill.start(settings.integer(BenchSetting.FAILOVER_RATE), window, track)) {
+                load.await(window.startNs() + settings.nanos(BenchSetting.FAILOVER_BEFORE_SECONDS));
+                final int leaderId = cluster.awaitLeader();
+                final long killNs = kill.kill(() -> cluster.kill(leaderId));
+                final LoadResult result = load.result();
+                crash = new Crash(leaderId, killNs, result.refused() + result.unanswered());
+            }
             final String hlog = directory.writeHistograms(tag, track.intervals());
-            return judge(round, crash, window, commands, ledger, hlog);
+            return judge(round, crash, window, commands, kill, hlog);
         }
     }
 
-    private Crash crashUnderLoad(
-            final WorkloadPort port, final AckLedger ledger, final LoadWindow window, final LatencyTrack track)
-            throws InterruptedException {
-        final Arrivals arrivals = Arrivals.constant(settings.integer(BenchSetting.FAILOVER_RATE));
-        // OpenLoop requires a LatencyTrack for service times. The track is never read, because only response times
-        // matter.
-        final LatencyTrack service = new LatencyTrack("", window.startNs(), 1, 1, 0);
-        final OpenLoop loop = new OpenLoop(ledger, arrivals, SystemNanoClock.INSTANCE, window, track, service);
-        final ExecutorService thread = Executors.newSingleThreadExecutor();
-        final Pacer pacer = new Pacer(port, window.startNs(), arrivals);
-        try {
-            final Future<LoadResult> load = thread.submit((Callable<LoadResult>) loop::run);
-            TimeUnit.NANOSECONDS.sleep(settings.nanos(BenchSetting.FAILOVER_BEFORE_SECONDS));
-            final int leaderId = cluster.awaitLeader();
-            final long killNs = System.nanoTime();
-            cluster.kill(leaderId);
-            ledger.onCrash(System.nanoTime());
-            return new Crash(leaderId, killNs, load.get().unanswered());
-        } catch (final ExecutionException e) {
-            throw new IllegalStateException("the load failed: cause=" + e.getCause(), e);
-        } finally {
-            pacer.close();
-            thread.shutdownNow();
-        }
-    }
-
-    private record Crash(int nodeId, long killNs, long unanswered) {}
+    /** @param unknown commands that ended without an acknowledgement */
+    private record Crash(int nodeId, long killNs, long unknown) {}
 
     private FailoverRecord judge(
             final int round,
             final Crash crash,
             final LoadWindow window,
             final KvCommands commands,
-            final AckLedger ledger,
+            final LeaderKill kill,
             final String hlog) {
         final int newLeaderId = cluster.awaitLeader();
         final StoreCheck check;
         try (KvClient client = KvClient.connect(cluster.clientConfig().build())) {
-            check = StoreCheck.of(
-                    client, FailoverRecord.tag(round) + "/", commands.valueLength(), ledger.acknowledged());
+            check = StoreCheck.of(client, FailoverRecord.tag(round) + "/", commands.valueLength(), kill.acknowledged());
         }
         cluster.restart(crash.nodeId());
-        final Double recoverySeconds =
-                ledger.hasRecovered() ? (ledger.firstAckAfterCrashNs() - crash.killNs()) / NS_PER_SECOND : null;
+        final Long recoveryNs = kill.recoveryNs();
+        final Double recoverySeconds = recoveryNs == null ? null : recoveryNs / NS_PER_SECOND;
         return new FailoverRecord(
                 round,
                 crash.nodeId(),
@@ -121,10 +94,10 @@ public final class FailoverTrial {
                 settings.integer(BenchSetting.FAILOVER_RATE),
                 (crash.killNs() - window.startNs()) / NS_PER_SECOND,
                 recoverySeconds,
-                ledger.acknowledged().cardinality(),
+                kill.acknowledged().cardinality(),
                 check.lost(),
                 check.repeated(),
-                ledger.unknown() + crash.unanswered(),
+                crash.unknown(),
                 failure(recoverySeconds, check),
                 hlog);
     }

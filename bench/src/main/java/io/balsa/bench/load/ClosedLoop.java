@@ -16,10 +16,10 @@ public final class ClosedLoop implements LoadGenerator, CommandPort.AnswerHandle
     private final CommandPort port;
     private final int concurrency;
     private final NanoClock clock;
-    private final LoadWindow window;
     private final LatencyTrack latencies;
     private final SendTimes sendTimes = new SendTimes();
     private final AtomicLong completed = new AtomicLong();
+    private volatile LoadWindow window;
     private long nextTag;
     private long sentInWindow;
     private long answeredInWindow;
@@ -66,6 +66,11 @@ public final class ClosedLoop implements LoadGenerator, CommandPort.AnswerHandle
                 window.measuredNs() / 1e9,
                 latencies,
                 latencies);
+    }
+
+    @Override
+    public void finish() {
+        window = window.endingBy(clock.nanoTime());
     }
 
     @Override

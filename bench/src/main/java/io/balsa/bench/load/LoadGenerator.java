@@ -1,5 +1,9 @@
 package io.balsa.bench.load;
 
+import io.balsa.bench.stats.LatencyTrack;
+import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
+
 /** Sends load to a cluster until the end of a given time window. */
 public interface LoadGenerator {
     /**
@@ -10,4 +14,42 @@ public interface LoadGenerator {
 
     /** Returns the number of commands answered so far, including the warm-up. Threading: any thread. */
     long completed();
+
+    /** Ends the measured part now, unless it has ended. The wait for the last answers follows. Threading: any thread. */
+    void finish();
+
+    /**
+     * Returns a closed loop, or an open loop with its {@link Pacer}.
+     *
+     * @param arrivals null for a closed loop
+     * @param service null if the latencies from the actual time of sending are not needed
+     */
+    static LoadGenerator of(
+            final CommandPort port,
+            final int outstanding,
+            final @Nullable Arrivals arrivals,
+            final LoadWindow window,
+            final LatencyTrack response,
+            final @Nullable LatencyTrack service) {
+        if (arrivals == null) {
+            return new ClosedLoop(port, outstanding, SystemNanoClock.INSTANCE, window, response);
+        }
+        return new OpenLoop(
+                port,
+                arrivals,
+                SystemNanoClock.INSTANCE,
+                window,
+                response,
+                service == null ? LatencyTrack.unread() : service) {
+            @Override
+            public LoadResult run() {
+                final Pacer pacer = new Pacer(port, window.startNs(), arrivals);
+                try {
+                    return super.run();
+                } finally {
+                    pacer.close();
+                }
+            }
+        };
+    }
 }

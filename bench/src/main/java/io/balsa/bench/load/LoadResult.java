@@ -54,4 +54,21 @@ public record LoadResult(
         }
         return null;
     }
+
+    /** Adds the result of another part of the same load. The tracks of this result receive its latencies. */
+    LoadResult plus(final LoadResult other) {
+        response.add(other.response);
+        if (service != response) {
+            service.add(other.service);
+        }
+        return new LoadResult(
+                intended + other.intended,
+                answered + other.answered,
+                unanswered + other.unanswered,
+                refused + other.refused,
+                firstRefusal == null ? other.firstRefusal : firstRefusal,
+                measuredSeconds,
+                response,
+                service);
+    }
 }

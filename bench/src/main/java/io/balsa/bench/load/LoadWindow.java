@@ -25,4 +25,13 @@ public record LoadWindow(long startNs, long measureFromNs, long endNs, long drai
     public long measuredNs() {
         return endNs - measureFromNs;
     }
+
+    /** Returns this window with an end that is not after the given time. The wait for the last answers keeps its length. */
+    LoadWindow endingBy(final long latestNs) {
+        return of(
+                startNs,
+                measureFromNs - startNs,
+                Math.max(1, Math.min(endNs, latestNs) - measureFromNs),
+                drainUntilNs - endNs);
+    }
 }

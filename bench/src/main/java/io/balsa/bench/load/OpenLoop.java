@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: {@link #run} on one thread; any thread may call {@link #completed}. Nothing is allocated while it runs.
  */
-public final class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
+public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
     private static final long MAX_WAIT_NS = 10_000_000;
     /** The loop sends at most this many commands before it processes answers, even if it is behind its schedule. */
     private static final int SEND_BATCH = 64;
 
     private final CommandPort port;
     private final NanoClock clock;
-    private final LoadWindow window;
     private final LatencyTrack response;
     private final LatencyTrack service;
     private final ArrivalTimes arrivals;
     private final Backlog backlog;
     private final SendTimes sendTimes = new SendTimes();
     private final AtomicLong completed = new AtomicLong();
+    private volatile LoadWindow window;
     private long nextTag;
     private long nextDueNs;
     private long intendedInWindow;
@@ -76,6 +76,11 @@ public final class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler 
                 window.measuredNs() / 1e9,
                 response,
                 service);
+    }
+
+    @Override
+    public void finish() {
+        window = window.endingBy(clock.nanoTime());
     }
 
     @Override

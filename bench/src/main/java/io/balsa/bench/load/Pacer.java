@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>Threading: runs on its own thread, which {@link #close} stops.
  */
-public final class Pacer implements AutoCloseable {
+final class Pacer implements AutoCloseable {
     private static final long MIN_PERIOD_NS = 50_000;
 
     private final CommandPort port;
@@ -29,7 +29,7 @@ public final class Pacer implements AutoCloseable {
      * @param startNs when the load begins, on the monotonic clock
      * @param arrivals schedule of the loop to wake
      */
-    public Pacer(final CommandPort port, final long startNs, final Arrivals arrivals) {
+    Pacer(final CommandPort port, final long startNs, final Arrivals arrivals) {
         this.port = port;
         wakeTimes = new WakeTimes(arrivals.times(startNs), MIN_PERIOD_NS);
         thread = new Thread(this::pace, "bench-pacer");

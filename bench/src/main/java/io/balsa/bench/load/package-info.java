@@ -10,7 +10,8 @@
  * that it delayed. If the cluster cannot keep up with the rate, the load fails, because the percentiles would be meaningless.
  *
  * <p>Both loops send through a {@link io.balsa.bench.load.CommandPort}, on one thread that blocks while it waits. On a machine with few
- * cores, a spinning generator would take processor time away from the nodes.
+ * cores, a spinning generator would take processor time away from the nodes. A {@link io.balsa.bench.load.RunningLoad} gives each loop
+ * its thread.
  */
 @NullMarked
 package io.balsa.bench.load;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.bench.compare.ArmBuilder;
 import io.balsa.bench.peers.balsa.BalsaSystem;
+import io.balsa.bench.peers.balsa.PlacementSystem;
 import io.balsa.compare.platform.ForeignText;
 import io.balsa.rig.network.NetworkNamespace;
 import java.io.File;
@@ -40,8 +41,11 @@ public final class PeerModules {
     /** Name of PostgreSQL. */
     public static final String POSTGRES = "postgres";
 
+    /** Name of the service with a large state in RocksDB. */
+    public static final String LARGE_STATE = "rocksdb";
+
     /** The systems that take only the loads of a store, and no plain commands. */
-    public static final List<String> ONLY_STORES = List.of(RANGES, IGNITE, POSTGRES);
+    public static final List<String> ONLY_STORES = List.of(RANGES, IGNITE, POSTGRES, LARGE_STATE);
 
     private static final String FOLDER = "peers";
 
@@ -95,7 +99,7 @@ public final class PeerModules {
      * @throws IllegalStateException if the system cannot run on this machine
      */
     String classPath(final String system) throws IOException, InterruptedException {
-        if (system.equals(BalsaSystem.NAME)) {
+        if (system.equals(BalsaSystem.NAME) || system.equals(PlacementSystem.NAME)) {
             return System.getProperty("java.class.path");
         }
         if (system.equals(BalsaSystem.Base.NAME) && baseJar != null) {

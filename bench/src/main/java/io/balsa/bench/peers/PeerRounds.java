@@ -9,6 +9,7 @@ import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.turns.TurnEngine;
 import io.balsa.compare.fork.FairOrder;
 import io.balsa.compare.platform.Progress;
+import io.balsa.rig.machine.LocalMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class PeerRounds implements AutoCloseable {
     private final PeersPlan plan;
     private final Path output;
     private final Progress progress;
-    private final PeerFolders folders;
+    private final Path place;
     private final TurnEngine<TrialProcess> turns = new TurnEngine<>();
     private final List<Start> starts = new ArrayList<>();
     private final List<TrialProcess> processes = new ArrayList<>();
@@ -82,18 +83,12 @@ public final class PeerRounds implements AutoCloseable {
     }
 
     /** @param place directory for the nodes' data during the run */
-    public PeerRounds(final PeersPlan plan, final PeersDirectory directory, final Path place, final Progress progress)
-            throws IOException {
+    public PeerRounds(final PeersPlan plan, final PeersDirectory directory, final Path place, final Progress progress) {
         this.plan = plan;
         this.progress = progress;
         output = directory.path().toAbsolutePath();
-        folders = new PeerFolders(place);
+        this.place = place;
         Runtime.getRuntime().addShutdownHook(hook);
-    }
-
-    /** Returns a folder on the measured disk. */
-    Path disk() {
-        return folders.disk();
     }
 
     /** Measures the systems that have a class path, and returns their trials in the order of the rounds. */
@@ -145,7 +140,7 @@ public final class PeerRounds implements AutoCloseable {
     private synchronized TrialProcess launch(final String system, final int round, final String classPath)
             throws IOException {
         checkRunning();
-        final String key = system + "-" + round;
+        final LocalMachine machine = new LocalMachine(place);
         final TrialPlan trial = new TrialPlan(
                 system,
                 round,
@@ -156,10 +151,12 @@ public final class PeerRounds implements AutoCloseable {
                 plan.loads(),
                 plan.leadSeconds(),
                 plan.seconds(),
-                folders.data(key).toString(),
-                folders.buffers(key).toString(),
-                output.toString());
-        final TrialProcess process = new TrialProcess(trial, classPath, folders, progress);
+                machine.folder(),
+                machine.memoryFolder(),
+                output.toString(),
+                plan.hosts(),
+                plan.settings());
+        final TrialProcess process = new TrialProcess(trial, classPath, machine, progress);
         processes.add(process);
         return process;
     }
@@ -245,7 +242,6 @@ public final class PeerRounds implements AutoCloseable {
     private synchronized void end() {
         isEnded = true;
         processes.forEach(process -> CloseHelper.quietClose(process::close));
-        CloseHelper.quietClose(folders);
     }
 
     @Override

@@ -4,10 +4,12 @@ import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.GroupCase;
+import io.balsa.bench.peers.trial.Hosts;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.rig.machine.ProcessUse;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -23,6 +25,7 @@ import java.util.stream.IntStream;
  * @param starts how often each system is started; the rounds are divided among the starts
  * @param warmupLimitSeconds longest time of the first warm-up of a start; later warm-ups get half of it
  * @param memoryMegabytes memory of a node, with its share of the page cache; 0 for no limit
+ * @param settings settings of the nodes, in a scenario that takes them
  */
 public record PeersPlan(
         List<String> systems,
@@ -34,7 +37,9 @@ public record PeersPlan(
         double seconds,
         int starts,
         double warmupLimitSeconds,
-        int memoryMegabytes) {
+        int memoryMegabytes,
+        Hosts hosts,
+        Map<String, String> settings) {
     /** Shortest length of the warm-up before the first measurement. On two cores, three JVMs need about three times as long. */
     private static final double FIRST_WARMUP_SECONDS = 20;
 
@@ -57,6 +62,11 @@ public record PeersPlan(
 
     /** Approximate speed at which the transactional store is filled. */
     private static final double FILLED_BYTES_PER_SECOND = 8e6;
+
+    /** Returns whether the loads run during events of the system. */
+    public boolean hasEvents() {
+        return loads.get(0).event() != null;
+    }
 
     /** Returns the name that Balsa has in {@code systems}. */
     public String balsa() {
@@ -81,9 +91,14 @@ public record PeersPlan(
                         && contender.system().equals(Contender.of(balsa()).system()));
     }
 
-    /** Returns whether clusters may rest while others have their turn. Ignite's leases last two minutes at most, so it would lose them. */
+    /**
+     * Returns whether clusters may rest while others have their turn. Ignite's leases last two minutes at most, so it would lose them. A
+     * host would take the rest for a lost connection.
+     */
     boolean takesTurns() {
-        return !hasRaftGroups() && !systems.contains(PeerModules.IGNITE);
+        return !hasRaftGroups()
+                && !systems.contains(PeerModules.IGNITE)
+                && hosts.names().isEmpty();
     }
 
     /**
@@ -141,7 +156,7 @@ public record PeersPlan(
 
     /** Returns the expected length of one system's warm-up; 0 for a recovery, which measures new processes. */
     double warmupSeconds(final List<PeerLoad> group) {
-        return group.get(0).kills() && !group.get(0).killsLeader()
+        return !group.get(0).sends() || (group.get(0).kills() && !group.get(0).killsLeader())
                 ? 0
                 : warmup(group, ProcessUse.NONE).plannedSeconds();
     }

@@ -1,7 +1,9 @@
 package io.balsa.bench.peers;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.balsa.bench.peers.trial.Hosts;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.probe.MachineProbe;
@@ -46,6 +48,8 @@ public record PeersRecord(
                 }
                 if (fields.at("/plan") instanceof ObjectNode older) {
                     older.putIfAbsent("memoryMegabytes", older.numberNode(0));
+                    older.putIfAbsent("hosts", new ObjectMapper().valueToTree(Hosts.NONE));
+                    older.putIfAbsent("settings", older.objectNode());
                     older.putIfAbsent("starts", older.get("rounds"));
                     older.putIfAbsent("warmupLimitSeconds", older.numberNode(0));
                 }
@@ -64,6 +68,7 @@ public record PeersRecord(
         upgradeLoad(figures.at("/load"));
         if (figures instanceof ObjectNode fields) {
             fields.putIfAbsent("compilerShare", fields.nullNode());
+            fields.putIfAbsent("facts", fields.objectNode());
             fields.putIfAbsent("collection", fields.nullNode());
             fields.putIfAbsent("nodeBytes", fields.numberNode(0));
         }
@@ -74,6 +79,7 @@ public record PeersRecord(
             fields.putIfAbsent("logMegabytes", fields.numberNode(0));
             fields.putIfAbsent("delayMs", fields.numberNode(0));
             fields.putIfAbsent("store", fields.nullNode());
+            fields.putIfAbsent("event", fields.nullNode());
             fields.putIfAbsent("groupCase", fields.nullNode());
         }
     }

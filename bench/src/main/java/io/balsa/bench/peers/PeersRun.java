@@ -7,6 +7,7 @@ import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.StallProbe;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.result.Json;
+import io.balsa.rig.machine.LocalMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -59,15 +60,16 @@ public final class PeersRun {
      */
     public void execute(final Path place) throws IOException, InterruptedException {
         final Map<String, String> classPaths = classPaths();
-        try (PeerRounds rounds = new PeerRounds(plan, directory, place, progress)) {
+        try (LocalMachine probed = new LocalMachine(place);
+                PeerRounds rounds = new PeerRounds(plan, directory, place, progress)) {
             progress.phase("busy cores", STALL_NS / 1e9);
-            stalls = StallProbe.run(rounds.disk(), STALL_NS);
-            probe("before", rounds.disk());
+            stalls = StallProbe.run(Path.of(probed.folder()), STALL_NS);
+            probe("before", Path.of(probed.folder()));
             rounds.run(classPaths, soFar -> {
                 trials = soFar;
                 save();
             });
-            probe("after", rounds.disk());
+            probe("after", Path.of(probed.folder()));
         }
         for (final PeerTrial trial : trials) {
             Json.write(directory.path().resolve("trials/" + trial.system() + "-" + trial.round() + ".json"), trial);

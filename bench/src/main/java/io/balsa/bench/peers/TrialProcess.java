@@ -1,11 +1,9 @@
 package io.balsa.bench.peers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.balsa.bench.cluster.Worker;
 import io.balsa.bench.peers.system.Contender;
-import io.balsa.bench.peers.system.JvmCommand;
+import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.trial.LoadFigures;
-import io.balsa.bench.peers.trial.OwnedCommand;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.Trial;
 import io.balsa.bench.peers.trial.TrialPlan;
@@ -13,56 +11,55 @@ import io.balsa.bench.turns.TurnEngine;
 import io.balsa.compare.platform.ProcessPause;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.result.Json;
+import io.balsa.rig.JavaProgram;
+import io.balsa.rig.machine.LocalMachine;
 import io.balsa.rig.machine.ProcessUse;
 import io.balsa.rig.network.NetworkNamespace;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One start of a system: a {@link Trial} in a separate process, with the class path of its system. Threading: one thread, except
  * {@link #close}, which a shutdown hook may call at any time.
  */
 final class TrialProcess implements TurnEngine.Participant {
-    private static final long LOOK_MS = 250;
+    /** Each step of a trial has its own timeout. */
+    private static final double NO_LIMIT = Double.POSITIVE_INFINITY;
 
     private final TrialPlan plan;
-    private final PeerFolders folders;
-    private final Progress progress;
-    private final Path log;
-    private final Process process;
+    private final LocalMachine machine;
+    private final Worker worker;
     private final ProcessPause pause = new ProcessPause();
-    private ProcessUse use = ProcessUse.NONE;
-    private String title = "";
+    private Trial.Reply last = new Trial.Reply("", ProcessUse.NONE, 0, null);
 
-    TrialProcess(final TrialPlan plan, final String classPath, final PeerFolders folders, final Progress progress)
+    /** @param machine has the folders of the plan; this object closes it */
+    TrialProcess(final TrialPlan plan, final String classPath, final LocalMachine machine, final Progress progress)
             throws IOException {
         this.plan = plan;
-        this.folders = folders;
-        this.progress = progress;
-        final Path planFile = Path.of(plan.output(), "trials", plan.key() + "-plan.json");
-        log = planFile.resolveSibling(plan.key() + ".log");
-        Json.write(planFile, plan);
-        final List<String> command =
-                OwnedCommand.of(JvmCommand.of(classPath, Trial.class, List.of(planFile.toString())));
-        process = new ProcessBuilder(plan.system().equals(PeerModules.IGNITE) ? NetworkNamespace.of(command) : command)
-                .redirectError(log.toFile())
-                .start();
+        this.machine = machine;
+        Json.write(plan.log().resolveSibling(plan.key() + "-plan.json"), plan);
+        final List<String> command = JavaProgram.of(Trial.class)
+                .withClassPath(Stream.of(classPath.split(File.pathSeparator, -1))
+                        .map(Path::of)
+                        .toList())
+                .command(PeerSetup.JVM_FLAGS);
+        worker = new Worker(
+                "the trial",
+                machine,
+                plan.system().equals(PeerModules.IGNITE) ? NetworkNamespace.of(command) : command,
+                plan.log(),
+                progress::tick);
     }
 
     /** Waits until the cluster runs, and returns the title of its system. */
     String awaitStart() throws IOException, InterruptedException {
         try {
-            return awaitReply().title();
+            return ask(plan).title();
         } catch (final IllegalStateException e) {
             close();
             throw e;
@@ -82,50 +79,14 @@ final class TrialProcess implements TurnEngine.Participant {
         return Objects.requireNonNull(ask(new Trial.Request(load, round, 0)).figures());
     }
 
-    private Trial.Reply ask(final Trial.Request request) throws IOException, InterruptedException {
-        try {
-            process.outputWriter(UTF_8).append(Json.line(request)).append('\n').flush();
-        } catch (final IOException e) {
-            throw ended(e);
-        }
-        return awaitReply();
-    }
-
-    private Trial.Reply awaitReply() throws IOException, InterruptedException {
-        // The JVM prints its own warnings to the same stream.
-        final Future<String> line = CompletableFuture.supplyAsync(() -> process.inputReader(UTF_8)
-                .lines()
-                .filter(text -> text.startsWith("{"))
-                .findFirst()
-                .orElseThrow());
-        while (true) {
-            try {
-                progress.tick();
-                final Trial.Reply reply =
-                        Json.parse(line.get(LOOK_MS, TimeUnit.MILLISECONDS), Trial.Reply.SCHEMA, plan.key());
-                if (reply.failure() != null) {
-                    throw new IllegalStateException(reply.failure());
-                }
-                use = reply.use();
-                title = reply.title();
-                return reply;
-            } catch (final ExecutionException e) {
-                throw ended(e);
-            } catch (final TimeoutException e) {
-                continue;
-            }
-        }
-    }
-
-    private IllegalStateException ended(final @Nullable Exception cause) {
-        close();
-        return new IllegalStateException(
-                "the trial's process failed: code=" + process.exitValue() + ", log=" + log, cause);
+    private Trial.Reply ask(final Object request) throws IOException, InterruptedException {
+        last = worker.tell(request).await(Trial.Reply.class, NO_LIMIT);
+        return last;
     }
 
     /** Returns the title in the last reply. */
     String title() {
-        return title;
+        return last.title();
     }
 
     @Override
@@ -137,30 +98,28 @@ final class TrialProcess implements TurnEngine.Participant {
     @Override
     public synchronized void pause(final boolean isPaused) throws IOException {
         if (!Contender.of(plan.system()).system().equals(PeerModules.RANGES)) {
-            pause.set(isPaused, Stream.concat(Stream.of(process.toHandle()), process.descendants()));
+            final ProcessHandle process = worker.child().handle();
+            pause.set(isPaused, Stream.concat(Stream.of(process), process.descendants()));
         }
     }
 
     @Override
     public void check() {
-        if (!process.isAlive()) {
-            throw ended(null);
-        }
+        worker.check();
     }
 
     @Override
     public ProcessUse use() {
-        return use;
+        return last.use();
     }
 
     @Override
     public synchronized void close() {
-        try {
+        try (machine) {
             pause(false);
-            // Send a normal termination signal, not SIGKILL, so that the process can kill its nodes before it exits.
-            process.destroy();
-            process.onExit().join();
-            folders.clear(plan.key());
+            // Send SIGTERM, so that the process can save the logs of its nodes and end them.
+            worker.child().handle().destroy();
+            worker.child().guardian().awaitEnd();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

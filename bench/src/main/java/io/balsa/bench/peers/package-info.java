@@ -1,8 +1,9 @@
 /**
- * Compares Balsa with other replicated systems, on one machine. The systems take turns. A <em>trial</em> measures one system
+ * Compares Balsa with other replicated systems. The systems take turns. A <em>trial</em> measures one system
  * in one round.
  *
  * <pre>
+ *   scenario/                                      makes a plan from the options
  *   {@link io.balsa.bench.peers.PeersRun}          builds the adapters, probes the machine, saves the results
  *     {@link io.balsa.bench.peers.PeersPlan}       the plan of a run
  *     {@link io.balsa.bench.peers.PeerModules}     adapters of other systems in the folder peers/, built when needed

@@ -24,7 +24,7 @@ public final class ProfileCatalog {
     }
 
     /**
-     * Returns the names of all profiles, sorted.
+     * Returns the names of all profiles, sorted, except those for {@link ProfileOptions}.
      *
      * @throws ProfileException if the directory does not exist
      */
@@ -34,7 +34,8 @@ public final class ProfileCatalog {
                     + "; run from the root of the work tree, or give the directory with --profiles");
         }
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(Files::isDirectory)
+            return entries.filter(
+                            entry -> Files.isDirectory(entry) && !Files.exists(entry.resolve(ProfileOptions.FILE)))
                     .map(entry -> entry.getFileName().toString())
                     .sorted()
                     .toList();
@@ -103,7 +104,7 @@ public final class ProfileCatalog {
         }
     }
 
-    private static Map<String, String> properties(final Path file) throws ProfileException {
+    static Map<String, String> properties(final Path file) throws ProfileException {
         final Map<String, String> values = new TreeMap<>();
         if (Files.exists(file)) {
             try {

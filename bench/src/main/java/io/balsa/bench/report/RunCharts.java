@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class RunCharts {
     private static final double NS_PER_MS = 1e6;
     private static final double MS_PER_SECOND = 1e3;
+    private static final long PAUSE_NS = 10_000_000;
     private static final int COLORS = 6;
 
     private final RunRecord run;
@@ -161,11 +162,23 @@ final class RunCharts {
                 List.of());
     }
 
-    private static List<Chart.Event> events(final LoadRecord load) {
-        return load.events().stream()
-                .map(event -> new Chart.Event(
-                        event.fromSeconds(), event.untilSeconds(), event.kind().name()))
-                .toList();
+    /** Returns the events on the nodes, and the intervals in which a sleeping thread of the load generator woke up late. */
+    private List<Chart.Event> events(final LoadRecord load) throws IOException {
+        final List<Chart.Event> events = new ArrayList<>();
+        load.events()
+                .forEach(event -> events.add(new Chart.Event(
+                        event.fromSeconds(), event.untilSeconds(), event.kind().name())));
+        final List<Histogram> hiccups = directory.readHistograms(load.hlog(), LoadRecord.hiccupTag(load.name()));
+        for (final Histogram interval : hiccups) {
+            if (interval.getMaxValue() > PAUSE_NS) {
+                final long startMs = hiccups.get(0).getStartTimeStamp();
+                events.add(new Chart.Event(
+                        (interval.getStartTimeStamp() - startMs) / MS_PER_SECOND,
+                        (interval.getEndTimeStamp() - startMs) / MS_PER_SECOND,
+                        "PAUSE"));
+            }
+        }
+        return events;
     }
 
     /** Returns the middle of each interval, in seconds since the start of the first interval. */

@@ -204,6 +204,8 @@ final class RunTables {
                 "elections",
                 "syncs over 10 ms",
                 "their mean, ms",
+                "snapshots",
+                "changes of segments",
                 "<nodes");
         for (final LoadRecord load : run.loads()) {
             if (!load.events().isEmpty()) {
@@ -219,6 +221,8 @@ final class RunTables {
                                 .sum()),
                         Format.count(slowSyncs),
                         slowSyncs == 0 ? NONE : Format.ms(slowSyncNs / slowSyncs),
+                        Format.count(count(load, ClusterEvent.Kind.SNAPSHOT)),
+                        Format.count(count(load, ClusterEvent.Kind.SEGMENT)),
                         load.events().stream()
                                 .map(ClusterEvent::nodeId)
                                 .distinct()

@@ -190,13 +190,11 @@ public final class LoadPhases implements AutoCloseable {
     }
 
     private LatencyTrack track(final String tag, final LoadWindow window) {
-        final long untilMeasuredMs = (window.measureFromNs() - System.nanoTime()) / 1_000_000;
-        return new LatencyTrack(
+        return LatencyTrack.from(
                 tag,
                 window.measureFromNs(),
                 window.measuredNs(),
-                Math.max(intervalNs(), window.measuredNs() / INTERVALS_IN_MEMORY),
-                System.currentTimeMillis() + untilMeasuredMs);
+                Math.max(intervalNs(), window.measuredNs() / INTERVALS_IN_MEMORY));
     }
 
     private long intervalNs() {

@@ -1,6 +1,7 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.ProcessCluster;
+import io.balsa.bench.cluster.Worker;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.stats.HistogramLog;
@@ -16,10 +17,15 @@ import java.util.Set;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** One {@link LoadProcess} on each load machine of a cluster. They send equal parts of each load, and their results are added up. */
+/** One {@link LoadMain} on each load machine of a cluster. They send equal parts of each load, and their results are added up. */
 public final class LoadProcesses implements LoadSender {
+    /** Time for connecting before a load, and for the last answers after it. */
+    private static final double GRACE_SECONDS = 60;
+
+    private static final double PREPARATION_SECONDS = 3_600;
+
     private final List<Machine> machines;
-    private final List<LoadProcess> generators = new ArrayList<>();
+    private final List<Worker> generators = new ArrayList<>();
     private final Environment.Jvm jvm;
 
     /**
@@ -40,16 +46,25 @@ public final class LoadProcesses implements LoadSender {
         machines = cluster.loadMachines();
         for (int i = 0; i < machines.size(); i++) {
             final Path log = logs.resolve(i == 0 ? "client.log" : "client-" + (i + 1) + ".log");
-            generators.add(new LoadProcess(cluster.spawn(machines.get(i), program, jvmFlags, log), log, () -> {
+            final List<String> command = cluster.clientCommand(machines.get(i), program, jvmFlags);
+            generators.add(new Worker("the load generator", machines.get(i), command, log, () -> {
                 tick.run();
                 cluster.check();
             }));
         }
-        jvm = generators.get(0).connect(cluster, settings, true);
+        jvm = connect(generators.get(0), cluster, settings, true);
         for (int i = 1; i < machines.size(); i++) {
             final String seed = Integer.toString(settings.integer(BenchSetting.WORKLOAD_SEED) ^ i);
-            generators.get(i).connect(cluster, settings.with(BenchSetting.WORKLOAD_SEED, seed), false);
+            connect(generators.get(i), cluster, settings.with(BenchSetting.WORKLOAD_SEED, seed), false);
         }
+    }
+
+    private static Environment.Jvm connect(
+            final Worker generator, final ProcessCluster cluster, final BenchSettings settings, final boolean prepares)
+            throws IOException, InterruptedException {
+        return generator
+                .tell(new LoadMain.Setup(cluster.clientAddresses(), cluster.clusterId(), settings.values(), prepares))
+                .await(Environment.Jvm.class, prepares ? PREPARATION_SECONDS : GRACE_SECONDS);
     }
 
     /** Returns the JVM of the first generator. */
@@ -61,11 +76,11 @@ public final class LoadProcesses implements LoadSender {
     public SentLoad send(final LoadSpec load, final @Nullable Path hlog) throws IOException, InterruptedException {
         final List<LoadSpec> parts = load.split(generators.size());
         for (int i = 0; i < parts.size(); i++) {
-            generators.get(i).start(parts.get(i), hlog == null ? null : hlogOf(i));
+            generators.get(i).tell(new LoadMain.Order(parts.get(i), hlog == null ? null : hlogOf(i)));
         }
-        SentLoad sum = generators.get(0).result(load);
+        SentLoad sum = generators.get(0).await(SentLoad.class, load.totalSeconds() + GRACE_SECONDS);
         for (int i = 1; i < parts.size(); i++) {
-            sum = sum.plus(generators.get(i).result(load));
+            sum = sum.plus(generators.get(i).await(SentLoad.class, load.totalSeconds() + GRACE_SECONDS));
         }
         if (hlog != null) {
             machines.get(0).fetch(hlogOf(0), hlog);

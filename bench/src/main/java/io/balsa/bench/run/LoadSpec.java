@@ -2,6 +2,7 @@ package io.balsa.bench.run;
 
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.LoadWindow;
+import io.balsa.bench.load.RunningLoad;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.LoadRecord;
@@ -97,7 +98,7 @@ public record LoadSpec(
         final int count = Math.min(whole, generators);
         final List<LoadSpec> parts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            final int part = whole / count + (i < whole % count ? 1 : 0);
+            final int part = RunningLoad.share(whole, count, i);
             parts.add(
                     arrivals == null
                             ? closed(name, part, warmupSeconds, seconds)

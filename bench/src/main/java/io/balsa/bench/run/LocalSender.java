@@ -2,14 +2,11 @@ package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.load.Arrivals;
-import io.balsa.bench.load.ClosedLoop;
 import io.balsa.bench.load.CommandPort;
 import io.balsa.bench.load.LoadGenerator;
 import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
-import io.balsa.bench.load.OpenLoop;
 import io.balsa.bench.load.Outcomes;
-import io.balsa.bench.load.Pacer;
 import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.probe.HiccupWatch;
 import io.balsa.bench.profile.BenchSetting;
@@ -29,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /** Sends loads on the calling thread. {@link LoadMain} uses this class, so it may use only the library's released API. */
@@ -107,19 +103,10 @@ public final class LocalSender implements LoadSender {
             final BiFunction<String, List<String>, LatencyTrack> tracks) {
         final LatencyTrack response = tracks.apply(load.name(), port.kinds());
         final Arrivals arrivals = load.arrivals();
-        if (arrivals == null) {
-            return run(load, new ClosedLoop(through, load.outstanding(), SystemNanoClock.INSTANCE, window, response));
-        }
-        final LatencyTrack service = tracks.apply(LoadRecord.serviceTag(load.name()), List.of());
-        final Pacer pacer = new Pacer(port, window.startNs(), arrivals);
-        try {
-            return run(load, new OpenLoop(through, arrivals, SystemNanoClock.INSTANCE, window, response, service));
-        } finally {
-            pacer.close();
-        }
-    }
-
-    private SentLoad run(final LoadSpec load, final LoadGenerator generator) {
+        final LatencyTrack service =
+                arrivals == null ? null : tracks.apply(LoadRecord.serviceTag(load.name()), List.of());
+        final LoadGenerator generator =
+                LoadGenerator.of(through, load.outstanding(), arrivals, window, response, service);
         final long beforeNs = cpuNs();
         final LoadResult result = generator.run();
         final long usedNs = cpuNs() - beforeNs;
@@ -150,11 +137,7 @@ public final class LocalSender implements LoadSender {
 
     /** Returns the processor time of this JVM. */
     static long cpuNs() {
-        return ProcessHandle.current()
-                .info()
-                .totalCpuDuration()
-                .orElse(Duration.ZERO)
-                .toNanos();
+        return ProcessMeter.processorNs(ProcessHandle.current());
     }
 
     @Override

@@ -72,6 +72,21 @@ public final class LatencyTrack {
         Arrays.setAll(ring, i -> LatencyHistogram.create());
     }
 
+    /** Returns the smallest track, for latencies that are never read. */
+    public static LatencyTrack unread() {
+        return new LatencyTrack("", 0, 1, 1, 0);
+    }
+
+    /** Returns a track whose phase starts at the given time of this process, with time stamps from the wall clock. */
+    public static LatencyTrack from(final String tag, final long startNs, final long lengthNs, final long intervalNs) {
+        return new LatencyTrack(
+                tag,
+                startNs,
+                lengthNs,
+                intervalNs,
+                System.currentTimeMillis() + (startNs - System.nanoTime()) / 1_000_000);
+    }
+
     private static long parts(final long whole, final long part) {
         return Math.max(1, (whole + part - 1) / part);
     }
@@ -132,6 +147,14 @@ public final class LatencyTrack {
         }
         for (int i = 0; i < byKind.length; i++) {
             byKind[i].add(other.byKind[i]);
+        }
+    }
+
+    /** Adds the {@link #intervals} of another track of the same phase. */
+    public void addIntervals(final List<Histogram> intervals) {
+        for (int i = 0; i < ring.length; i++) {
+            ring[i].add(intervals.get(i));
+            total.add(intervals.get(i));
         }
     }
 

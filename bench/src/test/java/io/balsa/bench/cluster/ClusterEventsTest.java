@@ -13,6 +13,19 @@ class ClusterEventsTest {
     private final ClusterEvents events = new ClusterEvents(10 * SECOND, false);
 
     @Test
+    void shouldFindSnapshotsAndChangesOfSegments() {
+        final ClusterEvents found = new ClusterEvents(0, false);
+        found.onLook(0, List.of(new Reports().log(0, 64).of(1)));
+        found.onLook(1_000_000_000, List.of(new Reports().log(0, 128).of(1)));
+        found.onLook(2_000_000_000, List.of(new Reports().log(9, 128).of(1)));
+
+        assertThat(found.events())
+                .containsExactly(
+                        new ClusterEvent(ClusterEvent.Kind.SEGMENT, 1, 0, 1, 1, 0),
+                        new ClusterEvent(ClusterEvent.Kind.SNAPSHOT, 1, 1, 2, 1, 0));
+    }
+
+    @Test
     void shouldKeepTheSumsOfADayInFewEvents() {
         for (int second = 0; second <= 86_400; second += 4) {
             events.onLook(

@@ -16,6 +16,8 @@ final class Reports {
     private long syncs;
     private long slowSyncs;
     private long slowSyncNs;
+    private long snapshotIndex;
+    private long mappedBytes;
 
     Reports leader(final long newTerm, final int newLeaderId) {
         term = newTerm;
@@ -51,6 +53,12 @@ final class Reports {
         return this;
     }
 
+    Reports log(final long newSnapshotIndex, final long newMappedBytes) {
+        snapshotIndex = newSnapshotIndex;
+        mappedBytes = newMappedBytes;
+        return this;
+    }
+
     StatusReport of(final int nodeId) {
         return new StatusReport(
                 clusterId,
@@ -62,7 +70,7 @@ final class Reports {
                 10,
                 10,
                 10,
-                0,
+                snapshotIndex,
                 0,
                 SyncMode.EVERY_BATCH,
                 processId == 0 ? 100 + nodeId : processId,
@@ -73,7 +81,7 @@ final class Reports {
                 syncs,
                 slowSyncs,
                 slowSyncNs,
-                0,
+                mappedBytes,
                 0,
                 0,
                 0,

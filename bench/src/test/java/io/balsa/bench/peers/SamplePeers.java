@@ -7,6 +7,7 @@ import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.CollectionCourse;
 import io.balsa.bench.peers.trial.CollectionCourse.Interval;
 import io.balsa.bench.peers.trial.GroupCase;
+import io.balsa.bench.peers.trial.Hosts;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -71,7 +73,9 @@ public final class SamplePeers {
                         5,
                         ROUNDS,
                         100,
-                        0),
+                        0,
+                        Hosts.NONE,
+                        Map.of()),
                 List.of(new Missing("absent", "it is not installed")),
                 List.of(),
                 new StallProbe.Stalls(0.12, 25_000_000, true),
@@ -90,7 +94,7 @@ public final class SamplePeers {
                         Stream.of(GroupCase.values())
                                 .map(special -> (special == GroupCase.COLLECTION ? MANY : RATE).in(special)))
                 .toList();
-        final PeersPlan plan = new PeersPlan(systems, true, 3, 1, 1, loads, 5, 1, 100, 0);
+        final PeersPlan plan = new PeersPlan(systems, true, 3, 1, 1, loads, 5, 1, 100, 0, Hosts.NONE, Map.of());
         final List<PeerTrial> trials = new ArrayList<>();
         for (final String name : systems) {
             final List<LoadFigures> results = new ArrayList<>();
@@ -135,7 +139,7 @@ public final class SamplePeers {
         directory.write(new PeersRecord(
                 PeersRecord.SCHEMA_VERSION,
                 Instant.EPOCH.toString(),
-                new PeersPlan(systems, true, 3, 1, ROUNDS, List.of(load), 5, 1, 100, 0),
+                new PeersPlan(systems, true, 3, 1, ROUNDS, List.of(load), 5, 1, 100, 0, Hosts.NONE, Map.of()),
                 systems.stream()
                         .skip(measured)
                         .map(name -> new Missing(name, "it is not installed"))
@@ -185,7 +189,8 @@ public final class SamplePeers {
                 0,
                 hlog,
                 name.startsWith("slower") ? 0.3 : 0.02,
-                load.groupCase() == GroupCase.COLLECTION ? collection() : null);
+                load.groupCase() == GroupCase.COLLECTION ? collection() : null,
+                Map.of());
     }
 
     private static CollectionCourse collection() {

@@ -13,6 +13,7 @@ import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.CollectionCourse;
+import io.balsa.bench.peers.trial.Hosts;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
@@ -38,6 +39,7 @@ import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Verdict;
+import io.balsa.rig.machine.SshSettings;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -106,6 +108,8 @@ class SchemaDocumentTest {
             Map.entry(PeersRecord.class, "peers.json"),
             Map.entry(StallProbe.Stalls.class, "stalls"),
             Map.entry(PeersPlan.class, "peers plan"),
+            Map.entry(Hosts.class, "peer hosts"),
+            Map.entry(SshSettings.class, "ssh"),
             Map.entry(StoreLoad.class, "store loads"),
             Map.entry(PeerLoad.class, "peer loads"),
             Map.entry(PeersRecord.Missing.class, "missing peers"),

@@ -89,7 +89,7 @@
       x: { log: true, format: value => count(value) + "/s" }, y: latency,
     },
     time: {
-      height: 210, legend: false, eventful: true, palette: ["--s0", "--s1", "--s4"],
+      height: 228, legend: false, eventful: true, palette: ["--s0", "--s1", "--s4"],
       x: { format: value => value + " s" }, y: latency,
     },
     acknowledgements: {
@@ -172,7 +172,7 @@
   }
 
   // Events are drawn above the chart, with one row per kind. Events that touch form one bar, so they hide no data.
-  const eventRows = { ELECTION: "--s3", COLLECTION: "--s2", SLOW_SYNC: "--s5" };
+  const eventRows = { ELECTION: "--s3", COLLECTION: "--s2", SLOW_SYNC: "--s5", SNAPSHOT: "--s1", SEGMENT: "--s0", PAUSE: "--s4" };
   const eventRowHeight = 6;
 
   function eventsOf(chart) {

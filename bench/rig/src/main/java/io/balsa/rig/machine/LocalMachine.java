@@ -1,6 +1,7 @@
 package io.balsa.rig.machine;
 
 import io.balsa.rig.Background;
+import io.balsa.rig.Child;
 import io.balsa.rig.Guardian;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
@@ -8,8 +9,11 @@ import io.balsa.rig.network.Relay;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,9 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /** The machine of this process. */
 public final class LocalMachine implements Machine {
@@ -30,7 +38,9 @@ public final class LocalMachine implements Machine {
 
     static final int CHUNK_BYTES = 256 << 10;
 
+    private static final int PORT_TRIES = 100;
     private static final long KILL_SECONDS = 10;
+    private static final Path MEMORY = Path.of("/dev/shm");
 
     private final Scratch folder;
     private final String address;
@@ -38,6 +48,9 @@ public final class LocalMachine implements Machine {
     private final Map<Path, Path> installed = new HashMap<>();
     private final List<Relay> relays = new ArrayList<>();
     private final ProcessMeter meter = new ProcessMeter();
+    private final Map<Long, Long> usedNs = new HashMap<>();
+    private List<ProcessHandle> descendants = List.of();
+    private @Nullable Scratch memory;
     private boolean isClosed;
 
     /** @param place parent of the temporary folder */
@@ -66,6 +79,15 @@ public final class LocalMachine implements Machine {
     }
 
     @Override
+    public synchronized String memoryFolder() throws IOException {
+        checkOpen();
+        if (memory == null) {
+            memory = new Scratch(Files.isWritable(MEMORY) ? MEMORY : folder.path());
+        }
+        return memory.path().toString();
+    }
+
+    @Override
     public long parentPid() {
         return ProcessHandle.current().pid();
     }
@@ -76,8 +98,16 @@ public final class LocalMachine implements Machine {
     }
 
     @Override
-    public int freePort() {
-        return PORTS.take();
+    public int freePort() throws IOException {
+        for (int tries = 1; ; tries++) {
+            try (DatagramSocket socket = new DatagramSocket(PORTS.take())) {
+                return socket.getLocalPort();
+            } catch (final BindException e) {
+                if (tries == PORT_TRIES) {
+                    throw e;
+                }
+            }
+        }
     }
 
     @Override
@@ -104,6 +134,17 @@ public final class LocalMachine implements Machine {
     }
 
     @Override
+    public synchronized void createFolder(final String path) throws IOException {
+        checkOpen();
+        Files.createDirectories(Path.of(path));
+    }
+
+    @Override
+    public void delete(final String path) throws IOException {
+        Scratch.delete(Path.of(path));
+    }
+
+    @Override
     public synchronized void write(final String file, final byte[] content) throws IOException {
         checkOpen();
         Files.write(Path.of(file), content);
@@ -118,26 +159,23 @@ public final class LocalMachine implements Machine {
         return exists;
     }
 
-    @Override
-    public long start(final List<String> command, final String log) throws IOException {
-        final Process process = launch(new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(new File(log))));
-        process.getOutputStream().close();
-        return process.pid();
-    }
-
-    @Override
-    public Process spawn(final List<String> command, final Path errors) throws IOException {
-        return launch(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile())));
-    }
-
     /** Holds the same lock as {@link #close}, so that {@code close} never misses a process that is starting. */
-    private synchronized Process launch(final ProcessBuilder builder) throws IOException {
+    @Override
+    public synchronized long start(final List<String> command, final String log) throws IOException {
         checkOpen();
-        final Process process = builder.start();
-        processes.put(process.pid(), new Guardian(process.toHandle()));
-        return process;
+        return keep(Child.start(command, Path.of(log))).handle().pid();
+    }
+
+    @Override
+    public synchronized Child spawn(final List<String> command, final Path errors, final Predicate<String> listener)
+            throws IOException {
+        checkOpen();
+        return keep(Child.listenTo(command, errors, listener));
+    }
+
+    private Child keep(final Child child) {
+        processes.put(child.handle().pid(), child.guardian());
+        return child;
     }
 
     private void checkOpen() throws IOException {
@@ -159,6 +197,7 @@ public final class LocalMachine implements Machine {
             return;
         }
         final ProcessHandle process = guardian.process();
+
         process.destroyForcibly();
         try {
             process.onExit().orTimeout(KILL_SECONDS, TimeUnit.SECONDS).join();
@@ -186,7 +225,36 @@ public final class LocalMachine implements Machine {
 
     @Override
     public synchronized ProcessUse use() {
-        return meter.read(processes.keySet());
+        return meter.read(metered().map(ProcessHandle::pid).toList());
+    }
+
+    @Override
+    public synchronized long processorNs() {
+        metered().forEach(process -> usedNs.merge(process.pid(), ProcessMeter.processorNs(process), Math::max));
+        return usedNs.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private Stream<ProcessHandle> metered() {
+        return Stream.concat(processes.values().stream().map(Guardian::process), descendants.stream());
+    }
+
+    @Override
+    public synchronized void findDescendants() {
+        descendants = processes.values().stream()
+                .flatMap(guardian -> guardian.process().descendants())
+                .toList();
+    }
+
+    @Override
+    public long counter(final long pid, final String file, final String name) {
+        try {
+            return Files.readAllLines(Path.of("/proc", Long.toString(pid), file), StandardCharsets.ISO_8859_1).stream()
+                    .filter(line -> line.startsWith(name + ":"))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                    .sum();
+        } catch (final IOException e) {
+            return 0;
+        }
     }
 
     // A RemoteMachine calls the next five methods by name, through its HostAgent.
@@ -227,12 +295,23 @@ public final class LocalMachine implements Machine {
             return;
         }
         isClosed = true;
-        processes.values().forEach(guardian -> guardian.process().destroyForcibly());
+        findDescendants();
+        final List<Guardian> guardians = List.copyOf(processes.values());
+        guardians.forEach(guardian -> guardian.process().destroyForcibly());
         CloseHelper.quietCloseAll(relays);
-        try (folder) {
-            for (final long pid : List.copyOf(processes.keySet())) {
-                kill(pid);
+        final Scratch inMemory = memory;
+        try (folder;
+                inMemory) {
+            for (final Guardian guardian : guardians) {
+                kill(guardian.process().pid());
+                guardian.awaitEnd();
             }
+            // A descendant ends with its parent, and must not write while the folder is deleted. If no process reaps
+            // it, it seems to live on.
+            CompletableFuture.allOf(
+                            descendants.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                    .completeOnTimeout(null, KILL_SECONDS, TimeUnit.SECONDS)
+                    .join();
         }
     }
 }

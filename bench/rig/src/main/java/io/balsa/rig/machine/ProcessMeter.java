@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,11 @@ public final class ProcessMeter {
 
     ProcessMeter(final Path proc) {
         this.proc = proc;
+    }
+
+    /** Returns the processor time of a process on any system; 0 if it has ended. */
+    public static long processorNs(final ProcessHandle process) {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
     }
 
     /** Like {@link #read}, for this process. */

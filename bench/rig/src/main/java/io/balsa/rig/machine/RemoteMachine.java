@@ -1,7 +1,7 @@
 package io.balsa.rig.machine;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.balsa.rig.Child;
+import io.balsa.rig.ChildFailure;
 import io.balsa.rig.JavaProgram;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,11 +10,10 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Another machine, reached through {@link Ssh}. A {@link HostAgent} does the work there. Each failure names the host. */
 public final class RemoteMachine implements Machine {
@@ -27,18 +26,19 @@ public final class RemoteMachine implements Machine {
             "find balsa-jars -name 'balsa-*.jar*' -mtime +30 -exec rm -f {} +",
             "{ echo \"$SSH_CONNECTION\"; pwd; ls balsa-jars; } | sed s/^/" + Ssh.MARK + "/");
     /** The program starts only after the agent knows its process id. So the agent can always kill it. */
-    private static final String SPAWN = "echo " + Ssh.MARK + "$$; read adopted && exec \"$@\"";
+    private static final String SPAWN = "echo; echo " + Ssh.MARK + "$$; read adopted && exec \"$@\"";
 
     private static final List<String> AGENT_FLAGS = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
     private static final int CLOCK_READINGS = 16;
     private static final int CONNECT_TIMEOUT_MS = 5_000;
-    private static final int LOGIN_SECONDS = 30;
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(30);
 
     private final Ssh ssh;
     private final String java;
     private final String address;
     private final RemoteJars jars;
-    private final List<Process> sessions = new CopyOnWriteArrayList<>();
+    private final Process agent;
+    private final List<Child> sessions = new CopyOnWriteArrayList<>();
     private final AgentLink link;
     private final String folder;
 
@@ -63,9 +63,8 @@ public final class RemoteMachine implements Machine {
         address = plain.contains(":") && !plain.startsWith("[") ? "[" + plain + "]" : plain;
         jars = new RemoteJars(ssh, facts.get(1) + "/balsa-jars", facts.subList(2, facts.size()));
         final List<String> command = command(JavaProgram.of(HostAgent.class, facts.get(1), address), AGENT_FLAGS);
-        final Process agent =
-                ssh.builder("exec \"$@\"", command).redirectErrorStream(true).start();
-        sessions.add(agent);
+        agent = ssh.builder("exec \"$@\"", command).redirectErrorStream(true).start();
+
         link = new AgentLink(agent.getInputStream(), agent.getOutputStream(), this::endSessions);
         try {
             folder = call(String.class, "folder");
@@ -77,7 +76,8 @@ public final class RemoteMachine implements Machine {
     }
 
     private void endSessions() {
-        sessions.forEach(session -> session.toHandle().destroyForcibly());
+        agent.toHandle().destroyForcibly();
+        sessions.forEach(Child::beginKill);
     }
 
     /** Calls a method of the agent's {@link LocalMachine}. */
@@ -127,6 +127,11 @@ public final class RemoteMachine implements Machine {
     }
 
     @Override
+    public String memoryFolder() throws IOException {
+        return call(String.class, "memoryFolder");
+    }
+
+    @Override
     public long parentPid() throws IOException {
         return call(Long.class, "parentPid");
     }
@@ -164,6 +169,16 @@ public final class RemoteMachine implements Machine {
     }
 
     @Override
+    public void createFolder(final String path) throws IOException {
+        call(Void.class, "createFolder", path);
+    }
+
+    @Override
+    public void delete(final String path) throws IOException {
+        call(Void.class, "delete", path);
+    }
+
+    @Override
     public void write(final String file, final byte[] content) throws IOException {
         call(Void.class, "write", file, content);
     }
@@ -187,24 +202,19 @@ public final class RemoteMachine implements Machine {
     }
 
     @Override
-    public Process spawn(final List<String> command, final Path errors) throws IOException {
-        final Process session = ssh.builder(SPAWN, command)
-                .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
-                .start();
+    public Child spawn(final List<String> command, final Path errors, final Predicate<String> listener)
+            throws IOException {
+        final Child session = Child.listenTo(
+                ssh.builder(SPAWN, command).command(),
+                errors,
+                line -> !line.startsWith(Ssh.MARK) && listener.test(line));
         sessions.add(session);
-        final String pid = CompletableFuture.supplyAsync(() -> session.inputReader(UTF_8)
-                        .lines()
-                        .map(Ssh::marked)
-                        .flatMap(Optional::stream)
-                        .findFirst())
-                .orTimeout(LOGIN_SECONDS, TimeUnit.SECONDS)
-                .exceptionally(failure -> Optional.empty())
-                .join()
-                .orElseThrow(() -> new IOException(
-                        "a host cannot start a program: host=" + ssh.destination() + "; see " + errors));
-        call(Void.class, "adopt", Long.parseLong(pid));
-        session.getOutputStream().write('\n');
-        session.getOutputStream().flush();
+        try {
+            call(Void.class, "adopt", Long.parseLong(session.awaitLine(Ssh.MARK, LOGIN_TIMEOUT)));
+            session.tell("");
+        } catch (final ChildFailure e) {
+            throw new IOException("a host cannot start a program: host=" + ssh.destination() + "; see " + errors, e);
+        }
         return session;
     }
 
@@ -233,11 +243,26 @@ public final class RemoteMachine implements Machine {
         return call(ProcessUse.class, "use");
     }
 
+    @Override
+    public long processorNs() throws IOException {
+        return call(Long.class, "processorNs");
+    }
+
+    @Override
+    public void findDescendants() throws IOException {
+        call(Void.class, "findDescendants");
+    }
+
+    @Override
+    public long counter(final long pid, final String file, final String name) throws IOException {
+        return call(Long.class, "counter", pid, file, name);
+    }
+
     /** Waits until the agent has cleaned up. An agent that is cut off cleans up by itself. */
     @Override
     public void close() {
         link.close();
-        Ssh.awaitOrKill(sessions.get(0), AgentLink.SILENCE_SECONDS);
+        Ssh.awaitOrKill(agent, AgentLink.SILENCE_SECONDS);
         endSessions();
     }
 }

@@ -70,7 +70,7 @@ final class Scratch implements AutoCloseable {
     }
 
     /** Follows no link. Two runs may delete the same leftover at the same time. */
-    private static void delete(final Path file) throws IOException {
+    static void delete(final Path file) throws IOException {
         if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(file)) {
                 for (final Path entry : entries) {

@@ -42,7 +42,12 @@ public final class BalsaNode {
 
     /** Runs a node with the arguments from {@link PeerSetup#java}. Ends the process if the node stops. */
     public static void run(final String[] arguments, final StateMachine machine) throws InterruptedException {
-        final RaftNode raft = RaftNode.launch(config(arguments), machine);
+        run(config(arguments), machine);
+    }
+
+    /** Runs a node. Ends the process if the node stops. */
+    public static void run(final NodeConfig config, final StateMachine machine) throws InterruptedException {
+        final RaftNode raft = RaftNode.launch(config, machine);
         raft.awaitStop();
         System.err.println("stopped: " + raft.failure());
         System.exit(1);

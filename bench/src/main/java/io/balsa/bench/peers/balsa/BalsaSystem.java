@@ -10,7 +10,9 @@ public class BalsaSystem implements PeerSystem {
     /** The name of this system on the command line. */
     public static final String NAME = "balsa";
 
-    static final long CLUSTER_ID = 1;
+    /** The id of each cluster. */
+    public static final long CLUSTER_ID = 1;
+
     static final int PEER_PORT = 0;
     /** The number of the client port of a node. */
     public static final int CLIENT_PORT = 1;
@@ -37,8 +39,9 @@ public class BalsaSystem implements PeerSystem {
 
     @Override
     public PeerClient connect(final PeerSetup setup, final int commandBytes) {
+        final int machines = Math.max(setup.machines(), setup.groups());
         return setup.groups() > 0
-                ? new GroupsPort(setup, commandBytes)
+                ? new GroupsPort(setup, commandBytes, tag -> (int) (tag % machines))
                 : new BalsaPort(setup, commandBytes, new CountingMachine.Commands(commandBytes));
     }
 

@@ -12,24 +12,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongToIntFunction;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Sends commands to all state machines in turn, through one {@link GroupClient}. */
+/** Sends commands to many state machines, through one {@link GroupClient}. */
 final class GroupsPort extends CallbackClient implements ReplyHandler {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final GroupClient client;
     private final BalsaClient[] groups;
-    private final int machines;
+    private final LongToIntFunction keys;
     private final UnsafeBuffer command;
 
-    /** Waits until every group has applied a command. */
-    GroupsPort(final PeerSetup setup, final int commandBytes) {
+    /**
+     * Waits until every group has applied a command.
+     *
+     * @param keys chooses the state machine for a tag
+     */
+    GroupsPort(final PeerSetup setup, final int commandBytes, final LongToIntFunction keys) {
+        this.keys = keys;
         client = open(setup);
         groups = IntStream.range(0, setup.groups()).mapToObj(client::group).toArray(BalsaClient[]::new);
-        machines = Math.max(setup.machines(), groups.length);
         command = new UnsafeBuffer(new byte[commandBytes]);
         final long deadlineNs = System.nanoTime() + PeerSetup.CONNECT_TIMEOUT.toNanos();
         // Ask one group first, so that thousands of searches do not slow the start of the hosts down.
@@ -38,11 +43,15 @@ final class GroupsPort extends CallbackClient implements ReplyHandler {
     }
 
     static GroupClient open(final PeerSetup setup) {
-        return GroupClient.open(ClientConfig.builder()
+        return GroupClient.open(config(setup));
+    }
+
+    static ClientConfig config(final PeerSetup setup) {
+        return ClientConfig.builder()
                 .members(setup.addresses(BalsaSystem.CLIENT_PORT))
                 .clusterId(BalsaSystem.CLUSTER_ID)
                 .requestTimeout(PeerSetup.CONNECT_TIMEOUT)
-                .build());
+                .build();
     }
 
     private void await(final List<BalsaClient> some, final long deadlineNs) {
@@ -65,7 +74,7 @@ final class GroupsPort extends CallbackClient implements ReplyHandler {
 
     @Override
     public boolean offer(final long tag) {
-        final int key = (int) (tag % machines);
+        final int key = keys.applyAsInt(tag);
         command.putLong(0, tag);
         command.putInt(KeyedMachines.KEY_OFFSET, key);
         return groups[key % groups.length].offerCommand(command, 0, command.capacity(), tag, this);

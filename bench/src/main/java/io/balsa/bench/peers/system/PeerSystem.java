@@ -8,7 +8,7 @@ import java.util.List;
  * <p>The system's state machine counts commands. After it has applied a command, it answers with the command's first 8
  * bytes, followed by the count. A key-value store has its own state machine, and answers in its own format.
  *
- * <p>Each node runs as a separate process on the loopback network. Threading: one thread.
+ * <p>Each node runs as a separate process, and listens on {@link PeerSetup#host}. Threading: one thread.
  */
 public interface PeerSystem {
     /**

@@ -1,16 +1,17 @@
 package io.balsa.bench.peers.trial;
 
 import io.balsa.bench.load.CommandPort;
+import io.balsa.bench.load.LoadGenerator;
+import io.balsa.bench.load.LoadResult;
+import io.balsa.bench.load.LoadWindow;
+import io.balsa.bench.load.RunningLoad;
 import io.balsa.bench.peers.balsa.CollectorState;
+import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a closed loop until every host has collected its log {@value #ROUNDS} times. Threading: one thread; the load has its own. */
@@ -19,22 +20,22 @@ final class CollectionMeter {
     static final Duration LIMIT = Duration.ofMinutes(10);
 
     private static final int ROUNDS = 2;
-    private static final long MAX_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final CommandPort port;
     private final Hosts hosts;
-    private final Supplier<ProcessUse> use;
-    private final AtomicLong answered = new AtomicLong();
-    private volatile boolean isStopped;
-    private volatile @Nullable String refusal;
+    private final Use use;
 
     /** Asks the hosts. */
     interface Hosts {
         CollectorState read() throws IOException;
     }
 
-    /** @param use returns what the hosts and the client have used so far */
-    CollectionMeter(final CommandPort port, final Hosts hosts, final Supplier<ProcessUse> use) {
+    /** Returns what the hosts and the client have used so far. */
+    interface Use {
+        ProcessUse get() throws IOException;
+    }
+
+    CollectionMeter(final CommandPort port, final Hosts hosts, final Use use) {
         this.port = port;
         this.hosts = hosts;
         this.use = use;
@@ -47,18 +48,20 @@ final class CollectionMeter {
         final List<ProcessUse> uses = new ArrayList<>(List.of(use.get()));
         CollectorState last = hosts.read();
         final long startNs = System.nanoTime();
-        final CompletableFuture<Void> sending = CompletableFuture.runAsync(
-                () -> send(load.outstanding()), task -> new Thread(task, "bench-load").start());
-        try {
+        // The loop must outlast the limit, so that the last interval is whole.
+        final LoadWindow window = LoadWindow.of(startNs, 0, limit.plus(LIMIT).toNanos(), 0);
+        try (RunningLoad sending = new RunningLoad(
+                List.of(LoadGenerator.of(port, load.outstanding(), null, window, LatencyTrack.unread(), null)))) {
             long counted = 0;
             long lengthNs = 0;
-            while (last.fewestRounds() < ROUNDS && lengthNs < limit.toNanos() && refusal == null && !sending.isDone()) {
-                TimeUnit.NANOSECONDS.sleep(interval.toNanos());
+            while (last.fewestRounds() < ROUNDS
+                    && lengthNs < limit.toNanos()
+                    && sending.await(System.nanoTime() + interval.toNanos())) {
                 final CollectorState state = hosts.read();
                 // A round may begin and end between two looks.
                 final boolean isCollecting =
                         last.isCollecting() || state.isCollecting() || state.allRounds() > last.allRounds();
-                final long commands = answered.get() - counted;
+                final long commands = sending.completed() - counted;
                 lengthNs = System.nanoTime() - startNs;
                 intervals.add(
                         new CollectionCourse.Interval(lengthNs / 1e9, commands, isCollecting, state.fewestRounds()));
@@ -66,42 +69,27 @@ final class CollectionMeter {
                 counted += commands;
                 last = state;
             }
+            sending.finish();
+            final LoadResult result = sending.result();
             final CollectionCourse course = new CollectionCourse(List.copyOf(intervals));
             final int first = course.firstCollecting();
             final ProcessUse before =
                     uses.get(first).since(uses.get(Math.max(0, first - CollectionCourse.INTERVALS_BEFORE)));
             return LoadFigures.ofCollection(
-                    load, failure(course, last, limit), lengthNs, course, before.compilerShare());
-        } finally {
-            isStopped = true;
-            sending.join();
+                    load, failure(result, course, last, limit), lengthNs, course, before.compilerShare());
         }
     }
 
-    private @Nullable String failure(final CollectionCourse course, final CollectorState last, final Duration limit) {
-        if (refusal != null) {
-            return "a command failed: " + refusal;
+    private static @Nullable String failure(
+            final LoadResult result, final CollectionCourse course, final CollectorState last, final Duration limit) {
+        if (result.refused() > 0) {
+            return "a command failed: " + result.firstRefusal();
         }
         if (last.fewestRounds() < ROUNDS) {
             return "gave up waiting for the collector: seconds=" + limit.toSeconds() + ", rounds=" + last.fewestRounds()
-                    + ", expected=" + ROUNDS + ", commands=" + answered + "; raise --bytes to fill the log sooner";
+                    + ", expected=" + ROUNDS + ", commands=" + result.answered()
+                    + "; raise --bytes to fill the log sooner";
         }
         return course.rateBefore() > 0 ? null : "the log was collected from the start; lower --bytes";
-    }
-
-    private void send(final int outstanding) {
-        final CommandPort.AnswerHandler counter = (tag, failure) -> {
-            if (failure != null) {
-                refusal = failure;
-            }
-            answered.lazySet(answered.getPlain() + 1);
-        };
-        long sent = 0;
-        while (!isStopped) {
-            while (sent - answered.getPlain() < outstanding && port.offer(sent)) {
-                sent++;
-            }
-            port.poll(counter, MAX_WAIT_NS);
-        }
     }
 }

@@ -3,6 +3,8 @@ package io.balsa.bench.peers.trial;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.fork.LatencyHistogram;
+import io.balsa.compare.report.Format;
+import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param hlog file of the raw latencies, relative to the run's folder
  * @param compilerShare the JIT compilers' share of the processor time of nodes and client; null if it is unknown
  * @param collection the rate over time; null unless the load is a {@link GroupCase#COLLECTION}
+ * @param facts the figures that a {@link PeerLoad#event} has added, by name
  */
 public record LoadFigures(
         PeerLoad load,
@@ -37,10 +40,15 @@ public record LoadFigures(
         long nodeBytes,
         String hlog,
         @Nullable Double compilerShare,
-        @Nullable CollectionCourse collection) {
+        @Nullable CollectionCourse collection,
+        Map<String, Double> facts) {
     /** Returns whether the compilers have disturbed a plain load. A failed load counts as it is, and a fault is meant to run new code. */
     public boolean isWorthRepeating() {
-        return failure == null && !load.kills() && load.groupCase() == null && !Warmup.isWarm(compilerShare);
+        return failure == null
+                && !load.kills()
+                && load.groupCase() == null
+                && load.event() == null
+                && !Warmup.isWarm(compilerShare);
     }
 
     /**
@@ -51,7 +59,7 @@ public record LoadFigures(
     static LoadFigures ofRecovery(final PeerLoad load, final long recoveryNs, final long nodeBytes) {
         final Histogram once = LatencyHistogram.create();
         LatencyHistogram.record(once, recoveryNs);
-        return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "", null, null);
+        return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "", null, null, Map.of());
     }
 
     /**
@@ -75,7 +83,8 @@ public record LoadFigures(
                 nodeBytes,
                 "",
                 null,
-                null);
+                null,
+                Map.of());
     }
 
     /**
@@ -91,11 +100,48 @@ public record LoadFigures(
             final CollectionCourse course,
             final @Nullable Double compilerShare) {
         return new LoadFigures(
-                load, failure, 0, ofRecovery(load, lengthNs, 0).latency, 0, 0, 0, 0, 0, "", compilerShare, course);
+                load,
+                failure,
+                0,
+                ofRecovery(load, lengthNs, 0).latency,
+                0,
+                0,
+                0,
+                0,
+                0,
+                "",
+                compilerShare,
+                course,
+                Map.of());
+    }
+
+    /** Returns the results of a load without figures. */
+    static LoadFigures ofFailure(final PeerLoad load, final String failure) {
+        return new LoadFigures(load, failure, 0, null, 0, 0, 0, 0, 0, "", null, null, Map.of());
+    }
+
+    LoadFigures with(final Map<String, Double> newFacts) {
+        return new LoadFigures(
+                load,
+                failure,
+                commandsPerSecond,
+                latency,
+                nodeMicrosPerCommand,
+                clientMicrosPerCommand,
+                refusedShare,
+                otherShare,
+                nodeBytes,
+                hlog,
+                compilerShare,
+                collection,
+                newFacts);
     }
 
     /** Returns the results in one line. */
     public String words() {
+        if (load.event() != null && !load.sends() && latency != null) {
+            return load.words() + ": " + Format.time(latency.maxNs());
+        }
         if (collection != null) {
             return failure != null
                     ? load.words() + ": " + failure

@@ -1,11 +1,11 @@
 package io.balsa.bench.peers.trial;
 
 import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.rig.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +26,6 @@ public final class MemoryLimit {
     /** A node without room for a cache is not evicted for fewer bytes than this. */
     private static final long LEAST_EVICTED_BYTES = 16 << 20;
 
-    private final PeerSetup setup;
     private final NodeProcesses nodes;
     private final long limitBytes;
     /** For each process id, the bytes read and written at the last eviction. */
@@ -34,10 +33,9 @@ public final class MemoryLimit {
 
     private @Nullable String failure;
 
-    MemoryLimit(final PeerSetup setup, final NodeProcesses nodes) {
-        this.setup = setup;
+    MemoryLimit(final NodeProcesses nodes, final int megabytes) {
         this.nodes = nodes;
-        limitBytes = (long) setup.memoryMegabytes() << 20;
+        limitBytes = (long) megabytes << 20;
     }
 
     /** Returns whether this machine can limit the memory of nodes. */
@@ -60,8 +58,8 @@ public final class MemoryLimit {
 
     /** Evicts the files of all nodes, if they have a limit. */
     void evictAll() throws IOException {
-        if (limitBytes > 0) {
-            evict(setup.folder());
+        for (int node = 0; limitBytes > 0 && node < nodes.setup().nodes(); node++) {
+            evict(nodes.setup().data(node));
         }
     }
 
@@ -73,38 +71,32 @@ public final class MemoryLimit {
     }
 
     synchronized void look() {
-        final List<Long> pids = nodes.pids();
-        for (int node = 0; node < pids.size(); node++) {
-            final long pid = pids.get(node);
-            final long ownBytes = NodeProcesses.counter(pid, "status", "RssAnon") << 10;
-            if (ownBytes > limitBytes) {
-                failure = "a node needs more memory than it has: node=%d, megabytes=%d; raise --memory"
-                        .formatted(node, ownBytes >> 20);
+        for (int node = 0; node < nodes.setup().nodes(); node++) {
+            try {
+                look(node);
+            } catch (final IOException e) {
+                failure = "the files of a node cannot be evicted: node=" + node + ", cause=" + e;
             }
-            final long roomBytes = limitBytes - (NodeProcesses.counter(pid, "status", "VmRSS") << 10);
-            final long movedBytes =
-                    NodeProcesses.counter(pid, "io", "read_bytes") + NodeProcesses.counter(pid, "io", "write_bytes");
-            if (movedBytes - evictedAtBytes.getOrDefault(pid, 0L) > Math.max(LEAST_EVICTED_BYTES, roomBytes)) {
-                evictedAtBytes.put(pid, movedBytes);
-                try {
-                    evict(setup.data(node));
-                } catch (final IOException e) {
-                    failure = "the files of a node cannot be evicted: node=" + node + ", cause=" + e;
-                }
-            }
+        }
+    }
+
+    private void look(final int node) throws IOException {
+        final long pid = nodes.pid(node);
+        final long ownBytes = nodes.counter(node, "status", "RssAnon") << 10;
+        if (ownBytes > limitBytes) {
+            failure = "a node needs more memory than it has: node=%d, megabytes=%d; raise --memory"
+                    .formatted(node, ownBytes >> 20);
+        }
+        final long roomBytes = limitBytes - (nodes.counter(node, "status", "VmRSS") << 10);
+        final long movedBytes = nodes.counter(node, "io", "read_bytes") + nodes.counter(node, "io", "write_bytes");
+        if (movedBytes - evictedAtBytes.getOrDefault(pid, 0L) > Math.max(LEAST_EVICTED_BYTES, roomBytes)) {
+            evictedAtBytes.put(pid, movedBytes);
+            evict(nodes.setup().data(node));
         }
     }
 
     /** Ignores the program's warnings, because a node may delete files at any time. */
     private static void evict(final Path folder) throws IOException {
-        final int code = new ProcessBuilder("vmtouch", "-q", "-e", "--", folder.toString())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start()
-                .onExit()
-                .join()
-                .exitValue();
-        if (code != 0) {
-            throw new IOException("vmtouch failed: code=" + code + ", folder=" + folder);
-        }
+        Shell.run("vmtouch", "-q", "-e", "--", folder);
     }
 }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code commandBytes} bytes.
  * @param delayMs one-way delay between nodes
  * @param groupCase null if all groups only get this load
+ * @param event what an {@link io.balsa.bench.peers.system.EventSystem} causes during the load; null for nothing
  */
 public record PeerLoad(
         int outstanding,
@@ -30,43 +31,50 @@ public record PeerLoad(
         int logMegabytes,
         @Nullable StoreLoad store,
         double delayMs,
-        @Nullable GroupCase groupCase) {
+        @Nullable GroupCase groupCase,
+        @Nullable String event) {
     private static final int FAILOVER_RATE = 1_000;
     private static final int RECOVERY_OUTSTANDING = 256;
 
     /** Returns a closed loop. */
     public static PeerLoad closed(final int outstanding, final int commandBytes) {
-        return new PeerLoad(outstanding, 0, commandBytes, false, 0, null, 0, null);
+        return new PeerLoad(outstanding, 0, commandBytes, false, 0, null, 0, null, null);
     }
 
     /** Returns an open loop. */
     public static PeerLoad open(final int ratePerSecond, final int commandBytes) {
-        return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null, 0, null);
+        return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null, 0, null, null);
     }
 
     /** Returns a workload with a fixed rate, during which the leader is killed. */
     public static PeerLoad failover(final int commandBytes) {
-        return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0, null, 0, null);
+        return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0, null, 0, null, null);
     }
 
     /** Returns a workload that writes {@code logMegabytes} to the log in a closed loop, and then kills and restarts all nodes. */
     public static PeerLoad recovery(final int logMegabytes, final int commandBytes) {
-        return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes, null, 0, null);
+        return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes, null, 0, null, null);
     }
 
     /** Returns a closed loop on a key-value store. */
     public static PeerLoad onStore(final StoreLoad store, final int outstanding, final int valueBytes) {
-        return new PeerLoad(outstanding, 0, valueBytes, false, 0, store, 0, null);
+        return new PeerLoad(outstanding, 0, valueBytes, false, 0, store, 0, null, null);
     }
 
     /** Returns an open loop on a store, during which a node is killed. */
     public static PeerLoad killInStore(final StoreLoad store, final int ratePerSecond, final int valueBytes) {
-        return new PeerLoad(0, ratePerSecond, valueBytes, true, 0, store, 0, null);
+        return new PeerLoad(0, ratePerSecond, valueBytes, true, 0, store, 0, null, null);
+    }
+
+    /** Returns an open loop that runs for as long as an event. With the rate 0, only the event runs. */
+    public static PeerLoad during(final String event, final int ratePerSecond, final int commandBytes) {
+        return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null, 0, null, event);
     }
 
     /** Returns this load with another delay between nodes. */
     public PeerLoad delayed(final double ms) {
-        return new PeerLoad(outstanding, ratePerSecond, commandBytes, killsLeader, logMegabytes, store, ms, groupCase);
+        return new PeerLoad(
+                outstanding, ratePerSecond, commandBytes, killsLeader, logMegabytes, store, ms, groupCase, event);
     }
 
     /** Returns this load in a special case. Only a flood and a slow group keep the rate, and only a collection keeps the outstanding commands. */
@@ -80,13 +88,15 @@ public record PeerLoad(
                 0,
                 null,
                 delayMs,
-                special);
+                special,
+                null);
     }
 
     /** Returns whether the same clients send both loads. */
     public boolean sharesClients(final PeerLoad other) {
         return commandBytes == other.commandBytes
                 && killsLeader == other.killsLeader
+                && sends() == other.sends()
                 && Objects.equals(store, other.store);
     }
 
@@ -103,6 +113,9 @@ public record PeerLoad(
     }
 
     private String plainKey() {
+        if (event != null) {
+            return event.replace(' ', '-');
+        }
         if (groupCase != null) {
             return groupCase.name().toLowerCase(Locale.ROOT);
         }
@@ -123,6 +136,9 @@ public record PeerLoad(
     }
 
     private String plainWords() {
+        if (event != null) {
+            return event;
+        }
         if (groupCase != null) {
             return (hasRate() ? Format.count(ratePerSecond) + "/s " : "") + groupCase.words();
         }
@@ -160,7 +176,12 @@ public record PeerLoad(
 
     /** Returns whether the latency of each command is recorded. */
     public boolean hasLatencies() {
-        return !kills() && groupCase != GroupCase.IDLE && groupCase != GroupCase.COLLECTION;
+        return sends() && !kills() && groupCase != GroupCase.IDLE && groupCase != GroupCase.COLLECTION;
+    }
+
+    /** Returns false for an event without a load. */
+    public boolean sends() {
+        return event == null || hasRate();
     }
 
     /** Returns whether this is an open loop, which sends commands at fixed times. */

@@ -1,7 +1,12 @@
 package io.balsa.bench.peers.trial;
 
-import io.balsa.compare.result.Schema;
+import io.balsa.bench.peers.system.Contender;
+import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.bench.peers.system.PeerSetup.Key;
+import io.balsa.bench.peers.system.StoreLoad;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The plan for one start of a system.
@@ -17,6 +22,7 @@ import java.util.List;
  * @param folder empty folder for the nodes' data; the caller deletes it
  * @param buffers a folder in memory, for buffers that processes share
  * @param output folder of the run, for latencies, logs and the results
+ * @param settings settings of Balsa's nodes
  */
 public record TrialPlan(
         String system,
@@ -30,11 +36,41 @@ public record TrialPlan(
         double seconds,
         String folder,
         String buffers,
-        String output) {
-    static final Schema<TrialPlan> SCHEMA = new Schema<>(TrialPlan.class, "plan of a trial", 1);
+        String output,
+        Hosts hosts,
+        Map<String, String> settings) {
 
     /** Returns a name that is unique among the starts of a run. The logs are named after it. */
     public String key() {
         return system + "-" + round;
+    }
+
+    boolean hasRelays() {
+        return loads.stream().anyMatch(load -> load.delayMs() > 0);
+    }
+
+    /** Returns the cluster, without the places of its nodes. */
+    PeerSetup setup() {
+        final Contender contender = Contender.of(system);
+        final StoreLoad store = loads.get(0).store();
+        PeerSetup setup = PeerSetup.EMPTY
+                .with(Key.NODES, nodes)
+                .with(Key.CLIENTS, clients)
+                .with(Key.DURABLE, durable)
+                .with(Key.KILLS_NODES, loads.stream().anyMatch(load -> load.kills() && load.groupCase() == null))
+                .with(Key.BUFFERS, buffers)
+                .with(Key.GROUPS, contender.groups())
+                .with(Key.MACHINES, contender.machines())
+                .with(Key.MEMORY_MEGABYTES, memoryMegabytes)
+                .with(Key.ACCOUNTS, store != null && store.kind() == StoreLoad.Kind.TRANSFER ? store.keys() : 0);
+        for (final Map.Entry<String, String> setting : settings.entrySet()) {
+            setup = setup.withSetting(setting.getKey(), setting.getValue());
+        }
+        return setup;
+    }
+
+    /** Returns the file for the error output of the trial and its client processes. */
+    public Path log() {
+        return Path.of(output, "trials", key() + ".log");
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.bench.report.peers;
 
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
+import io.balsa.bench.peers.balsa.PlacementSystem;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.compare.environment.Environment;
@@ -10,7 +11,6 @@ import io.balsa.compare.report.MarkdownTables;
 import io.balsa.compare.report.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /** The most important figures, with one column for each system. The table is used on the terminal, in the page and in a README. */
@@ -43,8 +43,13 @@ public final class HeadlineTable {
         return table;
     }
 
-    /** Returns {@link #table}, and in a run with many groups also the ratios. A run with variants has a table for each load instead. */
+    /** Returns {@link #table}, and in a run with many groups also the ratios. A run with variants has a table for each load instead, and a run with events one for each system. */
     public List<Table> tables() {
+        if (run.plan().hasEvents()) {
+            return figures.titles().keySet().stream()
+                    .map(system -> new EventTable(figures, system).table())
+                    .toList();
+        }
         if (hasVariants()) {
             return figures.loads().stream().map(this::variants).toList();
         }
@@ -65,7 +70,7 @@ public final class HeadlineTable {
         final Table table = new Table("Compared with other systems", columns.toArray(new String[0]));
         figures.titles().forEach((system, title) -> {
             final List<String> cells = new ArrayList<>(List.of(title));
-            PeerMeasure.of(load).forEach(measure -> cells.add(median(system, load, measure)));
+            PeerMeasure.of(load).forEach(measure -> cells.add(figures.text(system, load, measure)));
             for (final String peer : figures.peers()) {
                 final String ratio =
                         figures.advantage(system, peer, load, PeerMeasure.RATE).wordsWithMedian();
@@ -74,11 +79,6 @@ public final class HeadlineTable {
             table.row(cells.toArray(new String[0]));
         });
         return table;
-    }
-
-    private String median(final String system, final PeerLoad load, final PeerMeasure measure) {
-        final OptionalDouble median = figures.median(system, load, measure);
-        return median.isEmpty() ? NONE : measure.text(median.getAsDouble()) + figures.mark(system, load);
     }
 
     /** Returns the explanation of the figures. */
@@ -107,6 +107,9 @@ public final class HeadlineTable {
     }
 
     private String option() {
+        if (run.plan().hasEvents()) {
+            return run.plan().balsa().equals(PlacementSystem.NAME) ? "--placement" : "--large-state";
+        }
         if (run.plan().hasRanges()) {
             return "--ranges";
         }
@@ -132,7 +135,10 @@ public final class HeadlineTable {
         final List<Integer> sizes = sizes(plan);
         final boolean hasRelays = plan.loads().stream().anyMatch(load -> load.delayMs() > 0);
         return plan.nodes()
-                + (hasRelays ? " nodes behind relays, " : " nodes, ")
+                + (hasRelays ? " nodes behind relays" : " nodes")
+                + (plan.hosts().names().isEmpty()
+                        ? ""
+                        : " on " + String.join(", ", plan.hosts().names())) + ", "
                 + (plan.clients() == 1 ? "" : plan.clients() + " clients, ")
                 + (plan.durable() ? "synced to disk" : "in memory")
                 + (plan.memoryMegabytes() == 0
@@ -159,7 +165,7 @@ public final class HeadlineTable {
             final String ratio = system.equals(run.plan().balsa()) || run.plan().hasRaftGroups()
                     ? ""
                     : figures.advantage(system, load, measure).words();
-            cells.add(median(system, load, measure) + (ratio.isEmpty() ? "" : " (" + ratio + ")"));
+            cells.add(figures.text(system, load, measure) + (ratio.isEmpty() ? "" : " (" + ratio + ")"));
         }
         return cells.toArray(new String[0]);
     }

@@ -16,6 +16,7 @@ import java.util.function.ToDoubleFunction;
  * polling system down more than other systems.
  */
 final class MachineFacts {
+    private static final String UNPROBED = "only the machine of the client was probed, and not the hosts";
     private static final double PERCENT = 100;
     private static final double NS_PER_MS = 1e6;
 
@@ -26,6 +27,9 @@ final class MachineFacts {
 
     /** Returns the facts as the last part of a sentence, including the full stop. */
     static String sentence(final PeersRecord run, final Environment environment) {
+        if (!run.plan().hosts().names().isEmpty()) {
+            return String.join(", ", run.plan().hosts().names()) + "; " + UNPROBED + ".";
+        }
         return "%s, %d cores, %s%s; %s."
                 .formatted(
                         environment.processor(),
@@ -37,6 +41,9 @@ final class MachineFacts {
 
     /** Returns what took processor time away from the measured systems, with one phrase for each cause. */
     static List<String> disturbances(final PeersRecord run) {
+        if (!run.plan().hosts().names().isEmpty()) {
+            return List.of(UNPROBED);
+        }
         final double refused = mean(run, LoadFigures::refusedShare);
         final double other = mean(run, LoadFigures::otherShare);
         final StallProbe.Stalls stalls = run.stalls();

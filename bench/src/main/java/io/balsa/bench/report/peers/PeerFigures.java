@@ -93,6 +93,12 @@ final class PeerFigures {
         return values.length == 0 ? OptionalDouble.empty() : OptionalDouble.of(Parts.median(values));
     }
 
+    /** Returns the median as text, with its mark; a dash if there is none. */
+    String text(final String system, final PeerLoad load, final PeerMeasure measure) {
+        final OptionalDouble median = median(system, load, measure);
+        return median.isEmpty() ? "-" : measure.text(median.getAsDouble()) + mark(system, load);
+    }
+
     /** Compares Balsa with another system, round by round. */
     Advantage advantage(final String peer, final PeerLoad load, final PeerMeasure measure) {
         return advantage(run.plan().balsa(), peer, load, measure);

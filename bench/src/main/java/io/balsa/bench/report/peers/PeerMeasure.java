@@ -13,6 +13,8 @@ enum PeerMeasure {
     RATE("commands/s"),
     MEDIAN("median latency"),
     P99("99% latency"),
+    LONGEST("longest latency"),
+    DURATION("duration"),
     PROCESSOR("processor time per command"),
     FAILOVER("time from leader kill to next answer"),
     OUTAGE("longest latency when a node is killed"),
@@ -40,6 +42,9 @@ enum PeerMeasure {
      * also left out for a load with one outstanding command, because it is then just the inverse of the latency.
      */
     static List<PeerMeasure> of(final PeerLoad load) {
+        if (!load.sends()) {
+            return List.of(DURATION);
+        }
         if (load.groupCase() == GroupCase.COLLECTION) {
             return List.of(COLLECTION);
         }
@@ -64,7 +69,8 @@ enum PeerMeasure {
     /** Returns whether this is one of the most important figures of a load. */
     boolean isHeadline(final PeerLoad load) {
         return switch (this) {
-            case RATE, FAILOVER, OUTAGE, RECOVERY, EVERY_GROUP, COLLECTION, IDLE_SHARE, MEMORY -> true;
+            case RATE, LONGEST, DURATION, FAILOVER, OUTAGE, RECOVERY, EVERY_GROUP, COLLECTION, IDLE_SHARE, MEMORY ->
+                true;
             case MEDIAN -> load.outstanding() == 1;
             case P99 -> load.hasRate() || load.store() != null;
             case PROCESSOR -> !load.hasRate();
@@ -82,7 +88,7 @@ enum PeerMeasure {
             case RATE -> figures.commandsPerSecond();
             case MEDIAN, FAILOVER, RECOVERY, EVERY_GROUP -> latency.p50Ns();
             case P99 -> latency.p99Ns();
-            case OUTAGE -> latency.maxNs();
+            case OUTAGE, LONGEST, DURATION -> latency.maxNs();
             case PROCESSOR -> figures.nodeMicrosPerCommand() * NS_PER_US;
             case COLLECTION -> {
                 final CollectionCourse course = figures.collection();

@@ -52,15 +52,19 @@ public final class PeersPage {
         final Map<String, String> parts = Map.ofEntries(
                 Map.entry("peers.css", Page.resource(PeersPage.class, "peers.css")),
                 Map.entry("headline", HtmlTables.escape(headline())),
-                Map.entry("banner", PeersBanner.render(figures, run.withoutFigures())),
+                Map.entry(
+                        "banner",
+                        run.plan().hasRaftGroups() || run.plan().hasEvents()
+                                ? PeersBanner.failures(run)
+                                : PeersBanner.render(figures, run.withoutFigures())),
                 Map.entry("caption", HtmlTables.escape(headline.caption())),
                 Map.entry(
                         "figures",
-                        headline.hasVariants()
-                                ? headline.tables().stream()
+                        run.plan().hasRaftGroups()
+                                ? HtmlTables.render(headline.table())
+                                : headline.tables().stream()
                                         .map(HtmlTables::render)
-                                        .collect(Collectors.joining())
-                                : HtmlTables.render(headline.table())),
+                                        .collect(Collectors.joining())),
                 Map.entry(
                         "ratios",
                         figures.peers().isEmpty() || run.plan().hasRaftGroups()
@@ -73,7 +77,7 @@ public final class PeersPage {
         if (run.plan().hasRaftGroups()) {
             final GroupFigures groups = new GroupFigures(figures);
             final Map<String, String> own = new HashMap<>(parts);
-            own.put("banner", PeersBanner.failures(run));
+
             own.put("ratios", HtmlTables.render(groups.ratios()));
             return Page.render(
                     Page.resource(PeersPage.class, "groups.html"),
@@ -82,7 +86,8 @@ public final class PeersPage {
                             .flatMap(List::stream)
                             .toList());
         }
-        return Page.render(Page.resource(PeersPage.class, "peers.html"), parts, curves());
+        return Page.render(
+                Page.resource(PeersPage.class, run.plan().hasEvents() ? "events.html" : "peers.html"), parts, curves());
     }
 
     private String headline() {

@@ -2,6 +2,7 @@ package io.balsa.bench.peers.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LoadFiguresTest {
@@ -16,6 +17,6 @@ class LoadFiguresTest {
     }
 
     private static LoadFigures figures(final PeerLoad load, final String failure, final double compilerShare) {
-        return new LoadFigures(load, failure, 1, null, 0, 0, 0, 0, 0, "", compilerShare, null);
+        return new LoadFigures(load, failure, 1, null, 0, 0, 0, 0, 0, "", compilerShare, null, Map.of());
     }
 }

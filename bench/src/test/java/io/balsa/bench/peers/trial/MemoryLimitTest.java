@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,17 +25,34 @@ class MemoryLimitTest {
     void shouldEvictTheFilesOfANodeOnlyWhenTheyExceedItsMemory() throws IOException {
         assumeThat(MemoryLimit.isAvailable()).isTrue();
         assumeThat(Files.getFileStore(folder).type()).isNotEqualTo("tmpfs");
-        final PeerSetup setup = new PeerSetup(1, 1, true, false, false, folder, folder, 0, 0, 0, 0, 0);
+        final String place =
+                Files.createDirectories(folder.resolve("nodes")).getParent().toString();
+        final TrialPlan plan = new TrialPlan(
+                "writer",
+                1,
+                1,
+                1,
+                true,
+                0,
+                List.of(PeerLoad.closed(1, 16)),
+                0,
+                0,
+                place,
+                place,
+                place,
+                Hosts.NONE,
+                Map.of());
         final Path done = folder.resolve("done");
         new ProcessBuilder("mkfifo", done.toString()).start().onExit().join();
-        try (NodeProcesses nodes = new NodeProcesses()) {
-            nodes.start(new Writer(), setup, folder, "writer");
+        try (NodeProcesses nodes = new NodeProcesses(new Writer(), plan)) {
+            final PeerSetup setup = nodes.setup();
+            nodes.startAll();
             assertThat(Files.readAllBytes(done)).isEmpty();
 
-            new MemoryLimit(setup.withSizes(2 * WRITTEN_MEGABYTES, 0), nodes).look();
+            new MemoryLimit(nodes, 2 * WRITTEN_MEGABYTES).look();
             assertThat(residence(setup.data(0))).doesNotContain("Resident Pages: 0/");
 
-            new MemoryLimit(setup.withSizes(WRITTEN_MEGABYTES, 0), nodes).look();
+            new MemoryLimit(nodes, WRITTEN_MEGABYTES).look();
             assertThat(residence(setup.data(0))).contains("Resident Pages: 0/");
         }
     }
@@ -65,7 +83,7 @@ class MemoryLimitTest {
             return List.of(
                     "sh",
                     "-c",
-                    "dd if=/dev/zero of=\"$0\"/file bs=1M count=$1 conv=fsync; : > \"$0\"/../done; exec sleep 600",
+                    "dd if=/dev/zero of=\"$0\"/file bs=1M count=$1 conv=fsync; : > \"$0\"/../../done; exec sleep 600",
                     setup.data(node).toString(),
                     Integer.toString(WRITTEN_MEGABYTES));
         }

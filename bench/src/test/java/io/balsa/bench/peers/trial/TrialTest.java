@@ -105,7 +105,8 @@ final class TrialTest {
         for (final String name : List.of("trials", "hlog", "nodes")) {
             Files.createDirectories(folder.resolve(name));
         }
-        final PeersPlan plan = new PeersPlan(List.of(system), true, 3, CLIENTS, count, List.of(loads), 0.5, 1, 0.5, 0);
+        final PeersPlan plan = new PeersPlan(
+                List.of(system), true, 3, CLIENTS, count, List.of(loads), 0.5, 1, 0.5, 0, Hosts.NONE, Map.of());
         final Progress progress = new Progress(System.out, false, System::nanoTime, 0).silent();
         try (PeerRounds rounds = new PeerRounds(plan, PeersDirectory.open(folder), folder, progress)) {
             return rounds.run(

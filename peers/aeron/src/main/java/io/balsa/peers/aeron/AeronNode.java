@@ -24,11 +24,10 @@ final class AeronNode {
      */
     private static final int SYNC_DATA = 1;
 
-    private static final String ANY_PORT = "aeron:udp?endpoint=" + PeerSetup.HOST + ":0";
-
     private final PeerSetup setup;
     private final int node;
     private final String buffers;
+    private final String anyPort;
     /**
      * Folder of the mark files, by which Aeron recognizes a running node. The folder is in memory, and a node's process deletes it at
      * startup.
@@ -41,6 +40,7 @@ final class AeronNode {
     private AeronNode(final PeerSetup setup, final int node) {
         this.setup = setup;
         this.node = node;
+        anyPort = "aeron:udp?endpoint=" + setup.host(node) + ":0";
         buffers = setup.buffers().resolve("node-" + node).toString();
         marks = setup.buffers().resolve("marks-" + node).toFile();
         clusterFolder = setup.data(node).resolve("cluster").toFile();
@@ -74,13 +74,13 @@ final class AeronNode {
                 .markFileDir(marks)
                 .controlChannel("aeron:udp?endpoint=" + setup.address(node, AeronSystem.ARCHIVE_PORT))
                 .localControlChannel("aeron:ipc?term-length=64k")
-                .replicationChannel(ANY_PORT)
+                .replicationChannel(anyPort)
                 .recordingEventsEnabled(false)
                 .threadingMode(ArchiveThreadingMode.SHARED)
                 .idleStrategySupplier(AeronSystem::idle)
                 .fileSyncLevel(syncLevel)
                 .catalogFileSyncLevel(syncLevel)
-                .archiveClientContext(new AeronArchive.Context().controlResponseChannel(ANY_PORT));
+                .archiveClientContext(new AeronArchive.Context().controlResponseChannel(anyPort));
     }
 
     private AeronArchive.Context archiveClient(final Archive.Context archive) {
@@ -103,7 +103,7 @@ final class AeronNode {
                 .markFileDir(marks)
                 .archiveContext(archiveClient.clone())
                 .ingressChannel("aeron:udp")
-                .replicationChannel(ANY_PORT)
+                .replicationChannel(anyPort)
                 .fileSyncLevel(syncLevel)
                 .idleStrategySupplier(AeronSystem::idle);
         if (setup.killsNodes()) {

@@ -6,6 +6,10 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,9 +64,20 @@ final class AeronPort implements PeerClient, EgressListener {
                 .aeronDirectoryName(driver)
                 .ingressChannel("aeron:udp?alias=commands" + terms)
                 .ingressEndpoints(endpoints)
-                .egressChannel("aeron:udp?endpoint=" + PeerSetup.HOST + ":0" + terms)
+                .egressChannel("aeron:udp?endpoint=" + ownAddress(setup) + ":0" + terms)
                 .egressListener(this)
                 .messageTimeoutNs(PeerSetup.CONNECT_TIMEOUT.toNanos()));
+    }
+
+    /** Returns the address under which the nodes reach this machine. Connecting a datagram socket sends nothing. */
+    private static String ownAddress(final PeerSetup setup) {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(setup.host(0), setup.port(0, AeronSystem.INGRESS_PORT)));
+            final String address = socket.getLocalAddress().getHostAddress();
+            return address.contains(":") ? "[" + address + "]" : address;
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

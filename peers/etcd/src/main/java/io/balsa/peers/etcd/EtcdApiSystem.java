@@ -42,7 +42,7 @@ abstract class EtcdApiSystem implements StoreSystem {
     public final PeerClient connect(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
         final int leader = EtcdClient.awaitLeader(setup);
         return new StoreClients(
-                new InetSocketAddress(PeerSetup.HOST, setup.port(leader, CLIENT_PORT)),
+                new InetSocketAddress(setup.host(leader), setup.port(leader, CLIENT_PORT)),
                 leader,
                 setup.clients(),
                 StoreRequests.watches(load),

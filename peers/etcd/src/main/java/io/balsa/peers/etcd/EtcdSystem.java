@@ -1,8 +1,7 @@
 package io.balsa.peers.etcd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.rig.Shell;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,10 +22,7 @@ public final class EtcdSystem extends EtcdApiSystem {
     @Override
     public String title() {
         try {
-            final Process process = new ProcessBuilder("etcd", "--version")
-                    .redirectErrorStream(true)
-                    .start();
-            return new String(process.getInputStream().readAllBytes(), UTF_8)
+            return Shell.run("etcd", "--version")
                     .lines()
                     .filter(line -> line.startsWith(VERSION))
                     .map(line -> "etcd " + line.substring(VERSION.length()))
@@ -60,7 +56,7 @@ public final class EtcdSystem extends EtcdApiSystem {
     }
 
     private static String link(final PeerSetup setup, final int node) {
-        return "http://" + PeerSetup.HOST + ":" + setup.linkPort(node, PEER_PORT);
+        return "http://" + setup.host(node) + ":" + setup.linkPort(node, PEER_PORT);
     }
 
     private static String nodeName(final int node) {

@@ -4,8 +4,7 @@ import io.balsa.bench.peers.PeerModules;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.kv.KvServer;
 import io.balsa.node.NodeSetting;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.balsa.rig.JavaProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,19 +34,16 @@ public final class GatewaySystem extends EtcdApiSystem {
 
     @Override
     public List<String> nodeCommand(final PeerSetup setup, final int node) {
-        final Path settings = setup.data(node).resolve("node.properties");
-        try {
-            Files.write(settings, settings(setup, node));
-        } catch (final IOException e) {
-            throw new UncheckedIOException("the settings cannot be written: file=" + settings, e);
-        }
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:+UseSerialGC", "-Xmx256m", "-XX:MaxDirectMemorySize=4g"));
-        command.add("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), KvServer.class.getName()));
-        command.addAll(List.of("--config", settings.toString()));
-        return command;
+        return JavaProgram.of(GatewaySystem.class, setup.arguments(node))
+                .command(List.of("-XX:+UseSerialGC", "-Xmx256m", "-XX:MaxDirectMemorySize=4g"));
+    }
+
+    /** Writes the settings of a node on its machine, and runs the server. */
+    public static void main(final String[] arguments) throws Exception {
+        final int node = Integer.parseInt(arguments[0]);
+        final PeerSetup setup = PeerSetup.parse(arguments);
+        final Path file = Files.write(setup.data(node).resolve("node.properties"), settings(setup, node));
+        KvServer.main(new String[] {"--config", file.toString()});
     }
 
     private static List<String> settings(final PeerSetup setup, final int node) {

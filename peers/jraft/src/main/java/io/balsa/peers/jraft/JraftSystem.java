@@ -38,12 +38,12 @@ public final class JraftSystem implements PeerSystem {
     }
 
     static PeerId member(final PeerSetup setup, final int node) {
-        return new PeerId(PeerSetup.HOST, setup.linkPort(node, PORT));
+        return new PeerId(setup.host(node), setup.linkPort(node, PORT));
     }
 
     /** Returns the address on which a node listens. Commands go there, so that no relay delays them. */
     static Endpoint listener(final PeerSetup setup, final int node) {
-        return new Endpoint(PeerSetup.HOST, setup.port(node, PORT));
+        return new Endpoint(setup.host(node), setup.port(node, PORT));
     }
 
     @Override

@@ -1,12 +1,11 @@
 package io.balsa.peers.jraft;
 
+import io.balsa.bench.load.CountedLoop;
 import io.balsa.bench.load.YcsbMix;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
-import java.util.concurrent.TimeUnit;
-import org.agrona.collections.MutableLong;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
@@ -18,7 +17,6 @@ import org.rocksdb.RocksDB;
 abstract class RocksSystem implements StoreSystem {
     private static final long MIB = 1 << 20;
     private static final int FILL_OUTSTANDING = 256;
-    private static final long MAX_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Sets the options of both systems. These include each option for speed that Balsa's module sets by default. */
     static Options withSettings(final Options options) {
@@ -62,32 +60,8 @@ abstract class RocksSystem implements StoreSystem {
 
     @Override
     public final void fill(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
-        final int keys = load.keys();
-        final MutableLong stored = new MutableLong();
         try (PeerClient client = connect(setup, valueBytes)) {
-            long sent = 0;
-            long sentNs = System.nanoTime();
-            while (stored.get() < keys) {
-                while (sent < Math.min(keys, stored.get() + FILL_OUTSTANDING) && client.offer(sent)) {
-                    sent++;
-                    sentNs = System.nanoTime();
-                }
-                client.poll(
-                        (tag, failure) -> {
-                            if (failure != null) {
-                                throw notStored(tag, failure);
-                            }
-                            stored.increment();
-                        },
-                        MAX_WAIT_NS);
-                if (System.nanoTime() - sentNs > PeerSetup.CONNECT_TIMEOUT.toNanos()) {
-                    throw notStored(stored.get(), "timed out");
-                }
-            }
+            CountedLoop.send(client, load.keys(), FILL_OUTSTANDING);
         }
-    }
-
-    private static IllegalStateException notStored(final long record, final String cause) {
-        return new IllegalStateException("the store cannot be filled: record=" + record + ", cause=" + cause);
     }
 }

@@ -1,6 +1,6 @@
 package io.balsa.peers.postgres;
 
-import io.balsa.bench.load.ClosedLoop;
+import io.balsa.bench.load.LoadGenerator;
 import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.peers.system.Account;
@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * PostgreSQL, with one table of accounts. The client reads both accounts and then writes them; this is also the variant {@code client}. In
@@ -156,9 +155,9 @@ public final class PostgresSystem implements StoreSystem {
     private static long tryOut(final PeerClient client) {
         final LoadWindow window =
                 LoadWindow.of(System.nanoTime(), LEAD_NS, TRY_NS, PeerSetup.CONNECT_TIMEOUT.toNanos());
-        final LatencyTrack unused = new LatencyTrack("pool", window.measureFromNs(), TRY_NS, TRY_NS, 0);
-        final LoadResult result =
-                new ClosedLoop(client, Collections.max(POOLS), SystemNanoClock.INSTANCE, window, unused).run();
+        final LoadResult result = LoadGenerator.of(
+                        client, Collections.max(POOLS), null, window, LatencyTrack.unread(), null)
+                .run();
         if (result.refused() + result.unanswered() > 0) {
             throw new IllegalStateException("the trial of connections failed: " + result.failure(0));
         }

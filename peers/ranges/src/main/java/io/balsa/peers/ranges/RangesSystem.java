@@ -49,7 +49,7 @@ public final class RangesSystem implements TransferSystem {
 
     /** A host that does not know the number of accounts keeps the default size of a range. */
     private PeerSetup ofHosts(final PeerSetup setup) {
-        return variant.equals(DEFAULT) ? setup.withSizes(setup.memoryMegabytes(), 0) : setup;
+        return variant.equals(DEFAULT) ? setup.with(PeerSetup.Key.ACCOUNTS, 0) : setup;
     }
 
     @Override

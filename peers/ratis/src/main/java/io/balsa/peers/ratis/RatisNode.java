@@ -31,7 +31,7 @@ final class RatisNode {
         final PeerSetup setup = PeerSetup.parse(arguments);
         final RaftProperties settings = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(settings, List.of(setup.data(self).toFile()));
-        GrpcConfigKeys.Server.setHost(settings, PeerSetup.HOST);
+        GrpcConfigKeys.Server.setHost(settings, setup.host(self));
         GrpcConfigKeys.Server.setPort(settings, setup.port(self, RatisSystem.PORT));
         tune(settings);
         Rpc.setTimeoutMin(settings, millis(PeerSetup.ELECTION_TIMEOUT_MS));

@@ -27,7 +27,7 @@ public final class RatisSystem implements PeerSystem {
                 IntStream.range(0, setup.nodes())
                         .mapToObj(node -> RaftPeer.newBuilder()
                                 .setId(Integer.toString(node))
-                                .setAddress(PeerSetup.HOST + ":" + setup.linkPort(node, PORT))
+                                .setAddress(setup.host(node) + ":" + setup.linkPort(node, PORT))
                                 .setClientAddress(setup.address(node, PORT))
                                 .setAdminAddress(setup.address(node, PORT))
                                 .build())

@@ -1,6 +1,7 @@
-package io.balsa.bench;
+package io.balsa.bench.peers.scenario;
 
 import io.balsa.bench.peers.PeerModules;
+import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.MemoryLimit;
 import io.balsa.bench.peers.trial.PeerLoad;
@@ -9,13 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
-/** The options of {@code peers} that measure the transactional store. */
-final class RangeOptions {
+/** Measures the transactional store, alone or beside other stores. */
+final class RangesScenario extends Scenario {
     private static final String TRANSFERS = "transfers";
     private static final String CONFLICTS = "conflicts";
     private static final String KILL = "kill";
@@ -47,9 +45,6 @@ final class RangeOptions {
     private static final int TRANSFERS_OUTSTANDING = 64;
     private static final int KILL_RATE = 200;
     private static final int LEAST_MEGABYTES = 512;
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
 
     @Option(
             names = "--ranges",
@@ -87,39 +82,53 @@ final class RangeOptions {
                             + " Default: no limit.")
     private int memoryMegabytes;
 
+    RangesScenario() {
+        super("--ranges", "--mode", "--rates", "--clients", "--delay");
+    }
+
+    @Override
     boolean isChosen() {
         return !names.isEmpty();
     }
 
-    int memoryMegabytes() {
-        return memoryMegabytes;
+    @Override
+    PeersPlan plan(final CommonOptions options, final PeerModules modules) {
+        options.memoryMegabytes = memoryMegabytes;
+        return options.plan(systems(options), loads(options), 1);
     }
 
     /** Checks the options, and returns the store and the other systems. */
-    List<String> systems(final List<String> with) {
-        check(
+    private List<String> systems(final CommonOptions options) {
+        final List<String> with = options.with == null ? List.of() : options.with;
+        options.check(
                 LOADS.containsAll(names),
                 "--ranges: unknown load in " + names + "; there are " + String.join(", ", LOADS));
-        check(
+        options.check(
                 ON_ACCOUNTS.containsAll(names) || names.stream().noneMatch(ON_ACCOUNTS::contains),
                 "--ranges: " + String.join(", ", ON_ACCOUNTS)
                         + " use smaller ranges than the other loads; give them in a run of their own");
-        check(records >= 2, "--records must be 2 or more");
-        check(
+        options.check(records >= 2, "--records must be 2 or more");
+        options.check(
                 !names.contains(CONFLICTS) || (hot >= 2 && hot < records),
                 "--hot: expected=at least 2, and fewer than --records");
         if (memoryMegabytes != 0) {
-            check(memoryMegabytes >= LEAST_MEGABYTES, "--memory: expected=" + LEAST_MEGABYTES + " or more");
-            check(with.isEmpty(), "--memory, --with: give only one of them");
-            check(MemoryLimit.isAvailable(), "--memory: needs Linux and vmtouch; install it: apt-get install vmtouch");
+            options.check(memoryMegabytes >= LEAST_MEGABYTES, "--memory: expected=" + LEAST_MEGABYTES + " or more");
+            options.exclude("--memory", List.of("--with", "--hosts"));
+            options.check(
+                    MemoryLimit.isAvailable(),
+                    "--memory: needs Linux and vmtouch; install it: apt-get install vmtouch");
         }
         for (final String system : with) {
             final List<String> taken = PEERS.getOrDefault(system, List.of());
-            check(
+            options.check(
                     !taken.isEmpty(),
                     "--with: no system for --ranges: name=" + system + "; there are "
                             + String.join(", ", PEERS.keySet().stream().sorted().toList()));
-            check(taken.containsAll(names), "--with " + system + ": takes only --ranges " + String.join(",", taken));
+            options.check(
+                    !options.isGiven("--hosts") || PeerModules.ON_ROCKSDB.contains(system),
+                    "--hosts: this system runs only on loopback: name=" + system);
+            options.check(
+                    taken.containsAll(names), "--with " + system + ": takes only --ranges " + String.join(",", taken));
         }
         return Stream.concat(Stream.of(PeerModules.RANGES), with.stream())
                 .distinct()
@@ -129,17 +138,19 @@ final class RangeOptions {
                 .toList();
     }
 
-    /** @param outstanding empty for the defaults; only transfers take several values */
-    List<PeerLoad> loads(final List<Integer> outstanding, final int ycsbOutstanding, final int valueBytes) {
-        check(outstanding.stream().allMatch(count -> count >= 1), "--outstanding must be 1 or more");
-        check(
+    private List<PeerLoad> loads(final CommonOptions options) {
+        final int valueBytes = options.valueBytes(option, CommonOptions.YCSB_VALUE_BYTES);
+        final List<Integer> outstanding =
+                options.or("--outstanding", options.outstanding, List.of(TRANSFERS_OUTSTANDING));
+        options.check(outstanding.stream().allMatch(count -> count >= 1), "--outstanding must be 1 or more");
+        options.check(
                 outstanding.size() <= 1 || ON_ACCOUNTS.containsAll(names),
                 "--outstanding: with YCSB, give only one number");
         final List<PeerLoad> loads = new ArrayList<>();
         for (final String name : LOADS.stream().filter(names::contains).toList()) {
             switch (name) {
                 case TRANSFERS, CONFLICTS -> {
-                    for (final int count : outstanding.isEmpty() ? List.of(TRANSFERS_OUTSTANDING) : outstanding) {
+                    for (final int count : outstanding) {
                         loads.add(PeerLoad.onStore(
                                 transfers(name.equals(CONFLICTS) ? hot : records), count, ACCOUNT_BYTES));
                     }
@@ -148,7 +159,8 @@ final class RangeOptions {
                 default -> {
                     final StoreLoad.Kind kind =
                             StoreLoad.Kind.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
-                    loads.add(PeerLoad.onStore(new StoreLoad(kind, records, 0), ycsbOutstanding, valueBytes));
+                    loads.add(
+                            PeerLoad.onStore(new StoreLoad(kind, records, 0), options.outstanding.get(0), valueBytes));
                 }
             }
         }
@@ -157,11 +169,5 @@ final class RangeOptions {
 
     private StoreLoad transfers(final int accounts) {
         return new StoreLoad(StoreLoad.Kind.TRANSFER, records, accounts);
-    }
-
-    private void check(final boolean holds, final String otherwise) {
-        if (!holds) {
-            throw new ParameterException(spec.commandLine(), otherwise);
-        }
     }
 }

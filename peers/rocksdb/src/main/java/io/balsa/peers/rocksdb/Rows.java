@@ -1,16 +1,31 @@
-package io.balsa.rocksdb;
+package io.balsa.peers.rocksdb;
 
+import io.balsa.bench.peers.balsa.BalsaNode;
+import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.rocksdb.Batch;
+import io.balsa.rocksdb.RocksStateMachine;
+import io.balsa.rocksdb.StateReader;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import org.agrona.DirectBuffer;
 import org.rocksdb.Options;
 
-/** The service of {@link LargeState}. A command is a series of rows, each a key and a value. A query is a key. */
+/** The service of {@link LargeState}. A command is a series of rows, each a key and a value. A query is a key. This is the main class of a node. */
 final class Rows extends RocksStateMachine {
     static final int ROW_BYTES = 1000;
 
     private final byte[] key = new byte[Long.BYTES];
     private final byte[] value = new byte[ROW_BYTES - Long.BYTES];
+
+    public static void main(final String[] arguments) throws InterruptedException {
+        final PeerSetup setup = PeerSetup.parse(arguments);
+        // The default would keep 5 GB of these long commands, and a follower would need no snapshot.
+        final NodeConfig.Builder config =
+                BalsaNode.member(setup, Integer.parseInt(arguments[0])).set(NodeSetting.LOG_TAIL_ENTRIES, 1_000);
+        BalsaNode.run(config.properties(setup.settings()).build(), new Rows());
+    }
 
     /** Bypasses the page cache, which would otherwise lend the node all free memory of the machine. */
     @Override

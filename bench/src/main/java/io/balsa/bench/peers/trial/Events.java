@@ -1,0 +1,141 @@
+package io.balsa.bench.peers.trial;
+
+import io.balsa.bench.failover.LeaderKill;
+import io.balsa.bench.load.CountedLoop;
+import io.balsa.bench.load.LoadWindow;
+import io.balsa.bench.load.RunningLoad;
+import io.balsa.bench.peers.system.EventSystem;
+import io.balsa.bench.peers.system.PeerClient;
+import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.peers.system.StoreSystem;
+import io.balsa.bench.stats.LatencyTrack;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Decides what happens to a cluster during a load: nothing, a kill, a restart, a {@link GroupCase}, or an event of the system. */
+final class Events {
+    private static final long BYTES_PER_MEGABYTE = 1 << 20;
+    private static final long FAILOVER_PATIENCE_SECONDS = 60;
+
+    private final PeerSystem system;
+    private final NodeProcesses nodes;
+    private final LoadMeter meter;
+    private final TrialPlan plan;
+    private final MemoryLimit memory;
+    private final GroupEvents groups;
+
+    Events(final PeerSystem system, final NodeProcesses nodes, final LoadMeter meter, final TrialPlan plan) {
+        this.system = system;
+        this.nodes = nodes;
+        this.meter = meter;
+        this.plan = plan;
+        memory = new MemoryLimit(nodes, plan.memoryMegabytes());
+        groups = new GroupEvents(system, nodes, meter, plan.seconds());
+    }
+
+    /** Starts the cluster. */
+    void start() throws IOException {
+        start(plan.loads());
+        memory.start();
+    }
+
+    /** Fills a store once with accounts and once with other keys, for the first load that needs them. */
+    private void start(final List<PeerLoad> loads) throws IOException {
+        nodes.startAll();
+        final Set<Boolean> filled = new HashSet<>();
+        for (final PeerLoad load : loads) {
+            if (system instanceof StoreSystem store
+                    && load.store() != null
+                    && filled.add(load.isOn(StoreLoad.Kind.TRANSFER))) {
+                store.fill(nodes.setup(), load.store(), load.commandBytes());
+            }
+        }
+    }
+
+    /** Fails if a node has ended by itself, or has exceeded its memory. */
+    void check() throws IOException {
+        nodes.check();
+        memory.check();
+    }
+
+    LoadFigures measure(final PeerLoad load, final int round) throws IOException, InterruptedException {
+        // A restarted node may lead nothing, so each round kills another one.
+        final int victim = (round - 1) % plan.nodes();
+        final String event = load.event();
+        if (event != null) {
+            return meter.measure(load, round, notes -> ((EventSystem) system).cause(event, nodes, notes));
+        }
+        if (load.groupCase() != null) {
+            return groups.measure(load, round, victim);
+        }
+        if (!load.kills()) {
+            return meter.measure(load, round, notes -> {});
+        }
+        if (load.killsLeader() && load.store() != null) {
+            final LoadFigures figures = meter.measure(load, round, notes -> nodes.kill(victim));
+            nodes.start(victim);
+            return figures;
+        }
+        meter.disconnect();
+        return load.killsLeader() ? failover(load) : recovery(load);
+    }
+
+    /** Measures the time from the kill of the leader to the first answer to a later command. Failed commands are not sent again. */
+    private LoadFigures failover(final PeerLoad load) throws IOException, InterruptedException {
+        try (OpenClients clients = new OpenClients(system, nodes.setup(), load.commandBytes())) {
+            final PeerClient client = clients.all().get(0);
+            final int leader = client.leader();
+            final LeaderKill kill = new LeaderKill(client);
+            final LoadWindow window = LoadWindow.of(
+                    System.nanoTime(),
+                    Math.round(plan.warmupSeconds() * 1e9),
+                    TimeUnit.SECONDS.toNanos(FAILOVER_PATIENCE_SECONDS),
+                    0);
+            try (RunningLoad running = kill.start(load.ratePerSecond(), window, LatencyTrack.unread())) {
+                running.await(window.measureFromNs());
+                kill.kill(() -> nodes.kill(leader));
+                kill.awaitRecovery(running);
+            }
+            final Long recoveryNs = kill.recoveryNs();
+            return recoveryNs != null
+                    ? LoadFigures.ofRecovery(load, recoveryNs, 0)
+                    : LoadFigures.ofFailure(
+                            load,
+                            "timed out waiting for an answer after the leader was killed: seconds="
+                                    + FAILOVER_PATIENCE_SECONDS);
+        }
+    }
+
+    /**
+     * Writes a log, kills all nodes, and measures the time from their restart to the first answer. The files are still in the page cache,
+     * unless the memory is limited.
+     */
+    private LoadFigures recovery(final PeerLoad load) throws IOException {
+        if (load.isOn(StoreLoad.Kind.RECOVERY)) {
+            // A faster system has written more during the earlier loads, and so would have more to recover.
+            nodes.renew();
+            start(List.of(load));
+        }
+        send(load, load.logMegabytes() * BYTES_PER_MEGABYTE / load.commandBytes());
+        final long nodeBytes = nodes.residentBytes();
+        nodes.killAll();
+        memory.evictAll();
+        final long startNs = System.nanoTime();
+        nodes.startAll();
+        return LoadFigures.ofRecovery(load, send(load, 1) - startNs, nodeBytes);
+    }
+
+    /** Sends commands with a new client, and returns the time of the last answer. */
+    private long send(final PeerLoad load, final long count) {
+        try (PeerClient client =
+                system instanceof StoreSystem store && load.store() != null && load.isOn(StoreLoad.Kind.RESTART)
+                        ? store.connect(nodes.setup(), load.store(), load.commandBytes())
+                        : system.connect(nodes.setup(), load.commandBytes())) {
+            return CountedLoop.insist(client, count, load.outstanding());
+        }
+    }
+}

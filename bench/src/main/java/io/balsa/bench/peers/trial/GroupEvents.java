@@ -1,0 +1,158 @@
+package io.balsa.bench.peers.trial;
+
+import com.sun.tools.attach.AttachNotSupportedException;
+import com.sun.tools.attach.VirtualMachine;
+import io.balsa.bench.load.CommandPort;
+import io.balsa.bench.load.CountedLoop;
+import io.balsa.bench.peers.balsa.BadGroup;
+import io.balsa.bench.peers.balsa.CollectorState;
+import io.balsa.bench.peers.system.PeerClient;
+import io.balsa.bench.peers.system.PeerSystem;
+import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.util.Objects;
+import javax.management.MBeanServerConnection;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
+
+/** Measures the {@link GroupCase}s. Threading: one thread. */
+final class GroupEvents {
+    /** Time in which groups come to rest, and a new process finishes its start. */
+    private static final double SETTLE_SECONDS = 5;
+
+    /** Rate at which the groups of a host report their last commits to the other members. */
+    private static final double REPORTS_PER_SECOND = 1_000;
+
+    private final PeerSystem system;
+    private final NodeProcesses nodes;
+    private final LoadMeter meter;
+    private final double seconds;
+
+    /** Whether the running cluster has only created its groups. */
+    private boolean isUnused;
+
+    GroupEvents(final PeerSystem system, final NodeProcesses nodes, final LoadMeter meter, final double seconds) {
+        this.system = system;
+        this.nodes = nodes;
+        this.meter = meter;
+        this.seconds = seconds;
+    }
+
+    LoadFigures measure(final PeerLoad load, final int round, final int victim)
+            throws IOException, InterruptedException {
+        return switch (Objects.requireNonNull(load.groupCase())) {
+            case FLOOD, SLOW -> besideBadGroup(load, round);
+            case IDLE -> idle(load, meter.port(load));
+            case KILL -> kill(load, victim, meter.port(load));
+            case CREATE -> LoadFigures.ofRecovery(load, createNs(load), 0);
+            case RESTART -> {
+                takeNewCluster(load);
+                nodes.killAll();
+                yield LoadFigures.ofRecovery(load, startNs(load), 0);
+            }
+            case COLLECTION -> {
+                takeNewCluster(load);
+                try (PeerClient client = system.connect(nodes.setup(), load.commandBytes())) {
+                    yield new CollectionMeter(client, () -> CollectorState.read(nodes.setup()), meter::use)
+                            .measure(load, CollectionMeter.INTERVAL, CollectionMeter.LIMIT);
+                }
+            }
+        };
+    }
+
+    private LoadFigures besideBadGroup(final PeerLoad load, final int round) throws IOException, InterruptedException {
+        try (BadGroup bad = new BadGroup(nodes.setup(), load.commandBytes(), load.groupCase() == GroupCase.SLOW)) {
+            final LoadFigures figures = meter.measure(load, round, notes -> {});
+            bad.check();
+            return figures;
+        }
+    }
+
+    private LoadFigures idle(final PeerLoad load, final CommandPort port) throws IOException, InterruptedException {
+        final int count = nodes.setup().nodes();
+        long bytes = 0;
+        for (int node = 0; nodes.isLocal() && node < count; node++) {
+            bytes += liveBytes(nodes.pid(node));
+        }
+        sleep(SETTLE_SECONDS + nodes.setup().groupCount() / REPORTS_PER_SECOND);
+        final long beforeNs = nodes.processorNs();
+        sleep(seconds);
+        final double micros = (nodes.processorNs() - beforeNs) / 1e3 / seconds / count;
+        return LoadFigures.ofIdle(load, everyGroupNs(port), micros, bytes / count);
+    }
+
+    private LoadFigures kill(final PeerLoad load, final int node, final CommandPort port)
+            throws IOException, InterruptedException {
+        final long killNs = System.nanoTime();
+        nodes.kill(node);
+        final long lengthNs = System.nanoTime() - killNs + everyGroupNs(port);
+        nodes.start(node);
+        sleep(2 * SETTLE_SECONDS);
+        return LoadFigures.ofRecovery(load, lengthNs, 0);
+    }
+
+    /** Sends one command to each group, and returns the time until the last answer. */
+    private long everyGroupNs(final CommandPort port) {
+        final long startNs = System.nanoTime();
+        return CountedLoop.send(port, nodes.setup().groupCount(), nodes.setup().groupCount()) - startNs;
+    }
+
+    /** On the warm cluster, the result would depend on how much earlier loads have written. */
+    private void takeNewCluster(final PeerLoad load) throws IOException {
+        if (!isUnused) {
+            createNs(load);
+        }
+        isUnused = false;
+    }
+
+    private long createNs(final PeerLoad load) throws IOException {
+        meter.disconnect();
+        nodes.renew();
+        isUnused = true;
+        return startNs(load);
+    }
+
+    private long startNs(final PeerLoad load) throws IOException {
+        final long startNs = System.nanoTime();
+        nodes.startAll();
+        // The client is connected when every group has answered it.
+        final PeerClient client = system.connect(nodes.setup(), load.commandBytes());
+        final long lengthNs = System.nanoTime() - startNs;
+        client.close();
+        return lengthNs;
+    }
+
+    /** Returns the heap of a JVM on this machine after a collection, plus its direct buffers. */
+    @SuppressWarnings("BanJNDI") // The address comes from a child of this process.
+    private static long liveBytes(final long pid) throws IOException {
+        try (JMXConnector connector = JMXConnectorFactory.connect(managementAddress(pid))) {
+            final MBeanServerConnection jvm = connector.getMBeanServerConnection();
+            final MemoryMXBean heap = ManagementFactory.getPlatformMXBean(jvm, MemoryMXBean.class);
+            heap.gc();
+            return heap.getHeapMemoryUsage().getUsed()
+                    + ManagementFactory.newPlatformMXBeanProxy(
+                                    jvm, "java.nio:type=BufferPool,name=direct", BufferPoolMXBean.class)
+                            .getMemoryUsed();
+        }
+    }
+
+    private static JMXServiceURL managementAddress(final long pid) throws IOException {
+        try {
+            final VirtualMachine jvm = VirtualMachine.attach(Long.toString(pid));
+            try {
+                return new JMXServiceURL(jvm.startLocalManagementAgent());
+            } finally {
+                jvm.detach();
+            }
+        } catch (final AttachNotSupportedException e) {
+            throw new IOException("the memory of a node cannot be read: pid=" + pid + ", cause=" + e, e);
+        }
+    }
+
+    private static void sleep(final double seconds) throws InterruptedException {
+        Thread.sleep(Math.round(seconds * 1e3));
+    }
+}
