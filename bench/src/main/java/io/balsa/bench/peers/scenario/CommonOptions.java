@@ -278,7 +278,7 @@ final class CommonOptions {
     /** Returns whether the command line or the profile has an option. */
     boolean isGiven(final String option) {
         return spec.commandLine().getParseResult().hasMatchedOption(option)
-                || (spec.defaultValueProvider() instanceof ProfileOptions profile
+                || (spec.commandLine().getDefaultValueProvider() instanceof ProfileOptions profile
                         && profile.defaultValue(spec.findOption(option)) != null);
     }
 
