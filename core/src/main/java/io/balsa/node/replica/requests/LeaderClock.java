@@ -54,8 +54,9 @@ public final class LeaderClock implements Part {
     private final int timedSince;
     private final int stepMs;
     private final boolean isSteady;
-    private final SlewedClock clock = new SlewedClock();
     private final int tickMs;
+    /** Created when this node first needs the time. */
+    private @Nullable SlewedClock clock;
     /** Created for the first time entry. */
     private @Nullable TimeEntryEncoder entry;
 
@@ -198,6 +199,9 @@ public final class LeaderClock implements Part {
     }
 
     private long nowMs(final OwnedState state) {
+        if (clock == null) {
+            clock = new SlewedClock();
+        }
         return clock.timeMs(machineTimeMs.getAsLong(), Math.max(writtenMs, state.timeMs()));
     }
 
