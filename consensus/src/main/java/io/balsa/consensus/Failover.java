@@ -92,9 +92,18 @@ public final class Failover {
         openContest();
         final Bid early = ignored;
         ignored = null;
-        if (early != null) {
+        // The request may be outdated. After a rejection, its sender would ignore the grant for its next request.
+        if (early != null && !isWorse(early)) {
             onPreVote(early.nodeId, early.priority, early.lastIndex, early.lastTerm);
         }
+    }
+
+    private boolean isWorse(final Bid bid) {
+        return !state.isUpToDate(bid.lastIndex, bid.lastTerm) || (mayCampaign() && ownBid().beats(bid));
+    }
+
+    private Bid ownBid() {
+        return new Bid(state.nodeId(), priority, state.lastIndex(), state.lastTerm());
     }
 
     /**
@@ -164,7 +173,7 @@ public final class Failover {
             }
             return;
         }
-        final Bid own = new Bid(state.nodeId(), priority, state.lastIndex(), state.lastTerm());
+        final Bid own = ownBid();
         if (contestAtTick == Roles.NEVER && mayCampaign() && own.isReadierThan(bid)) {
             openContest();
         }

@@ -190,6 +190,18 @@ class FailoverTest {
         assertThat(leaderDown()).contains(GRANTS).doesNotContain(ASKS);
     }
 
+    /** A candidate counts only the first answer of a voter. After a rejection, it would ignore the grant for its next request. */
+    @ParameterizedTest
+    @CsvSource({"a shorter log, 129, 1", "a backlog, 100, 2"})
+    void shouldNotRejectAnEarlyRequestThatMayBeOutdated(final String rival, final int priority, final long lastIndex) {
+        follow(ELECTION_TICKS, 0);
+        bid(priority, lastIndex);
+        follow(10 * ELECTION_TICKS, 0);
+
+        assertThat(leaderDown()).as(rival).contains(ASKS).doesNotContain(REFUSES, GRANTS);
+        assertThat(bid(READY + 1, 2)).contains(GRANTS);
+    }
+
     @Test
     void shouldForgetAnEarlyRequestWhenItsSenderDisconnects() {
         follow(ELECTION_TICKS, 0);
