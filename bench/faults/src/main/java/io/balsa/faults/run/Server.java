@@ -125,9 +125,10 @@ public final class Server implements AutoCloseable {
         return Objects.requireNonNull(process, "the server was never started");
     }
 
-    /** Shuts the process down, which must succeed. */
+    /** Shuts the process down, which must succeed, and checks the rest of its log. */
     public void stop() {
         process().terminate().awaitSuccess(Patience.LIMIT);
+        requireNoLostEntries();
     }
 
     /** Kills the process, and deletes its data. */
@@ -161,7 +162,7 @@ public final class Server implements AutoCloseable {
     }
 
     /** The other replicas repair such a loss, so the clients would not notice that one server has failed to sync. */
-    void requireNoLostEntries() throws IOException {
+    void requireNoLostEntries() {
         try (InputStream in = Files.newInputStream(log)) {
             in.skipNBytes(checkedBytes);
             final String text = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
@@ -172,6 +173,8 @@ public final class Server implements AutoCloseable {
                             "durability",
                             "%s",
                             line));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
