@@ -89,12 +89,14 @@ public final class EtcdSubject implements Subject {
     }
 
     /** Returns why a call has no answer, or an empty text. */
-    private static String attempt(final Runnable call) {
+    static String attempt(final Runnable call) {
         try {
             call.run();
             return "";
         } catch (final StatusRuntimeException e) {
-            SimViolation.require(EXPECTED.contains(e.getStatus().getCode()), "wrong answer", "%s", e);
+            // Only the client's own transport sets a cause. It reports a closed connection as UNKNOWN.
+            final boolean isLost = e.getCause() instanceof IOException;
+            SimViolation.require(isLost || EXPECTED.contains(e.getStatus().getCode()), "wrong answer", "%s", e);
             return e.toString();
         }
     }
