@@ -1,6 +1,7 @@
 package io.balsa.faults;
 
 import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.run.RunSpec;
 import io.balsa.testing.ScriptProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,11 +41,11 @@ public final class ProcessesCommand {
     }
 
     private int run() throws IOException {
-        if (seconds < 1 || nodes < Systems.LEAST_VOTERS) {
+        if (seconds < 1 || nodes < Systems.LEAST_VOTERS || nodes > RunSpec.MOST_NODES) {
             return FaultsCommand.refuse(
                     NAME,
-                    "--processes needs at least 1 second and " + Systems.LEAST_VOTERS + " nodes: seconds=" + seconds
-                            + ", nodes=" + nodes);
+                    "--processes needs at least 1 second and " + Systems.LEAST_VOTERS + " to " + RunSpec.MOST_NODES
+                            + " nodes: seconds=" + seconds + ", nodes=" + nodes);
         }
         return Math.max(run(Systems.NODE, "processes"), run(Systems.HOSTS, "host-processes"));
     }

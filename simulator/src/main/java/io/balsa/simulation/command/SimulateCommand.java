@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class SimulateCommand {
     private static final long PROGRESS_NS = 5_000_000_000L;
     private static final double MINUTE_NS = 60e9;
-    /** One process is stopped at a time, and the others must be a majority. */
     private static final Logger NODE_EVENTS = Logger.getLogger("io.balsa");
 
     private final PrintStream out;
@@ -45,9 +44,7 @@ public final class SimulateCommand {
     private @Nullable ShowCases show;
     private final Map<String, Violated> violated = new LinkedHashMap<>();
     private final Watchdog watchdog = Watchdog.start(SimulateCommand::giveUp);
-    /** 0 to simulate the nodes. */
     private boolean goesOn;
-
     private boolean afresh;
     private boolean mutations;
     private @Nullable String mutation;
