@@ -88,6 +88,9 @@ public final class HostsSubject extends RegisterSubject {
     /** Any one disk may be lost, so the groups must have recovered from the loss before. They invite the emptied host. */
     private boolean wipe(final Server target, final long ms) throws IOException {
         awaitHealth();
+        for (final Server server : site.servers()) {
+            server.onRecovered();
+        }
         target.wipe();
         Patience.letPass(ms);
         target.start(this);

@@ -1,16 +1,18 @@
 package io.balsa.faults.registers;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.ReadMode;
 import io.balsa.client.ResponseLostException;
 import io.balsa.simulation.safety.Operation;
 import io.balsa.simulation.safety.Operation.Kind;
 import io.balsa.simulation.service.Mishap;
 import io.balsa.simulation.service.RegisterCommand;
 import java.nio.ByteOrder;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client of the registers of nodes. */
-record NodeClient(BalsaClient client) implements RegisterClient {
+record NodeClient(BalsaClient client, Supplier<ReadMode> readMode) implements RegisterClient {
     /** Few enough that callers use the same registers, and enough that the history can be checked. */
     static final int REGISTERS = 16;
 
@@ -28,7 +30,7 @@ record NodeClient(BalsaClient client) implements RegisterClient {
     public void ask(final Operation operation) {
         try {
             final byte[] response = operation.kind() == Kind.READ
-                    ? client.query(query(operation.register()))
+                    ? client.query(query(operation.register()), readMode.get())
                     : client.command(command(operation));
             operation.answer(new UnsafeBuffer(response).getLong(0, ByteOrder.LITTLE_ENDIAN), System.nanoTime());
         } catch (final ResponseLostException e) {

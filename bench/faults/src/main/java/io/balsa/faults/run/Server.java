@@ -139,6 +139,12 @@ public final class Server implements AutoCloseable {
         wasWiped = true;
     }
 
+    /** Reports that all groups have recovered from a {@link #wipe}. From now on, lost entries fail the run again. */
+    public void onRecovered() throws IOException {
+        requireNoLostEntries();
+        wasWiped = false;
+    }
+
     boolean isPrivileged() {
         return disk != null;
     }

@@ -2,7 +2,6 @@ package io.balsa.bench.peers.trial;
 
 import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.PeerSetup;
-import io.balsa.bench.peers.system.PeerSetup.Key;
 import io.balsa.bench.peers.system.StoreLoad;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,15 +53,19 @@ public record TrialPlan(
         final Contender contender = Contender.of(system);
         final StoreLoad store = loads.get(0).store();
         PeerSetup setup = PeerSetup.EMPTY
-                .with(Key.NODES, nodes)
-                .with(Key.CLIENTS, clients)
-                .with(Key.DURABLE, durable)
-                .with(Key.KILLS_NODES, loads.stream().anyMatch(load -> load.kills() && load.groupCase() == null))
-                .with(Key.BUFFERS, buffers)
-                .with(Key.GROUPS, contender.groups())
-                .with(Key.MACHINES, contender.machines())
-                .with(Key.MEMORY_MEGABYTES, memoryMegabytes)
-                .with(Key.ACCOUNTS, store != null && store.kind() == StoreLoad.Kind.TRANSFER ? store.keys() : 0);
+                .with(PeerSetup.Key.NODES, nodes)
+                .with(PeerSetup.Key.CLIENTS, clients)
+                .with(PeerSetup.Key.DURABLE, durable)
+                .with(
+                        PeerSetup.Key.KILLS_NODES,
+                        loads.stream().anyMatch(load -> load.kills() && load.groupCase() == null))
+                .with(PeerSetup.Key.BUFFERS, buffers)
+                .with(PeerSetup.Key.GROUPS, contender.groups())
+                .with(PeerSetup.Key.MACHINES, contender.machines())
+                .with(PeerSetup.Key.MEMORY_MEGABYTES, memoryMegabytes)
+                .with(
+                        PeerSetup.Key.ACCOUNTS,
+                        store != null && store.kind() == StoreLoad.Kind.TRANSFER ? store.keys() : 0);
         for (final Map.Entry<String, String> setting : settings.entrySet()) {
             setup = setup.withSetting(setting.getKey(), setting.getValue());
         }
