@@ -52,6 +52,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.AbstractMutableDirectBuffer;
 import org.agrona.IoUtil;
@@ -190,8 +191,12 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> RUNS_REPLICAS =
             resideOutsideOfPackages(tree("apply"), tree("backup"), tree("node.restore"));
 
+    private static final Pattern LIBRARIES_OF_TESTS =
+            Pattern.compile(".*/(bench/|balsa-)(rig|fixtures)/(target/|\\d).*");
+
     private static final JavaClasses BALSA = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(place -> !place.matches(LIBRARIES_OF_TESTS))
             .importPackages("io.balsa");
 
     @ParameterizedTest

@@ -24,9 +24,9 @@ final class FakeCheckout {
         for argument; do
           case $argument in -Dtest=*) classes=${argument#*=} ;; verify) classes=io/balsa/core/PlainTest ;; esac
         done
-        for file in $(ls $(echo "$classes" | tr , '\\n' | sed -n 's|..*|*/src/test/java/&.java|p') /dev/null | grep java$); do
+        for file in $(ls $(echo "$classes" | tr , '\\n' | sed -n 's|..*|*/src/test/java/&.java bench/*/src/test/java/&.java|p') /dev/null 2>&- | grep java$); do
           [ "$file" != "${FORGOTTEN:-}" ] || continue
-          class=${file#*/java/} module=${file%%/*}
+          class=${file#*/java/} module=${file%%/src/*}
           class=${class%.java}
           [ "$module" != peers ] || module=peers/aeron
           reports=$module/target/surefire-reports

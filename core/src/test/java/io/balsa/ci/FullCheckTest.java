@@ -25,6 +25,7 @@ class FullCheckTest {
     void create(@TempDir final Path folder) throws IOException, InterruptedException {
         checkout = new FakeCheckout(folder);
         checkout.write(LOG_TEST, "");
+        checkout.write("bench/faults/src/test/java/io/balsa/faults/RunTest.java", "");
         for (final String test : List.of(
                 "consensus/consensus/Vote",
                 "core/node/Node",
@@ -102,7 +103,7 @@ class FullCheckTest {
     void shouldLeaveNoMarkOfClassesThatItHasDeleted() throws Exception {
         checkout.succeed(".ci/full jdk25");
 
-        assertThat(checkout.succeed("ls ranges/target").output()).doesNotContain("test-classpath.txt");
+        assertThat(checkout.succeed("ls bench/faults/target").output()).doesNotContain("test-classpath.txt");
     }
 
     @ParameterizedTest
