@@ -17,7 +17,7 @@ final class SmallDisk {
     /** Skips the test unless it may mount. */
     static Disk mount(final Path path) {
         try {
-            return new Disk(path, 128);
+            return Disk.inMemory(path, 128);
         } catch (final IOException e) {
             return abort("cannot mount: " + e.getMessage());
         }

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A real file system of a fixed size: ext4 in a sparse image. It needs Linux and root. Threading: one thread. */
+/** A real file system of a fixed size. It needs Linux and root. Threading: one thread. */
 public final class Disk implements AutoCloseable {
     /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: the file system stops, and writes neither its data nor its journal. */
     private static final String SHUT_DOWN =
@@ -22,17 +22,21 @@ public final class Disk implements AutoCloseable {
     private final Path unsynced;
     private boolean isMounted;
 
-    /**
-     * Mounts an empty file system. Its image lies beside the mount point.
-     *
-     * @throws IOException if this process may not mount
-     */
-    public Disk(final Path path, final int mib) throws IOException {
+    private Disk(final Path path) throws IOException {
         this.path = Files.createDirectories(path);
         image = path.resolveSibling(path.getFileName() + ".img");
         filler = path.resolve("filler");
         unsynced = path.resolve("unsynced");
-        Shell.run("truncate", "--size", mib + "M", image);
+    }
+
+    /**
+     * Mounts an empty ext4. Its sparse image lies beside the mount point.
+     *
+     * @throws IOException if this process may not mount
+     */
+    public static Disk ext4(final Path path, final int mib) throws IOException {
+        final Disk disk = new Disk(path);
+        Shell.run("truncate", "--size", mib + "M", disk.image);
         Shell.run(
                 "mkfs.ext4",
                 "-qF",
@@ -44,8 +48,17 @@ public final class Disk implements AutoCloseable {
                 16 * mib,
                 "-J",
                 "size=" + (mib < 256 ? 4 : 32),
-                image);
-        mount();
+                disk.image);
+        disk.mount();
+        return disk;
+    }
+
+    /** Mounts a file system in memory, which cannot lose its power. Even when it is full, it takes new folders and empty files. */
+    public static Disk inMemory(final Path path, final int mib) throws IOException {
+        final Disk disk = new Disk(path);
+        Shell.run("mount", "-t", "tmpfs", "-o", "size=" + mib + "m", "tmpfs", path);
+        disk.isMounted = true;
+        return disk;
     }
 
     private void mount() throws IOException {

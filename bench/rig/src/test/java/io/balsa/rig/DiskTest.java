@@ -16,7 +16,7 @@ class DiskTest {
 
     private Disk mount() {
         try {
-            return new Disk(folder.resolve("disk"), 32);
+            return Disk.ext4(folder.resolve("disk"), 32);
         } catch (final IOException e) {
             return abort("cannot mount: " + e.getMessage());
         }

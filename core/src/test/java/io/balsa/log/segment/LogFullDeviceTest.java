@@ -31,7 +31,7 @@ class LogFullDeviceTest {
 
     private Disk mount() {
         try {
-            return new Disk(folder.resolve("mount"), 16);
+            return Disk.ext4(folder.resolve("mount"), 16);
         } catch (final IOException e) {
             return abort("cannot mount: " + e.getMessage());
         }

@@ -51,7 +51,7 @@ public final class Server implements AutoCloseable {
         data = folder.resolve("disk/data");
         log = folder.resolve("log.txt");
         clock = isPrivileged ? new Clock(folder.resolve("clock")) : null;
-        disk = isPrivileged ? new Disk(folder.resolve("disk"), DISK_MIB) : null;
+        disk = isPrivileged ? Disk.ext4(folder.resolve("disk"), DISK_MIB) : null;
         identity.setProperty("cluster.id", Long.toString(Site.CLUSTER_ID));
         identity.setProperty("node.id", Integer.toString(id));
         identity.setProperty("data.dir", NodeConfig.settingOf(data));

@@ -9,6 +9,7 @@ import io.balsa.rocksdb.RocksStateMachine;
 import io.balsa.rocksdb.StateReader;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.rocksdb.Options;
 
@@ -52,7 +53,7 @@ final class Rows extends RocksStateMachine {
         final byte[] wanted = new byte[length];
         query.getBytes(offset, wanted);
         later(response, (view, late) -> {
-            final byte[] found = view.get(wanted);
+            final byte[] found = Objects.requireNonNull(view.get(wanted), "a row is missing");
             late.buffer().putBytes(0, found);
             late.length(found.length);
         });
