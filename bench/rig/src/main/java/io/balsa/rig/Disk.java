@@ -109,6 +109,10 @@ public final class Disk implements AutoCloseable {
     public boolean boot() throws IOException {
         Shell.run("umount", path);
         isMounted = false;
+        // A mount namespace that was created meanwhile has a copy of the mount, which keeps the stopped file system
+        // alive. Deleting the mount point ends all copies.
+        Files.delete(path);
+        Files.createDirectory(path);
         mount();
         final boolean isLost = !Files.exists(unsynced) || Files.size(unsynced) == 0;
         Files.deleteIfExists(unsynced);

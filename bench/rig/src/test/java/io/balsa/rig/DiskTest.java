@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +36,20 @@ class DiskTest {
             assertThat(disk.boot()).isTrue();
             assertThat(file).hasContent("synced");
             assertThat(other.toFile().length()).isZero();
+        }
+    }
+
+    @Test
+    void shouldBootWhileAnotherNamespaceHasACopyOfTheMount() throws IOException {
+        final List<String> command = List.of("unshare", "--mount", "sh", "-c", "echo ready; exec cat");
+        try (Disk disk = mount();
+                Child other = Child.listenTo(command, folder.resolve("log"), line -> false)) {
+            other.awaitLine("ready", Duration.ofMinutes(1));
+            disk.cutPower();
+
+            assertThat(disk.boot()).isTrue();
+
+            assertThat(Files.writeString(disk.path().resolve("file"), "new")).hasContent("new");
         }
     }
 
