@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The state is hashed and written in a fixed order: from the least to the most recently used session, and in each session by sequence
  * number.
  *
- * <p>Memory: each open session needs about 150 bytes, plus 4 bytes for each command of its window. In this calculation,
+ * <p>Memory: each open session needs about 150 bytes, plus up to 4 bytes for each command of its window. In this calculation,
  * the window is rounded up to a power of two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes.
  * All replies together use at most {@code maxReplyBytes}. This limit is exceeded only if the replies of a single
  * session need more. Memory is reused but never released, so a table that has reached its full size allocates nothing.
@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class SessionTable {
     /** Maximum window of a session, in sequence numbers. A larger window in the log is reduced to this value. */
     public static final int MAX_WINDOW = 1 << 16;
+
+    /** A session grows beyond this many commands only when its client uses them, so a large window costs other clients nothing. */
+    private static final int MOST_RESERVED_COMMANDS = 1024;
     /**
      * Highest limit that the log can set for the length of a response, in bytes. A higher limit is reduced to this
      * value.
@@ -359,7 +362,7 @@ public final class SessionTable {
         final Session session = spare == ends ? new Session() : spare;
         spare = spare == ends ? ends : spare.newer;
         session.open(sessionId, window);
-        session.reserve(reservesWindows ? window : 0);
+        session.reserve(reservesWindows ? Math.min(window, MOST_RESERVED_COMMANDS) : 0);
         if (sessionById == null && sessionCount > 0) {
             sessionById = new Long2ObjectHashMap<>();
             sessionById.put(ends.older.id(), ends.older);

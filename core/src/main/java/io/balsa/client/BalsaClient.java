@@ -44,7 +44,8 @@ public final class BalsaClient implements AutoCloseable {
         this.config = config;
         this.clock = clock;
         this.pump = pump;
-        pool = new RequestPool(config.retainedBytes() / config.maxOutstanding(), 2 * config.maxOutstanding());
+        pool = new RequestPool(
+                config.retainedBytes() / config.maxQueued(), config.maxQueued() + config.maxOutstanding());
         thread = new Thread(pump, "balsa-client");
         thread.setDaemon(true);
         groups = null;
@@ -198,7 +199,7 @@ public final class BalsaClient implements AutoCloseable {
      * Like {@link #commandAsync}, for callers that must neither allocate nor wait. The client calls the handler when it has the result.
      *
      * <p>Allocates nothing if the command is within a length limit, which is 4 KiB by default. The limit is
-     * {@link ClientConfig.Builder#retainedBytes retainedBytes} divided by {@link ClientConfig.Builder#maxOutstanding maxOutstanding}.
+     * {@link ClientConfig.Builder#retainedBytes retainedBytes} divided by the {@linkplain ClientConfig.Builder#maxOutstanding length of the queue}.
      *
      * @param buffer contains the command; borrowed for the call
      * @param id chosen by the caller; the handler receives this id in its {@code sequence} parameter

@@ -37,6 +37,7 @@ public final class ClientConfig {
     private final long pingIntervalNs;
     private final long silenceTimeoutNs;
     private final int maxOutstanding;
+    private final int maxQueued;
     private final int retainedBytes;
     private final int connectionBufferBytes;
     private final TlsConfig tls;
@@ -62,6 +63,7 @@ public final class ClientConfig {
         connectTimeoutNs = nanos("connectTimeout", builder.connectTimeout);
         pingIntervalNs = nanos("pingInterval", builder.pingInterval);
         silenceTimeoutNs = nanos("silenceTimeout", builder.silenceTimeout);
+        maxQueued = builder.maxQueued;
         maxOutstanding = Settings.atLeast(1, "maxOutstanding", builder.maxOutstanding);
         if (maxOutstanding > MAX_OUTSTANDING) {
             throw new IllegalArgumentException(
@@ -87,6 +89,7 @@ public final class ClientConfig {
         pingIntervalNs = other.pingIntervalNs;
         silenceTimeoutNs = other.silenceTimeoutNs;
         maxOutstanding = other.maxOutstanding;
+        maxQueued = other.maxQueued;
         retainedBytes = other.retainedBytes;
         connectionBufferBytes = other.connectionBufferBytes;
         tls = other.tls;
@@ -206,6 +209,11 @@ public final class ClientConfig {
         return maxOutstanding;
     }
 
+    /** Returns how many requests may wait for the client's thread. No limit of bytes applies to them, so the default is lower. */
+    int maxQueued() {
+        return maxQueued;
+    }
+
     int retainedBytes() {
         return retainedBytes;
     }
@@ -267,7 +275,8 @@ public final class ClientConfig {
         private Duration connectTimeout = Duration.ofMillis(500);
         private Duration pingInterval = Duration.ofMillis(250);
         private Duration silenceTimeout = Duration.ofSeconds(1);
-        private int maxOutstanding = 1024;
+        private int maxOutstanding = 4096;
+        private int maxQueued = 1024;
         private int retainedBytes = 4 * 1024 * 1024;
         private int connectionBufferBytes = 256 * 1024;
         private @Nullable TlsConfig tls;
@@ -379,9 +388,13 @@ public final class ClientConfig {
             return this;
         }
 
-        /** Sets how many commands, and how many queries, may be unanswered at a time, from 1 to 2^20. Default: 1024. */
+        /**
+         * Sets how many commands, and how many queries, may be unanswered at a time, from 1 to 2^20. As many again may wait in the queue of a
+         * {@link BalsaClient}. Default: 4096, and 1024 in the queue.
+         */
         public Builder maxOutstanding(final int requests) {
             maxOutstanding = requests;
+            maxQueued = requests;
             return this;
         }
 

@@ -51,8 +51,8 @@ public final class GroupClient implements AutoCloseable {
         this.clock = clock;
         pool = new RequestPool(
                 LEAST_REQUEST_BYTES,
-                config.retainedBytes() / config.maxOutstanding(),
-                Math.max(POOLED_REQUESTS, 2 * config.maxOutstanding()));
+                config.retainedBytes() / config.maxQueued(),
+                Math.max(POOLED_REQUESTS, config.maxQueued() + config.maxOutstanding()));
         thread = new Thread(pumps, "balsa-client");
         thread.setDaemon(true);
     }

@@ -109,9 +109,9 @@ final class RequestPump implements Runnable, ReplyHandler {
         bytes = wiring.scratch().request;
         commands = new Long2ObjectHashMap<>(isShared ? 0 : 2 * config.maxOutstanding(), MAP_LOAD);
         queries = new Long2ObjectHashMap<>(isShared ? 0 : 4 * config.maxOutstanding(), MAP_LOAD);
-        newCommands = new RequestQueue(config.maxOutstanding());
-        newQueries = new RequestQueue(config.maxOutstanding());
-        newLocalQueries = new RequestQueue(config.maxOutstanding());
+        newCommands = new RequestQueue(config.maxQueued());
+        newQueries = new RequestQueue(config.maxQueued());
+        newLocalQueries = new RequestQueue(config.maxQueued());
         connectDeadlineNs = clock.nanoTime() + config.requestTimeoutNs();
         if (!endsWithoutLeader) {
             isStarted = true;

@@ -53,7 +53,7 @@ public enum NodeSetting {
     /** Maximum number of entries applied per duty cycle. */
     APPLY_BATCH("apply.batch", 1024, 1, 1 << 20, "entries applied per duty cycle"),
     /** Maximum number of unanswered commands per client session. */
-    SESSION_WINDOW("session.window", 1024, 1, 1 << 16, "unanswered commands per client session"),
+    SESSION_WINDOW("session.window", 4096, 1, 1 << 16, "unanswered commands per client session"),
     /** Maximum number of client sessions. If there are more, the least recently used one is evicted. */
     MAX_SESSIONS("session.max", 1024, 1, 1 << 20, "maximum number of client sessions"),
     /**

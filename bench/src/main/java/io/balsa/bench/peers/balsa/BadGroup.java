@@ -3,7 +3,6 @@ package io.balsa.bench.peers.balsa;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.GroupClient;
-import io.balsa.node.NodeSetting;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,7 @@ public final class BadGroup implements AutoCloseable {
 
     private static final long SLOW_CALL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int SLOW_OUTSTANDING = 16;
+    private static final int FLOOD_OUTSTANDING = 1_024;
 
     private final GroupClient client;
     private final BalsaClient group;
@@ -27,7 +27,7 @@ public final class BadGroup implements AutoCloseable {
         group = client.group(setup.groups() + (isSlow ? 1 : 0));
         command = new byte[commandBytes];
         group.command(command);
-        for (int i = 0; i < (isSlow ? SLOW_OUTSTANDING : NodeSetting.SESSION_WINDOW.defaultValue()); i++) {
+        for (int i = 0; i < (isSlow ? SLOW_OUTSTANDING : FLOOD_OUTSTANDING); i++) {
             send();
         }
     }
