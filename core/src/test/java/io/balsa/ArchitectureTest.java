@@ -90,7 +90,8 @@ class ArchitectureTest {
             entry("disk", List.of()),
             entry("gateway", List.of("client", "codec", "link", "tls")),
             entry("link", List.of("codec")),
-            entry("log", List.of("codec", "disk", "monitoring")),
+            // The log asks StateMemory for the limit of direct memory.
+            entry("log", List.of("codec", "disk", "monitoring", "statemachine")),
             entry("monitoring", List.of()),
             // Only bytes: every rule about the messages is in consensus, where the explorer checks it.
             entry("network", List.of("codec", "link", "monitoring", "tls")),

@@ -30,7 +30,8 @@
  *
  * <p>A new file is expensive, because it must first be filled with zeroes. Recovery needs the zeroes to recognize sectors that were never
  * written. To avoid the cost of the zeroes, the log reuses old files without clearing them. It stores checksums of their old sectors
- * instead ({@link io.balsa.log.format.StaleSectors}). The checksums need 1/128 of the file's size. If a sector still matches its checksum,
+ * instead ({@link io.balsa.log.format.StaleSectors}). The log computes them while it writes, so it rarely reads an old file.
+ * They need 1/128 of the file's size. If a sector still matches its checksum,
  * recovery reads it as zeroes ({@code SegmentImage}). An old entry has a lower index, so it cannot be mistaken for a new
  * entry. After recovery, readers never see the old bytes, because they stop at the end of the written entries.
  *
@@ -80,14 +81,15 @@
  *
  * <h2>How bytes reach the disk</h2>
  *
- * <p>The log writes with {@code pwrite} into the page cache, and syncs with {@code fdatasync}. Entries never extend a file; they only
- * overwrite bytes that were written before. The benchmark {@code WriteWayBenchmark} compares this method with two alternatives:
+ * <p>The log writes with {@code pwrite}, and syncs with {@code fdatasync}. Entries never extend a file; they only overwrite bytes that were
+ * written before. The benchmark {@code WriteWayBenchmark} compares the ways to write:
  *
  * <ul>
- *   <li>A memory-mapped file with {@code msync} is much slower. It also reports a full or broken disk only later, as an
+ *   <li>Small batches go through the page cache, from which the node later reads old entries.
+ *   <li>On ext4 and XFS, a large batch that is synced goes directly to the device, which takes much less processor time. Readers find the
+ *       newest entries in the {@code AppendBuffer}. While a reader needs older ones, all batches go through the page cache again.
+ *   <li>A memory-mapped file with {@code msync} would be much slower. It also reports a full or broken disk only later, as an
  *       {@code InternalError}.
- *   <li>Direct writes are slightly faster for small syncs, but a cluster gains nothing measurable. They must write the last block again
- *       with every batch. They also bypass the page cache, from which the node sends older entries to followers.
  * </ul>
  *
  * <h2>What recovery can and cannot detect</h2>

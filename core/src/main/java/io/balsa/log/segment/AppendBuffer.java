@@ -1,166 +1,211 @@
 package io.balsa.log.segment;
 
+import io.balsa.codec.EntryFrame;
 import io.balsa.log.format.SegmentLayout;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the end of the log: appended frames wait here until they are written to the active segment.
+ * Holds the end of the log: appended frames wait here until they are written, and stay a while longer for readers.
  *
  * <pre>
- *   segment offset   base            written              end
- *                     |   in the file   |   only here      |   free            |
- *   memory            0 ....................................................... capacity
+ *   segment offset                       written                 end
+ *                    |    also in the file  |   only here         |   free        |
+ *   memory           |         older half          |         current half         |
  * </pre>
  *
- * <p>Normally, the appender only copies frames into this memory, so it does not wait for the file system. A thread that syncs the log, or
- * reads it with a cursor, writes all waiting frames to the file with one call. If the memory is full, the appender writes the frames
- * itself.
+ * <p>Normally, the appender only copies frames into this memory, so it does not wait for the file system. A thread that syncs the log
+ * writes all waiting frames. When the current half is full, the halves change places. If the older half is not written by then, the
+ * appender writes it itself.
  *
- * <p>Threading: one thread, the appender, calls {@link #claim}, {@link #publish}, {@link #moveTo}, {@link #truncate} and {@link #restart}.
- * Any thread calls {@link #write}. The following rules make the concurrent calls safe:
+ * <p>Threading: any thread calls {@link #write} and {@link #writeForSync}. Only the appender calls the other methods, unless they say
+ * otherwise. The following rules make the concurrent calls safe:
  *
  * <ul>
- *   <li>The appender stores {@code end} with release semantics after a frame is complete. {@link #write} reads it with acquire semantics.
- *       So only complete frames are written.
- *   <li>{@code base} and {@code segment} change only under the monitor of this object, which {@link #write} holds. So the memory is not
- *       reused and the segment does not change during a write.
- *   <li>Bytes are written to the file once, in the order of their offsets. The first entry of a segment is written only after its header is
- *       durable. The header is written only after all entries of the previous segment are durable. So a crash can leave unfinished bytes
- *       only at the end of the last segment that has a header.
+ *   <li>The appender moves the end of a half only after a frame is complete. So only complete frames are written.
+ *   <li>The appender reuses the older half only after the writers have left it.
+ *   <li>The segment changes only under the monitor of this object, which writers hold.
+ *   <li>Frames are written in the order of their offsets. The first entry of a segment is written only after its header is durable. The
+ *       header is written only after all entries of the previous segment are durable. So a crash can leave unfinished bytes only at the end
+ *       of the last segment that has a header.
  * </ul>
  *
  * <p>The active segment is <em>pinned</em>: its file stays open and is not reused. The previous segment stays pinned until all its entries
  * are durable. After that, its file can be reused, even if the disk has no room for a new segment.
  *
- * <p>The monitor is held during a write. The first write to a segment also syncs the previous segment and the new header. The sync thread
- * may wait for the monitor. A {@link QueuedLog} avoids it during these syncs. The monitor is not held while the active segment's entries are
- * synced.
+ * <p>Two kinds of writes hold the monitor while they wait for the disk: the first write to a segment, and a direct write. A
+ * {@link QueuedLog} avoids both with {@link #tryWrite}. The monitor is not held while the active segment's entries are synced.
  */
 final class AppendBuffer {
+    /** Shorter batches go through the page cache. A direct write would save little, and later readers would need the disk. */
+    static final int LEAST_DIRECT_BYTES = 16 << 10;
+
     /**
      * Maximum number of waiting bytes for which {@code isWriteShort} returns true. Copying this many bytes takes about as long as waking a
      * thread.
      */
     private static final int SHORT_WRITE_BYTES = 64 << 10;
 
-    private static final VarHandle END;
+    /** The last part of a segment is not written directly, so that the appender can move to the next segment without a wait. */
+    private static final int LAST_PART = 32;
 
-    static {
-        try {
-            END = MethodHandles.lookup().findVarHandle(AppendBuffer.class, "end", int.class);
-        } catch (final ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
+    private final PageWriter writer;
 
-    private int capacity;
-    private UnsafeBuffer memory;
-    private ByteBuffer bytes;
-    private ByteBuffer writeView;
+    /** Set during a direct write and during {@link #tryWrite}, so that they exclude each other. */
+    private final AtomicBoolean isTaken = new AtomicBoolean();
 
     private LogSegment previous;
     private LogSegment segment;
-    private int base;
-    private int end;
+    private BufferHalf older;
+    private volatile BufferHalf current;
+
+    /** The half in which the next write begins. */
+    private volatile BufferHalf writing;
+
+    /** A reader has needed a file since the halves last changed places. It lags, and will also need the next frames from the file. */
+    private volatile boolean hasLateReader;
 
     /**
      * Creates a buffer that appends at the end of {@code segment}. The caller must have pinned that segment, and this buffer releases the
      * pin.
      */
     AppendBuffer(final int capacity, final LogSegment segment) {
-        this.capacity = capacity;
-        bytes = ByteBuffer.allocateDirect(capacity);
-        writeView = bytes.duplicate();
-        memory = new UnsafeBuffer(bytes);
+        writer = new PageWriter(capacity / 4);
         previous = segment;
         this.segment = segment;
-        base = segment.written();
-        END.setRelease(this, base);
+        final int halfBytes = BitUtil.align(capacity / 2, EntryFrame.ALIGNMENT);
+        final UnsafeBuffer memory = new UnsafeBuffer(ByteBuffer.allocateDirect(2 * halfBytes));
+        current = new BufferHalf(memory, 0, segment);
+        older = new BufferHalf(memory, halfBytes, segment);
+        writing = current;
     }
 
     /**
      * Returns the offset in {@link #memory()} for a frame of {@code alignedLength} bytes.
      *
-     * <p>The segment must have room for the frame; see {@link #room()}. If the memory is full, the waiting frames are written first. If the
-     * frame is longer than the whole memory, the memory grows, so call {@link #memory()} afterwards.
+     * <p>The segment must have room for the frame; see {@link #room()}. If the memory is full, the waiting frames are written first. The
+     * memory may change, so call {@link #memory()} afterwards.
      */
     int claim(final int alignedLength) throws IOException {
-        if (!fits(alignedLength)) {
-            synchronized (this) {
+        if (!current.fits(alignedLength)) {
+            if (writing != current) {
                 write();
-                base = end;
-                if (alignedLength > capacity) {
-                    allocate(alignedLength);
-                }
             }
+            swapHalves(end(), alignedLength);
         }
-        return end - base;
+        final BufferHalf half = current;
+        return half.end() - half.base();
     }
 
-    /** Returns whether this many more bytes fit into the memory without a write. Appender only. */
+    private void swapHalves(final int offset, final int leastBytes) {
+        final BufferHalf next = older;
+        next.beginAt(segment, offset);
+        next.reserve(leastBytes);
+        older = current;
+        current = next;
+        hasLateReader = false;
+    }
+
+    /** Returns whether frames of this total length fit into the memory without a write. */
     boolean fits(final int length) {
-        return end - base + length <= capacity;
-    }
-
-    /**
-     * Replaces the memory with a larger buffer; no frames may be waiting. The old memory is not freed here, because a reader may still use
-     * a range of it.
-     */
-    private void allocate(final int length) {
-        final ByteBuffer allocated = ByteBuffer.allocateDirect(length);
-        bytes = allocated;
-        writeView = allocated.duplicate();
-        memory = new UnsafeBuffer(allocated);
-        capacity = length;
+        return current.fits(length) || (writing == current && length <= older.capacity());
     }
 
     /** Appends the frame that the caller has written at the offset that {@link #claim} returned. */
     void publish(final int alignedLength) {
-        END.setRelease(this, end + alignedLength);
+        final BufferHalf half = current;
+        half.endAt(half.end() + alignedLength);
     }
 
     /**
-     * Writes all waiting frames. If the segment has no header yet, writes the header first, even if no frame waits. Only the last file may
-     * lack a header, so call this method before another file is created.
+     * Writes all waiting frames to the page cache. If the segment has no header yet, writes the header first, even if no frame waits. Only
+     * the last file may lack a header, so call this method before another file is created.
+     */
+    synchronized void write() throws IOException {
+        writeHeader();
+        writeFrames(false);
+    }
+
+    /** Like {@link #write}, but returns false instead of waiting for the disk. After a success, no write waits until the next append. */
+    boolean tryWrite() throws IOException {
+        if (!segment.hasHeader() || !isTaken.compareAndSet(false, true)) {
+            return false;
+        }
+        try {
+            write();
+            return true;
+        } finally {
+            isTaken.set(false);
+        }
+    }
+
+    /**
+     * Like {@link #write}, but a large batch may bypass the page cache.
      *
      * @return the segment that was written. The entries of all earlier segments are durable
      */
-    synchronized LogSegment write() throws IOException {
+    synchronized LogSegment writeForSync() throws IOException {
         final LogSegment active = segment;
-        if (!active.hasHeader()) {
+        writeHeader();
+        final boolean isDirect = writer.canWriteDirectly(segment)
+                && end() - segment.written() >= LEAST_DIRECT_BYTES
+                && room() >= segment.capacity() / LAST_PART
+                && !hasLateReader
+                && isTaken.compareAndSet(false, true);
+        try {
+            writeFrames(isDirect);
+            return active;
+        } finally {
+            if (isDirect) {
+                isTaken.set(false);
+            }
+        }
+    }
+
+    private void writeHeader() throws IOException {
+        if (!segment.hasHeader()) {
             previous.force();
-            active.writeHeader();
+            segment.writeHeader();
             unpinPrevious();
         }
-        final int to = (int) END.getAcquire(this);
-        final int from = active.written();
-        if (from != to) {
-            writeView.limit(to - base).position(from - base);
-            active.write(writeView);
+    }
+
+    private void writeFrames(final boolean isDirect) throws IOException {
+        // Read the current half first: the end of the other one is then final.
+        final BufferHalf last = current;
+        writer.begin(segment, isDirect);
+        final boolean hasOlder = writing != last;
+        if (hasOlder) {
+            writer.add(segment, writing);
         }
-        return active;
+        writer.add(segment, last);
+        writer.finish(segment);
+        if (hasOlder) {
+            writing = last;
+        }
     }
 
     /**
      * Returns whether {@link #write} would only write a few frames. The result is false at the start of a segment, where a write includes
-     * syncs. Appender only.
+     * syncs.
      */
     boolean isWriteShort() {
-        return segment.hasHeader() && end - segment.written() <= SHORT_WRITE_BYTES;
+        return segment.hasHeader() && end() - segment.written() <= SHORT_WRITE_BYTES;
     }
 
     /** Ends the active segment and continues at the start of {@code next}. Takes over the caller's pin of {@code next}. */
     synchronized void moveTo(final LogSegment next, final long lastIndex) throws IOException {
         write();
+        writer.leaveSegment();
         segment.seal(lastIndex);
         previous = segment;
         segment = next;
-        base = SegmentLayout.FRAMES_OFFSET;
-        END.setRelease(this, base);
+        swapHalves(SegmentLayout.FRAMES_OFFSET, 0);
+        writing = current;
     }
 
     /**
@@ -173,7 +218,12 @@ final class AppendBuffer {
             return false;
         }
         segment.index().truncate(offset);
-        END.setRelease(this, offset);
+        if (older.holds(segment, offset)) {
+            older.endAt(offset);
+            current.beginAt(segment, offset);
+        } else {
+            current.endAt(offset);
+        }
         return true;
     }
 
@@ -187,12 +237,14 @@ final class AppendBuffer {
         release();
         previous = other;
         segment = other;
-        base = other.written();
-        END.setRelease(this, base);
+        older.beginAt(other, other.written());
+        current.beginAt(other, other.written());
+        writing = current;
     }
 
     /** Unpins the segments when the log is closed. */
     synchronized void release() {
+        writer.leaveSegment();
         unpinPrevious();
         segment.unpin();
     }
@@ -204,43 +256,44 @@ final class AppendBuffer {
         }
     }
 
+    /** Returns the half with the byte at an offset of a segment. If the result is null, the byte is in the file. */
+    @Nullable
+    BufferHalf holding(final @Nullable LogSegment other, final int offset) {
+        final BufferHalf half = current;
+        if (half.holds(other, offset)) {
+            return half;
+        }
+        if (older.holds(other, offset)) {
+            return older;
+        }
+        if (!hasLateReader) {
+            hasLateReader = true;
+        }
+        return null;
+    }
+
     /** Returns the size of the memory in bytes. Any thread may call it, and may see an older value. */
     int capacity() {
-        return capacity;
+        return older.capacity() + current.capacity() + writer.memoryBytes();
     }
 
-    /** Returns the memory. Appender only. */
+    /** Returns the memory of the current half. */
     UnsafeBuffer memory() {
-        return memory;
+        return current.memory();
     }
 
-    /** Returns the memory as a {@code ByteBuffer}, for channel I/O. Only the appender sets its position and limit. */
-    ByteBuffer bytes() {
-        return bytes;
-    }
-
-    /** Returns the active segment. Appender only. */
+    /** Returns the active segment. */
     LogSegment segment() {
         return segment;
     }
 
-    /** Returns the segment offset of the first byte in memory. Appender only. */
-    int base() {
-        return base;
-    }
-
-    /** Returns the segment offset after the last frame. Any thread. */
+    /** Returns the segment offset after the last frame. */
     int end() {
-        return (int) END.getAcquire(this);
+        return current.end();
     }
 
-    /** Returns the number of free bytes in the segment. Appender only. */
+    /** Returns the number of free bytes in the segment. */
     int room() {
-        return segment.capacity() - end;
-    }
-
-    /** Returns the offset of the entry in the active segment. Appender only. */
-    int offsetOf(final long index) {
-        return segment.offsetOf(index, memory, base);
+        return segment.capacity() - end();
     }
 }

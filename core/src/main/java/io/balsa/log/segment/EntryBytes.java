@@ -48,7 +48,7 @@ public final class EntryBytes {
         }
         try {
             final DirectBuffer file = segment.buffer();
-            final int offset = segment.offsetOf(index, file, segment.capacity());
+            final int offset = segment.offsetOf(index, null);
             final int length = EntryFrame.wholeLength(file, offset, segment.capacity() - offset);
             final UnsafeBuffer frame =
                     new UnsafeBuffer(new byte[length == EntryFrame.INVALID ? 0 : EntryFrame.align(length)]);
@@ -77,16 +77,15 @@ public final class EntryBytes {
             return waiting.offset() - place;
         }
         final LogSegment segment = pin(index);
-        final boolean isActive = segment == tail.segment();
         if (place < 0 && index != searchedIndex) {
-            searchedOffset =
-                    isActive ? tail.offsetOf(index) : segment.offsetOf(index, segment.buffer(), segment.capacity());
+            searchedOffset = segment.offsetOf(index, tail);
             searchedIndex = index;
         }
         final int offset = place < 0 ? searchedOffset - place : place;
-        isInFile = !isActive || offset < tail.base();
-        buffer = isInFile ? segment.buffer() : tail.memory();
-        return isInFile ? offset : offset - tail.base();
+        final BufferHalf half = tail.holding(segment, offset);
+        isInFile = half == null;
+        buffer = half == null ? segment.buffer() : half.memory();
+        return half == null ? offset : offset - half.base();
     }
 
     private LogSegment pin(final long index) {

@@ -5,6 +5,7 @@ import io.balsa.codec.StoredRecord;
 import io.balsa.disk.Damage;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.log.format.SectorTable;
 import io.balsa.log.format.SegmentHeader;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.format.SegmentScan;
@@ -13,11 +14,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One file of the log. It holds consecutive entries from a first index on; {@link SegmentLayout} shows its layout.
  *
- * <p>{@link #write} writes to the file; reads use a mapping of the whole file. Both need a pin. {@link #pin} opens and maps the file if
+ * <p>{@link PageWriter} writes to the file; reads use a mapping of the whole file. Both need a pin. {@link #pin} opens and maps the file if
  * {@link OpenSegments} has closed it, and keeps it open until {@link #unpin}.
  *
  * <p>Threading: {@link AppendBuffer} describes the writers. {@link #written()} is set after the bytes are in the file. So all entries below
@@ -40,6 +42,7 @@ final class LogSegment {
     private volatile long lastIndex = OPEN;
     private volatile int written = SegmentLayout.FRAMES_OFFSET;
     private volatile int forced = SegmentLayout.FRAMES_OFFSET;
+    private volatile @Nullable SectorTable sectors;
 
     /** Creates an object for a file. The file is opened by the first pin. */
     LogSegment(final OpenSegments open, final StorageIdentity identity, final long sequence, final SegmentFile file) {
@@ -116,22 +119,26 @@ final class LogSegment {
         hasHeader = false;
     }
 
-    /**
-     * Writes bytes to the file at {@link #written()}.
-     *
-     * <p>The rest of the last page is filled with zeroes. In a reused file, a sector could otherwise hold new bytes followed by old bytes.
-     * The zeroes are written first, to the whole page. So after a power cut at any time, each sector of that page is unchanged, or zero, or
-     * holds the new bytes.
-     */
-    void write(final ByteBuffer source) throws IOException {
-        final int from = written;
-        final int to = from + source.remaining();
-        final int lastPage = to / SegmentLayout.PAGE_LENGTH * SegmentLayout.PAGE_LENGTH;
-        if (lastPage >= from && lastPage < to) {
-            file.file().writeZeroes(lastPage, SegmentLayout.PAGE_LENGTH);
+    /** Records that the entries before this offset are in the file. */
+    void onWritten(final int offset) {
+        written = offset;
+    }
+
+    /** Records written bytes; see {@link SectorTable#note}. */
+    void noteSectors(final ByteBuffer content, final int base, final int from, final int until) {
+        final SectorTable table = sectors;
+        if (table != null) {
+            table.note(content, base, from, until);
         }
-        file.file().write(from, source);
-        written = to;
+    }
+
+    /** Sets the table that describes the file from now on, or null for none. */
+    void sectors(final @Nullable SectorTable table) {
+        sectors = table;
+    }
+
+    boolean hasSectors() {
+        return sectors != null;
     }
 
     /**
@@ -190,6 +197,7 @@ final class LogSegment {
     /** Removes everything from {@code offset} on. Changes only this object; {@link #cut} changes the file. */
     void endAt(final int offset) {
         index.truncate(offset);
+        sectors = null;
         lastIndex = OPEN;
         written = offset;
         forced = offset;
@@ -203,36 +211,41 @@ final class LogSegment {
     /**
      * Returns the offset of an entry, which must be in this segment.
      *
-     * @param tail memory with the bytes from {@code tailOffset} on, which may not be in the file yet
+     * @param tail the append buffer, if the caller is the appender. Otherwise null, and the entry must be in the file
      */
-    int offsetOf(final long entryIndex, final DirectBuffer tail, final int tailOffset) {
+    int offsetOf(final long entryIndex, final @Nullable AppendBuffer tail) {
         final int slot = index.slotBefore((int) (entryIndex - firstIndex));
         int offset = index.offsetAt(slot);
         for (long i = firstIndex + index.entryAt(slot); i < entryIndex; i++) {
-            final int length = offset < tailOffset
-                    ? EntryFrame.wholeLength(buffer, offset, tailOffset - offset)
-                    : EntryFrame.length(tail, offset - tailOffset);
-            if (length == EntryFrame.INVALID) {
-                throw damaged(i, offset);
-            }
-            offset += EntryFrame.align(length);
-            // Check that the next entry begins here: a damaged length field leads to a wrong offset. If the log were
-            // cut there, part of an entry would remain.
-            if (!begins(i + 1, offset, tail, tailOffset)) {
-                throw damaged(i + 1, offset);
-            }
+            final BufferHalf half = halfWith(offset, tail);
+            offset = half == null
+                    ? skipInFile(i, offset, tail)
+                    : offset + EntryFrame.align(EntryFrame.length(half.memory(), offset - half.base()));
         }
         return offset;
     }
 
-    private boolean begins(final long entryIndex, final int offset, final DirectBuffer tail, final int tailOffset) {
-        if (offset > file.capacity() - EntryFrame.HEADER_LENGTH) {
-            return false;
+    private @Nullable BufferHalf halfWith(final int offset, final @Nullable AppendBuffer tail) {
+        return tail == null ? null : tail.holding(this, offset);
+    }
+
+    /** Returns the offset of the next entry. A damaged length leads to a wrong one; after a cut there, part of an entry would remain. */
+    private int skipInFile(final long entryIndex, final int offset, final @Nullable AppendBuffer tail) {
+        final int length = EntryFrame.wholeLength(buffer, offset, file.capacity() - offset);
+        final int next = offset + EntryFrame.align(length);
+        if (length == EntryFrame.INVALID || halfWith(next - 1, tail) != null) {
+            throw damaged(entryIndex, offset);
         }
-        return entryIndex
-                == (offset < tailOffset
-                        ? EntryFrame.index(buffer, offset)
-                        : EntryFrame.index(tail, offset - tailOffset));
+        if (!begins(entryIndex + 1, next, halfWith(next, tail))) {
+            throw damaged(entryIndex + 1, next);
+        }
+        return next;
+    }
+
+    private boolean begins(final long entryIndex, final int offset, final @Nullable BufferHalf half) {
+        final DirectBuffer memory = half == null ? buffer : half.memory();
+        final int at = half == null ? offset : offset - half.base();
+        return at <= memory.capacity() - EntryFrame.HEADER_LENGTH && EntryFrame.index(memory, at) == entryIndex;
     }
 
     private StorageException damaged(final long entryIndex, final int offset) {
@@ -242,6 +255,10 @@ final class LogSegment {
     /** Returns the lookup table for entry offsets. The appender updates this table. */
     OffsetIndex index() {
         return index;
+    }
+
+    SegmentFile file() {
+        return file;
     }
 
     /** Returns the file. */

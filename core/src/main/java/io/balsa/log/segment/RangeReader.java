@@ -43,26 +43,23 @@ final class RangeReader {
             final LogRange range)
             throws IOException {
         pin(segment);
-        final boolean active = segment == tail.segment();
-        if (active && segment != prepared) {
+        if (segment == tail.segment() && segment != prepared) {
             // The log may allocate only for a new segment. The first checksum is needed later, when a follower lags.
             prepared = segment;
             checksum.prepare(segment.buffer());
         }
         int offset = cache.offsetOf(segment, fromIndex);
         if (offset == MapCache.NONE) {
-            offset = active
-                    ? tail.offsetOf(fromIndex)
-                    : segment.offsetOf(fromIndex, segment.buffer(), segment.capacity());
+            offset = segment.offsetOf(fromIndex, tail);
         }
-        final boolean inMemory = active && offset >= tail.base();
-        final int limit = !active ? segment.written() : inMemory ? tail.end() : tail.base();
-        final DirectBuffer buffer = inMemory ? tail.memory() : segment.buffer();
-        final int shift = inMemory ? tail.base() : 0;
+        final BufferHalf half = tail.holding(segment, offset);
+        final int limit = half == null ? segment.written() : half.end();
+        final DirectBuffer buffer = half == null ? segment.buffer() : half.memory();
+        final int shift = half == null ? 0 : half.base();
         int end = offset;
         int count = 0;
         while (count < maxEntries && end < limit) {
-            final int length = inMemory
+            final int length = half != null
                     ? EntryFrame.length(buffer, end - shift)
                     : checkedLength(segment, fromIndex + count, end, limit);
             final int next = end + EntryFrame.align(length);
@@ -73,7 +70,7 @@ final class RangeReader {
             count++;
         }
         cache.set(segment, fromIndex, offset, fromIndex + count, end);
-        range.wrap(buffer, inMemory ? tail.bytes() : segment.bytes(), offset - shift, end - offset, count);
+        range.wrap(buffer, half == null ? segment.bytes() : half.bytes(), offset - shift, end - offset, count);
         return count;
     }
 
@@ -92,13 +89,11 @@ final class RangeReader {
     /** Returns the term of an entry in a segment. */
     long termOf(final LogSegment segment, final long index) throws IOException {
         pin(segment);
-        if (segment == tail.segment()) {
-            final int offset = tail.offsetOf(index);
-            return offset < tail.base()
-                    ? EntryFrame.term(segment.buffer(), offset)
-                    : EntryFrame.term(tail.memory(), offset - tail.base());
-        }
-        return EntryFrame.term(segment.buffer(), segment.offsetOf(index, segment.buffer(), segment.capacity()));
+        final int offset = segment.offsetOf(index, tail);
+        final BufferHalf half = tail.holding(segment, offset);
+        return half == null
+                ? EntryFrame.term(segment.buffer(), offset)
+                : EntryFrame.term(half.memory(), offset - half.base());
     }
 
     private void pin(final LogSegment segment) throws IOException {

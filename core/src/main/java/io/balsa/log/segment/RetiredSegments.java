@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * The deletions are not synced. If a power cut brings a file back, it is again recognized as a leftover, because no later segment gets its
  * number.
  *
- * <p>The number of waiting files is limited to the number of files in the log. So a log that is regularly compacted to the same size reuses
- * all its files. The log uses the most disk space just before a compaction. The waiting files may use only a small part of the free space,
- * because the next snapshot needs space, too.
+ * <p>The log and the waiting files together may have twice as many files as the log has after a compaction. So a log that is regularly
+ * compacted to the same size reuses all its files. Earlier compactions count too, because a snapshot of an idle node shortens the log only
+ * until the load returns. The waiting files may use only a small part of the free space, because the next snapshot needs space, too.
  *
  * <p>Threading: the appender adds segments, and the {@link SegmentAgent} calls {@link #step}. Both may take segments, but not at the same
  * time.
@@ -30,12 +30,18 @@ final class RetiredSegments {
     /** Files kept for reuse may use at most the free disk space divided by this number. One file is always allowed. */
     private static final int FREE_PART = 4;
 
+    /** An earlier log counts with at most this many files, so a log that was once very long returns its space. */
+    private static final int MOST_REMEMBERED_FILES = 16;
+
     private final Disk disk;
     private final LogManifest manifest;
     private final Queue<LogSegment> waiting = new ConcurrentLinkedQueue<>();
     private final Queue<LogSegment> reusable = new ConcurrentLinkedQueue<>();
     private volatile @Nullable LogSegment first;
     private volatile boolean isReused = true;
+
+    /** The most files that a compaction has left in the log. */
+    private long usualFiles;
 
     RetiredSegments(final Disk disk, final LogManifest manifest) {
         this.disk = disk;
@@ -95,8 +101,10 @@ final class RetiredSegments {
      * a reset of the log, an old entry in the file could be mistaken for a new entry with the same index.
      */
     private boolean isWanted(final LogSegment segment) {
+        final long files = manifest.lastSegment() - manifest.firstSegment() + 1;
+        usualFiles = Math.max(files, Math.min(usualFiles, MOST_REMEMBERED_FILES));
         return segment.lastIndex() <= manifest.baseIndex()
-                && reusable.size() <= manifest.lastSegment() - manifest.firstSegment()
+                && files + reusable.size() < 2 * usualFiles
                 && (long) reusable.size() * segment.capacity()
                         <= disk.freeBytes(directoryOf(segment)).getAsLong() / FREE_PART;
     }
@@ -117,6 +125,11 @@ final class RetiredSegments {
             }
         }
         return null;
+    }
+
+    /** Returns whether the file of a segment waits for its reuse. */
+    boolean keeps(final LogSegment segment) {
+        return reusable.contains(segment);
     }
 
     /** Deletes the file of one reusable segment, see {@link #take}. Returns false if no segment is reusable. */

@@ -8,6 +8,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.LogManifest;
+import io.balsa.log.format.SectorTable;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.format.StaleSectors;
 import java.io.IOException;
@@ -40,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * calls the other methods.
  */
 final class SegmentAllocator {
-    /** Minimum bytes to prepare per step: about 1 ms of work. With this size, {@link StaleSectors} writes whole pages of checksums. */
-    private static final int LEAST_STEP_BYTES = 2 * StaleSectors.BYTES_PER_PAGE;
+    /** Minimum bytes to prepare per step: about 1 ms of work. */
+    private static final int LEAST_STEP_BYTES = 1 << 20;
     /**
      * Maximum bytes to prepare per step. With the default settings, one sync of the log writes at most this much. So the allocator is fast
      * enough even under full load.
@@ -58,6 +59,7 @@ final class SegmentAllocator {
     private final RetiredSegments retired;
     private final RoomToOverwrite roomToOverwrite;
     private final StaleSectors stale = new StaleSectors();
+    private final SectorTables tables;
     /** Length of a new file in bytes. */
     private volatile int segmentBytes;
 
@@ -73,8 +75,11 @@ final class SegmentAllocator {
     private volatile @Nullable LogSegment taken;
 
     private @Nullable DiskFile unfinished;
-    /** Whether the spare segment that is being prepared reuses the file of an old segment. */
-    private boolean isReused;
+    /** The old segment whose file the unfinished spare reuses, or null for a new file. */
+    private @Nullable LogSegment reused;
+
+    /** Whether the checksums of the reused file are in memory, so that it need not be read. */
+    private boolean isKnown;
 
     private volatile int laidBytes;
     /** Cause of the last failure to create the spare; null if there was none. */
@@ -100,6 +105,12 @@ final class SegmentAllocator {
         this.retired = retired;
         this.roomToOverwrite = roomToOverwrite;
         this.segmentBytes = segmentBytes;
+        tables = new SectorTables(segment -> segment.file().isDiscarded() && !retired.keeps(segment));
+    }
+
+    /** Returns the memory outside the heap that the reuse of files needs, in bytes. */
+    long memoryBytes() {
+        return StaleSectors.MEMORY_BYTES + tables.memoryBytes();
     }
 
     /** Returns the object that decides whether there is enough free space for a new file. */
@@ -340,22 +351,23 @@ final class SegmentAllocator {
         final int until;
         try {
             file = unfinished == null ? begin() : unfinished;
-            until = Math.min(laidBytes + mostBytes, segmentBytes);
-            if (!isReused) {
+            final SectorTable table = tables.next();
+            until = isKnown ? segmentBytes : Math.min(laidBytes + mostBytes, segmentBytes);
+            if (reused == null) {
                 file.writeZeroes(laidBytes, until - laidBytes);
-            } else if (!stale.note(file, segmentBytes, laidBytes, until)) {
+            } else if (!isKnown && !stale.read(file, laidBytes, until, table)) {
                 discardUnfinished();
                 return;
+            } else if (until == segmentBytes) {
+                stale.seal(file, segmentBytes, table);
             }
         } catch (final IOException e) {
             refused(e);
             return;
         }
         try {
-            if (!isReused) {
+            if (reused == null || until == segmentBytes) {
                 file.force();
-            } else if (until == segmentBytes) {
-                stale.seal(file, segmentBytes);
             }
         } catch (final DiskFullException e) {
             refused(e);
@@ -368,8 +380,8 @@ final class SegmentAllocator {
     }
 
     private DiskFile begin() throws IOException {
+        reused = null;
         DiskFile file = openRetired();
-        isReused = file != null;
         if (file == null) {
             roomToOverwrite.requireBeside(segmentBytes);
             final Path path = directory.resolve(SegmentLayout.fileName(nextSequence) + SegmentLayout.UNFINISHED_SUFFIX);
@@ -380,6 +392,7 @@ final class SegmentAllocator {
         }
         unfinished = file;
         laidBytes = 0;
+        isKnown = tables.begin(reused, segmentBytes);
         return file;
     }
 
@@ -389,6 +402,7 @@ final class SegmentAllocator {
         while (segment != null) {
             final DiskFile file = openOrGiveBack(segment);
             if (file.size() == segmentBytes) {
+                reused = segment;
                 return file;
             }
             file.close();
@@ -416,7 +430,7 @@ final class SegmentAllocator {
     }
 
     private void finish(final DiskFile file) throws IOException {
-        final LogSegment made = tryNewSegment(isReused ? StaleSectors.capacity(segmentBytes) : segmentBytes);
+        final LogSegment made = tryNewSegment(reused != null ? StaleSectors.capacity(segmentBytes) : segmentBytes);
         if (made == null) {
             return;
         }
@@ -431,6 +445,7 @@ final class SegmentAllocator {
         laidBytes = 0;
         file.close();
         releaseSpare();
+        tables.lendTo(made);
         useAsSpare(made);
     }
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads entries from the mapped segments, in order.
  *
- * <p>An entry may be committed before this node has written it to its file; the cursor then writes the entry before reading it. The cursor
- * pins its current segment: the memory of that segment stays valid even if a compaction removes the segment, or if other segments are
+ * <p>An entry may be committed before this node has written it to its file; a cursor on another thread than the appender
+ * then writes the entry before reading it. The cursor pins its current segment: the memory of that segment stays valid even if a compaction removes the segment, or if other segments are
  * opened.
  *
  * <p>A cursor on the thread that appends reads an entry from the {@link AppendBuffer} as long as the entry is in that buffer. Those bytes
@@ -94,7 +94,7 @@ final class SegmentCursor implements LogCursor {
         // length of this entry.
         final long index = nextIndex;
         final int offset = nextOffset;
-        final AppendBuffer holder = tailWith(offset);
+        final BufferHalf holder = tailWith(offset);
         final UnsafeBuffer memory = memoryOf(holder);
         final int at = placeOf(holder, offset);
         final int length = EntryFrame.length(memory, at);
@@ -109,20 +109,20 @@ final class SegmentCursor implements LogCursor {
     }
 
     /**
-     * Returns the append buffer if the frame at this segment offset is read from that buffer, otherwise null. The result can change with
+     * Returns the half of the append buffer from which the frame at this segment offset is read, or null. The result can change with
      * each append.
      */
-    private @Nullable AppendBuffer tailWith(final int offset) {
-        return tail != null && tail.segment() == segment && offset >= tail.base() ? tail : null;
+    private @Nullable BufferHalf tailWith(final int offset) {
+        return tail == null ? null : tail.holding(segment, offset);
     }
 
     /** Returns the memory that holds a frame, for a result of {@link #tailWith}. */
-    private UnsafeBuffer memoryOf(final @Nullable AppendBuffer holder) {
+    private UnsafeBuffer memoryOf(final @Nullable BufferHalf holder) {
         return holder == null ? buffer : holder.memory();
     }
 
     /** Converts a frame's offset in the segment to its offset in the buffer that {@link #memoryOf} returns. */
-    private static int placeOf(final @Nullable AppendBuffer holder, final int offset) {
+    private static int placeOf(final @Nullable BufferHalf holder, final int offset) {
         return holder == null ? offset : offset - holder.base();
     }
 
@@ -192,7 +192,7 @@ final class SegmentCursor implements LogCursor {
         if (current == null || nextIndex > current.lastIndex()) {
             current = locate();
         }
-        if (nextOffset >= current.written()) {
+        if (tail == null && nextOffset >= current.written()) {
             log.flush();
         }
         knownEnd = current.written();
@@ -218,11 +218,11 @@ final class SegmentCursor implements LogCursor {
         // Prepare the checksum calculator now: the cursor may allocate only when it moves to another segment. The first
         // checksum may be computed much later, because entries from the append buffer need no checksum.
         checksum.prepare(buffer);
-        if (found.lastIndex() == LogSegment.OPEN) {
+        if (tail == null && found.lastIndex() == LogSegment.OPEN) {
             // The search for the entry reads the mapped file, so first write the buffered frames to the file.
             log.flush();
         }
-        nextOffset = found.offsetOf(nextIndex, found.buffer(), found.capacity());
+        nextOffset = found.offsetOf(nextIndex, tail);
         return found;
     }
 
@@ -233,13 +233,13 @@ final class SegmentCursor implements LogCursor {
 
     @Override
     public long term() {
-        final AppendBuffer holder = tailWith(frameOffset);
+        final BufferHalf holder = tailWith(frameOffset);
         return EntryFrame.term(memoryOf(holder), placeOf(holder, frameOffset));
     }
 
     @Override
     public int type() {
-        final AppendBuffer holder = tailWith(frameOffset);
+        final BufferHalf holder = tailWith(frameOffset);
         return EntryFrame.type(memoryOf(holder), placeOf(holder, frameOffset));
     }
 

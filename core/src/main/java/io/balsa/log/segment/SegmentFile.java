@@ -32,7 +32,7 @@ final class SegmentFile {
 
     private int pins;
     private long lastUse;
-    private boolean discarded;
+    private volatile boolean discarded;
 
     /** Creates an object for a file of {@code capacity} bytes, without opening the file. */
     SegmentFile(final Disk disk, final Path path, final int capacity) {
@@ -59,6 +59,12 @@ final class SegmentFile {
                 opened.close();
             }
         }
+    }
+
+    /** See {@link Disk#tryOpenDirect}. The caller closes the result. */
+    @Nullable
+    DiskFile tryOpenDirect() {
+        return disk.tryOpenDirect(path);
     }
 
     void close() {

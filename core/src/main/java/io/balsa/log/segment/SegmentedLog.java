@@ -12,7 +12,6 @@ import io.balsa.log.LogRange;
 import io.balsa.log.LogUsage;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.LogManifest;
-import io.balsa.log.format.StaleSectors;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -250,24 +249,34 @@ public final class SegmentedLog implements DurableLog {
         }
     }
 
-    /** Returns whether frames of this total length fit into the active segment, and can be appended without waiting for a sync. */
+    /** Returns whether frames of this total length fit into the active segment, and can be appended without a write. */
     boolean isReadyFor(final int length) {
-        return tail.room() >= length && (tail.fits(length) || tail.segment().hasHeader());
+        return tail.room() >= length && tail.fits(length);
     }
 
-    /** Like {@link #isReadyFor} for one frame, but first moves to the next segment if that is necessary and needs no sync. */
+    /** Returns whether a frame can be appended without waiting for the disk. If necessary, first writes, or moves to the next segment. */
     boolean tryGetReadyFor(final int alignedLength) {
-        if (tail.room() < alignedLength && tryLockSpare(alignedLength)) {
-            try {
-                condition.requireUsable();
-                roll(lastIndex + 1, alignedLength);
-            } catch (final IOException e) {
-                throw condition.fail("append", e);
-            } finally {
-                spareLock.unlock();
-            }
+        if (isReadyFor(alignedLength)) {
+            return true;
         }
-        return isReadyFor(alignedLength);
+        condition.requireUsable();
+        try {
+            return tail.tryWrite() && (tail.room() >= alignedLength || tryRoll(alignedLength));
+        } catch (final IOException e) {
+            throw condition.fail("append", e);
+        }
+    }
+
+    private boolean tryRoll(final int frameBytes) throws IOException {
+        if (!tryLockSpare(frameBytes)) {
+            return false;
+        }
+        try {
+            roll(lastIndex + 1, frameBytes);
+            return true;
+        } finally {
+            spareLock.unlock();
+        }
     }
 
     private boolean tryLockSpare(final int frameBytes) {
@@ -434,12 +443,12 @@ public final class SegmentedLog implements DurableLog {
     private Runnable cut(final long fromIndex) throws IOException {
         ranges.forget();
         final LogSegment segment = segments.holding(fromIndex);
-        if (segment == tail.segment() && tail.truncate(tail.offsetOf(fromIndex))) {
+        if (segment == tail.segment() && tail.truncate(segment.offsetOf(fromIndex, tail))) {
             return NO_STEP;
         }
         // The entry at fromIndex is already in the file. The append buffer takes over this pin.
         segment.pin();
-        final int offset = segment.offsetOf(fromIndex, segment.buffer(), segment.capacity());
+        final int offset = segment.offsetOf(fromIndex, null);
         final SuffixCut cut = new SuffixCut(fromIndex, offset);
         final int until = segment.written();
         final LogSegment[] dropped = segments.dropAfter(segment);
@@ -587,8 +596,8 @@ public final class SegmentedLog implements DurableLog {
         condition.requireUsable();
         // Read the last index before the write, because the sync may not cover entries that are appended later.
         final long covered = (long) LAST_INDEX.getAcquire(this);
-        // Sync the segment that write() returns. A compaction may have removed it from the segment list.
-        tail.write().force();
+        // Sync the segment that was written. A compaction may have removed it from the segment list.
+        tail.writeForSync().force();
         manifest.synced(covered);
     }
 
@@ -667,7 +676,7 @@ public final class SegmentedLog implements DurableLog {
     public LogUsage usage() {
         final LogSegment[] all = segments.all();
         long fileBytes = 0;
-        long offHeapBytes = (long) tail.capacity() + StaleSectors.MEMORY_BYTES;
+        long offHeapBytes = tail.capacity() + allocator.memoryBytes();
         for (final LogSegment segment : all) {
             fileBytes += segment.capacity();
             offHeapBytes += segment.index().lengthBytes();

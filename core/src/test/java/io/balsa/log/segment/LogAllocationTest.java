@@ -108,6 +108,17 @@ class LogAllocationTest {
     }
 
     @Test
+    void shouldAllocateNothingWhenLargeBatchesAreForced() throws Exception {
+        assertThat(leastAllocated(() -> {
+                    append();
+                    if (log.lastIndex() % 200 == 0) {
+                        log.force();
+                    }
+                }))
+                .isZero();
+    }
+
+    @Test
     void shouldAllocateNothingWhenSyncing() throws Exception {
         try (DataDirectory directory =
                 DataDirectory.open(new FileDisk(), folder.resolve("state"), 7, 1, 1, LogFixture.CONFIG)) {

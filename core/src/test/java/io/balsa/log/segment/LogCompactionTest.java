@@ -286,7 +286,8 @@ class LogCompactionTest {
             assertThat(usage.mappedSegments()).isEqualTo(4);
             assertThat(usage.mappedBytes()).isEqualTo(4L * LogConfig.MIN_SEGMENT_BYTES);
             assertThat(usage.offHeapBytes())
-                    .isEqualTo(LogConfig.MIN_BUFFER_BYTES + StaleSectors.MEMORY_BYTES + 10 * Long.BYTES);
+                    .as("with two pages for writing")
+                    .isEqualTo(LogConfig.MIN_BUFFER_BYTES + 2 * 4096 + StaleSectors.MEMORY_BYTES + 10 * Long.BYTES);
             assertThat(read(log)).hasSize(100);
         }
     }

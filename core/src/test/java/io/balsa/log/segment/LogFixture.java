@@ -124,10 +124,7 @@ public final class LogFixture {
 
     /** Checks that a recovered log has only zeroes after its last entry. Otherwise, an old entry could reappear after a new one. */
     static void assertNothingBehindTheEnd(final SimDisk disk, final SegmentedLog log) {
-        final List<Path> files = disk.list(DIRECTORY).stream()
-                .filter(file -> file.getFileName().toString().endsWith(".log"))
-                .toList();
-        final Path last = files.get(log.usage().segments() - 1);
+        final Path last = log.segments().last().path();
         try (DiskFile file = disk.open(last);
                 SegmentImage image = new SegmentImage()) {
             image.read(file, (int) file.size());

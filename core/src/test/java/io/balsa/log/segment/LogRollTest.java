@@ -457,7 +457,7 @@ class LogRollTest {
         final List<SegmentedLog> appending = new ArrayList<>();
         final List<String> operations = new ArrayList<>();
         final Disk files = WatchedDisk.of((operation, file) -> {
-            if (file.path().equals(first)) {
+            if (file.path().equals(first) && !operation.equals("close")) {
                 operations.add(operation);
                 if (operation.equals("write") && !appending.isEmpty()) {
                     final SegmentedLog log = appending.remove(0);
@@ -468,14 +468,14 @@ class LogRollTest {
         });
         SegmentedLog.create(files, directory, IDENTITY, CONFIG);
         try (SegmentedLog log = SegmentedLog.open(files, directory, IDENTITY, CONFIG)) {
-            append(log, 10, 1, 1000);
+            append(log, 11, 1, 1000);
             log.force();
-            append(log, 1, 1000);
+            append(log, 1, 100);
             appending.add(log);
 
             log.force();
 
-            assertThat(log.firstIndex()).isEqualTo(12);
+            assertThat(log.firstIndex()).isEqualTo(13);
             assertThat(operations).endsWith("write", "force");
         }
     }

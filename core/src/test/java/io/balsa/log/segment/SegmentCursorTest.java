@@ -66,12 +66,15 @@ class SegmentCursorTest {
         }
     }
 
-    /** The append buffer contains the entries from 745 on, because it is full after 744 entries of 88 bytes. */
+    /** The append buffer contains the entries from 745 on, because a cut has emptied it. Each entry has 88 bytes. */
     @ParameterizedTest
     @ValueSource(ints = {743, 744})
     void shouldNameTheDamageWhenAWrongLengthLeadsIntoTheAppendBuffer(final int damagedEntry) {
         try (SegmentedLog log = newLog()) {
-            append(log, ENTRIES, 1, 60);
+            append(log, 745, 1, 60);
+            log.force();
+            log.truncateSuffix(745);
+            append(log, ENTRIES - 744, 1, 60);
             final int lengthOfTwo = EntryFrame.HEADER_LENGTH + 60 + 88;
             disk.damage(
                     segment(1), SegmentLayout.FRAMES_OFFSET + 88 * (damagedEntry - 1), new byte[] {(byte) lengthOfTwo});

@@ -117,6 +117,56 @@ class SegmentReuseTest {
         }
     }
 
+    /** Appends entries of random lengths, and keeps the given number of them. Old bytes must always read as zeroes. */
+    private void turnOver(final SegmentedLog log, final int rounds, final int keptEntries) {
+        final Random random = new Random(rounds);
+        for (int round = 0; round < rounds; round++) {
+            append(log, 1 + random.nextInt(3), 1, 500 + random.nextInt(1000));
+            log.force();
+            log.compactPrefix(Math.max(1, log.lastIndex() - keptEntries));
+            prepareAll(log);
+            LogFixture.assertNothingBehindTheEnd(disk.afterPowerCut(Survival.ALL, random), log);
+        }
+    }
+
+    @Test
+    void shouldReadNoFileThatItHasWrittenItself() {
+        try (SegmentedLog log = newLog(disk)) {
+            turnOver(log, 40, 20);
+            final long readBytes = disk.readBytes();
+
+            turnOver(log, 100, 20);
+
+            assertThat(disk.readBytes()).isEqualTo(readBytes);
+        }
+    }
+
+    @Test
+    void shouldLimitTheMemoryForChecksumsWhenTheLogIsLong() {
+        try (SegmentedLog log = newLog(disk)) {
+            final long before = log.usage().offHeapBytes();
+
+            turnOver(log, 600, 600);
+
+            assertThat(log.usage().segments()).isGreaterThan(SectorTables.MOST_LOANS + 10);
+            assertThat(log.usage().offHeapBytes() - before).isLessThan((SectorTables.MOST_LOANS + 2L) * 4096);
+        }
+    }
+
+    @Test
+    void shouldKeepItsFilesWhenAnIdleNodeEmptiesTheLog() {
+        try (SegmentedLog log = newLog(disk)) {
+            turnOver(log, 100, 60);
+            final int files = disk.list(DIRECTORY).size();
+
+            log.compactPrefix(log.lastIndex() + 1);
+            prepareAll(log);
+
+            assertThat(log.usage().segments()).isOne();
+            assertThat(disk.list(DIRECTORY)).hasSize(files).hasSizeGreaterThan(8);
+        }
+    }
+
     /** The disk has no space for a third file, so the two existing ones must take turns. */
     @Test
     void shouldReuseTheFileBeforeTheLastOneWhenTheDiskIsFull() {

@@ -93,6 +93,7 @@ class SegmentedLogTest {
                 assertThat(disk.exists(segment(3))).isFalse();
             }
             assertThat(disk.exists(segment(2))).isTrue();
+            log.flush();
             final long before = disk.operations();
 
             append(log, 5, 1, 1000);
