@@ -5,10 +5,12 @@ import io.balsa.simulation.SimViolation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -40,6 +42,7 @@ public final class FaultRun {
     public void run(final Duration time, final Path history) throws IOException {
         try (subject) {
             start();
+            loseLeader();
             disturb(time);
             show("the faults end");
             subject.finish();
@@ -67,6 +70,27 @@ public final class FaultRun {
         subject.begin();
     }
 
+    /** The other faults are repaired before the clients must make progress. So a system that tolerates no fault would pass them. */
+    private void loseLeader() throws IOException {
+        awaitProgress();
+        final AtomicInteger leaderId = new AtomicInteger();
+        Patience.await("a server leads", () -> {
+            leaderId.set(subject.leaderId());
+            return leaderId.get() > 0 ? "" : "see the logs";
+        });
+        final Server leader = site.servers().get(leaderId.get() - 1);
+        show("kill of the leader, server " + leader.id());
+        leader.process().requireRunning();
+        leader.process().close();
+        awaitProgress(
+                "while the former leader is down",
+                site.servers().stream()
+                        .filter(server -> server.id() != leader.id())
+                        .toList());
+        leader.start(subject);
+        leader.awaitStart();
+    }
+
     private void disturb(final Duration time) throws IOException {
         final long startNs = System.nanoTime();
         double share = 0;
@@ -78,10 +102,14 @@ public final class FaultRun {
         }
     }
 
-    private void awaitProgress() throws IOException {
+    private void awaitProgress() {
+        awaitProgress("without a fault", site.servers());
+    }
+
+    private void awaitProgress(final String when, final List<Server> running) {
         final long nowNs = System.nanoTime();
-        Patience.await("the clients make progress without a fault", () -> {
-            site.servers().forEach(server -> server.process().requireRunning());
+        Patience.await("the clients make progress " + when, () -> {
+            running.forEach(server -> server.process().requireRunning());
             return subject.hasProgressSince(nowNs) ? "" : "see the logs";
         });
         for (final Server server : site.servers()) {
