@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -165,6 +166,10 @@ class RangeStoreTest {
         final List<BiFunction<Transaction, Runnable, CompletableFuture<?>>> ways = List.of(
                 (tx, rest) -> tx.getAsync(bytes("j")).thenRun(rest),
                 (tx, rest) -> tx.getAsync(bytes("j")).thenRunAsync(rest, late),
+                (tx, rest) -> tx.getAsync(bytes("j"))
+                        .minimalCompletionStage()
+                        .thenRunAsync(rest, late)
+                        .toCompletableFuture(),
                 (tx, rest) -> tx.withoutConflicts()
                         .getAsync(bytes("j"))
                         .thenCompose(any -> tx.getAsync(bytes("k")))
@@ -216,6 +221,39 @@ class RangeStoreTest {
     }
 
     @Test
+    void shouldWriteNothingWhenAStepWaitsForOtherWorkThatIsCancelled() {
+        final CompletableFuture<byte[]> lookup = new CompletableFuture<>();
+        lookup.cancel(false);
+
+        assertThatThrownBy(() -> store.run(tx -> {
+                    tx.put(bytes("j4"), bytes("x"));
+                    Futures.ignore(tx.getAsync(bytes("j"))
+                            .thenCompose(any -> lookup)
+                            .thenAccept(value -> tx.put(bytes("j5"), value)));
+                    return null;
+                }))
+                .isInstanceOf(CancellationException.class);
+        assertThat(other.get(bytes("j4"))).isNull();
+    }
+
+    @Test
+    void shouldCommitWhenTheFunctionHandlesAFailedStepOrCancelsOne() {
+        store.run(tx -> {
+            final CompletableFuture<Integer> length =
+                    tx.getAsync(bytes("absent")).thenApply(value -> value.length);
+            assertThatThrownBy(() -> length.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(NullPointerException.class);
+            final CompletableFuture<Object> unneeded =
+                    tx.getAsync(bytes("j")).thenCompose(any -> new CompletableFuture<>());
+            Futures.ignore(unneeded.thenApply(String::valueOf));
+            assertThat(unneeded.cancel(false)).isTrue();
+            tx.put(bytes("j6"), bytes("x"));
+            return null;
+        });
+
+        assertThat(other.get(bytes("j6"))).isNotNull();
+    }
+
+    @Test
     void shouldFailAnOpenCallWhenItsClientCloses() {
         final CompletableFuture<Object> hasRun = new CompletableFuture<>();
         final CompletableFuture<Object> call;
@@ -250,6 +288,21 @@ class RangeStoreTest {
         assertThat(Transaction.numberOf(store.get(bytes("sum")))).isEqualTo(400 * 401 / 2);
         assertThat(number(store.get(bytes("sum of")))).isEqualTo(versions.indexOf(Collections.max(versions)) + 1);
         assertThatThrownBy(store.run(tx -> tx)::commitVersion).hasMessageContaining("has committed no write");
+    }
+
+    @Test
+    void shouldRunEachOfManySmallClearsOnce() {
+        final AtomicInteger runs = new AtomicInteger();
+        final List<CompletableFuture<Integer>> calls = IntStream.range(0, 600)
+                .mapToObj(user -> store.runAsync(tx -> {
+                    tx.clear(Keys.of("user", user), Keys.endOf("user", user));
+                    return CompletableFuture.completedFuture(runs.incrementAndGet());
+                }))
+                .toList();
+
+        calls.forEach(CompletableFuture::join);
+
+        assertThat(runs).hasValue(calls.size());
     }
 
     @Test

@@ -39,6 +39,9 @@ final class Convoys {
     /** A convoy that waits this long for a range breaks up, so that the members without that range can commit. */
     private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
+    /** A range refuses more than 64 locks with clears, and their functions would run again. This leaves room for other clients. */
+    private static final int MAX_FLYING_CLEARERS = 16;
+
     private static final int MOST_DELAYS = 2;
     private static final int REMEMBERED_COMMITS = 16;
 
@@ -47,6 +50,7 @@ final class Convoys {
     private static final class Lane {
         final Deque<Ready> gathered = new ArrayDeque<>();
         final Deque<Ready> alone = new ArrayDeque<>();
+        final Deque<Ready> waitingClearers = new ArrayDeque<>();
         long gatheredBytes;
         long flyingBytes;
         int youngMembers;
@@ -118,13 +122,26 @@ final class Convoys {
                 && (lane.youngMembers < GATHER_FROM || lane.gatheredBytes >= MAX_CONVOY_BYTES)) {
             board(lane, next);
         }
-        final Ready ready = lane.alone.poll();
+        final Ready ready = !lane.waitingClearers.isEmpty() && hasRoomForClearer(lane)
+                ? lane.waitingClearers.poll()
+                : lane.alone.poll();
         if (ready != null && lane.equals(usual) && isSilent(ready)) {
             stalled.alone.add(ready);
+            next.add(() -> {});
+        } else if (ready != null && !ready.footprint().clears().isEmpty() && !hasRoomForClearer(lane)) {
+            lane.waitingClearers.add(ready);
             next.add(() -> {});
         } else if (ready != null) {
             next.add(new Convoy(lane, List.of(ready), ready.footprint(), false)::depart);
         }
+    }
+
+    private boolean hasRoomForClearer(final Lane lane) {
+        final long count = flying.stream()
+                .filter(convoy -> convoy.lane.equals(lane)
+                        && !convoy.lock.footprint().clears().isEmpty())
+                .count();
+        return count < MAX_FLYING_CLEARERS;
     }
 
     private void board(final Lane lane, final List<Runnable> next) {

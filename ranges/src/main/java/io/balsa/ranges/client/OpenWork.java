@@ -5,6 +5,10 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +60,10 @@ final class OpenWork {
     }
 
     private static boolean isLostFailure(final CompletableFuture<?> future) {
-        return future instanceof OpenWork.Stage<?> stage && stage.isCompletedExceptionally() && !stage.isWatched;
+        return future instanceof OpenWork.Stage<?> stage
+                && stage.isCompletedExceptionally()
+                && !stage.isCancelled()
+                && !stage.isWatched;
     }
 
     /**
@@ -82,9 +89,8 @@ final class OpenWork {
                 if (isLostFailure(future)) {
                     future.join();
                 }
-            } catch (final CancellationException | CompletionException e) {
-                // The function may cancel a read that it no longer needs.
-                if (!(Futures.causeOf(e) instanceof CancellationException)) {
+            } catch (final CompletionException e) {
+                if (!(Futures.causeOf(e) instanceof Unneeded)) {
                     throw e;
                 }
             }
@@ -98,6 +104,11 @@ final class OpenWork {
                 stage.completeExceptionally(error);
             }
         }
+    }
+
+    /** The function may cancel a step that it no longer needs. Any other cancellation is a failure, and leaves the work incomplete. */
+    private static final class Unneeded extends CancellationException {
+        private static final long serialVersionUID = 1;
     }
 
     private final class Stage<T extends @Nullable Object> extends GuardedFuture<T> {
@@ -115,6 +126,28 @@ final class OpenWork {
         public <U extends @Nullable Object> CompletableFuture<U> newIncompleteFuture() {
             isWatched = true;
             return add(new Stage<>(false));
+        }
+
+        /** The JDK's own minimal stage would hide its further steps. */
+        @Override
+        public CompletionStage<T> minimalCompletionStage() {
+            return copy();
+        }
+
+        @Override
+        public boolean cancel(final boolean mayInterrupt) {
+            return completeExceptionally(new Unneeded()) || isCancelled();
+        }
+
+        @Override
+        public T get(final long timeout, final TimeUnit unit)
+                throws InterruptedException, ExecutionException, TimeoutException {
+            try {
+                return super.get(timeout, unit);
+            } catch (final ExecutionException e) {
+                isWatched = true;
+                throw e;
+            }
         }
 
         /** The JDK calls this for a stage that another future is composed or combined with. */
