@@ -10,6 +10,7 @@ import io.balsa.client.ClientException;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
 import io.balsa.ranges.Patience;
+import io.balsa.ranges.RangeBackup;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.Transaction;
@@ -118,6 +119,10 @@ class OldStoreTest {
             clients.add(java(path, Transfers.class, addresses));
         }
         awaitHealthUnderLoad();
+        final Path backup = folder.resolve("backup");
+        java(OLD, RangesCommand.class, "backup", backup.toString(), "--at", addresses)
+                .awaitSuccess(PATIENCE);
+        assertThat(RangeBackup.verify(backup, line -> {}).keys()).isPositive();
         try (RangeStore store = RangeStore.open(addresses);
                 Snapshot before = store.snapshot()) {
             final List<String> content = texts(before.scan(new byte[0], null, Integer.MAX_VALUE));
