@@ -182,6 +182,34 @@ class ClientStrainTest {
         assertThat(runs).hasValue(3);
     }
 
+    /** The range has not seen these deleted keys in a scan, as after an election. Each run gets further than the last one. */
+    @Test
+    void shouldNotBlameAShortFunctionForTheDeletedKeysBeforeAQueue() {
+        final int batch = 20_000;
+        try (Snapshot backup = other.snapshot()) {
+            for (int i = 0; i < 5; i++) {
+                final int number = i;
+                final List<byte[]> keys = IntStream.range(0, batch)
+                        .mapToObj(item -> Keys.of("queue", number, item))
+                        .toList();
+                other.run(tx -> {
+                    keys.forEach(key -> tx.put(key, new byte[0]));
+                    return null;
+                });
+                other.run(tx -> {
+                    keys.forEach(tx::delete);
+                    return null;
+                });
+            }
+            groups.queryNs = TimeUnit.MILLISECONDS.toNanos(900);
+
+            final Function<KeyReader, List<?>> head = reader -> reader.scan(Keys.of("queue"), Keys.endOf("queue"), 1);
+            final List<?> found = client.run(head::apply);
+
+            assertThat(found).isEqualTo(head.apply(backup));
+        }
+    }
+
     @Test
     void shouldRunAShortFunctionAgainAfterAPause() {
         final AtomicInteger runs = new AtomicInteger();

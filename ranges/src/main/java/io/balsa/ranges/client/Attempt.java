@@ -271,7 +271,7 @@ final class Attempt extends SpanReader implements Transaction {
                         isBackward,
                         (int) Math.min(Integer.MAX_VALUE, storedLimit),
                         new VersionReader.Moment(id.version(), pin),
-                        () -> sentNs[0] = beforeNextPage(sentNs[0]))
+                        count -> sentNs[0] = beforeNextPage(sentNs[0], count))
                 .whenComplete((stored, error) -> onAnswer(sentNs[0], error))
                 .thenApply(found -> {
                     own.applyTo(found, span);
@@ -286,12 +286,15 @@ final class Attempt extends SpanReader implements Transaction {
                 });
     }
 
-    /** Returns the time. */
-    private synchronized long beforeNextPage(final long sentNs) {
+    /**
+     * Returns since when the read waits for its next entry. Empty pages count as a wait for the store: the range passes deleted keys, and skips
+     * them in the next run.
+     */
+    private synchronized long beforeNextPage(final long sentNs, final int entryCount) {
         hasStalled |= client.groups.nanoTime() - sentNs >= STALL_NS;
         checkRunning();
         checkAge();
-        return client.groups.nanoTime();
+        return entryCount == 0 ? sentNs : client.groups.nanoTime();
     }
 
     private synchronized void onAnswer(final long sentNs, final @Nullable Throwable error) {

@@ -72,7 +72,7 @@ final class PinnedSnapshot extends SpanReader implements Snapshot {
             return CompletableFuture.failedFuture(Hindrance.tooOld(pin.version()));
         }
         return client.reader
-                .read(List.of(span), isBackward, limit, new VersionReader.Moment(pin.version(), pin), () -> {})
+                .read(List.of(span), isBackward, limit, new VersionReader.Moment(pin.version(), pin), count -> {})
                 .whenComplete((found, error) -> Reference.reachabilityFence(this));
     }
 

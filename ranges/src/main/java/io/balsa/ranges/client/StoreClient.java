@@ -110,7 +110,7 @@ public final class StoreClient {
     public CompletableFuture<byte @Nullable []> getAsync(final byte[] key) {
         final Key checked = Arguments.key(key);
         return Futures.then(
-                reader.read(List.of(Span.of(checked)), false, 1, VersionReader.Moment.NEWEST, () -> {}),
+                reader.read(List.of(Span.of(checked)), false, 1, VersionReader.Moment.NEWEST, count -> {}),
                 found -> CompletableFuture.completedFuture(found.get(checked)),
                 error -> Hindrance.is(error, Hindrance.Kind.TOO_OLD)
                         ? getAsync(checked.bytes())

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the keys as they were at a version. It never waits for a writer. Threading: any thread. */
 final class VersionReader {
+    private static final int NO_PAGE = -1;
+
     /** A version, and the reader's pin at it, if it has one. */
     record Moment(long version, @Nullable Id pin) {
         static final Moment NEWEST = new Moment(Read.NEWEST, null);
@@ -32,24 +35,24 @@ final class VersionReader {
      * Returns the first entries of some spans in the given direction, fewer than the limit only at their end.
      *
      * @param spans in ascending order
-     * @param betweenPages may end the read with an exception
+     * @param betweenPages gets the number of entries in the last page, and may end the read with an exception
      */
     CompletableFuture<NavigableMap<Key, byte @Nullable []>> read(
             final List<Span> spans,
             final boolean isBackward,
             final int limit,
             final Moment moment,
-            final Runnable betweenPages) {
+            final IntConsumer betweenPages) {
         final NavigableMap<Key, byte @Nullable []> found = new TreeMap<>();
-        final boolean[] isFirstPage = {true};
+        final int[] lastCount = {NO_PAGE};
         final Router.Step step = (route, part) -> {
-            if (!isFirstPage[0]) {
-                betweenPages.run();
+            if (lastCount[0] != NO_PAGE) {
+                betweenPages.accept(lastCount[0]);
             }
             final Read read =
                     new Read(part, isBackward, limit - found.size(), moment.version, null, moment.pin != null);
             return page(route, read, moment.pin).thenApply(page -> {
-                isFirstPage[0] = page == null;
+                lastCount[0] = page == null ? NO_PAGE : page.entries().size();
                 if (page == null) {
                     return null;
                 }

@@ -4,6 +4,7 @@ import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Span;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -50,7 +51,7 @@ final class Gaps {
         return floor != null && floor.getValue().span.contains(key) ? floor.getValue() : null;
     }
 
-    /** Adds a span that was cleared just now. */
+    /** Adds a span that a clear has left without keys. */
     void onCleared(final Gap gap) {
         overlapping(gap.span).clear();
         put(gap);
@@ -109,7 +110,10 @@ final class Gaps {
         }
     }
 
-    void clear() {
+    /** Forgets all other keys. A merge may bring them back with values. */
+    void keepWithin(final Span span) {
+        final List<Gap> kept = List.copyOf(overlapping(span).values());
         gaps.clear();
+        kept.forEach(gap -> put(new Gap(gap.span.within(span), gap.version, gap.rows)));
     }
 }

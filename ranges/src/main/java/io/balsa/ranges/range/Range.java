@@ -58,7 +58,7 @@ public final class Range {
         this.onShrunk = onShrunk;
         this.recent = recent;
         this.groupId = groupId;
-        versions = new Versions(recent, stepRows, Clears.NONE);
+        versions = new Versions(recent, stepRows, Clears.NONE, 0);
     }
 
     public Head head() {
@@ -85,7 +85,7 @@ public final class Range {
                 ? Head.decode(stored, groupId)
                 : Head.empty(groupId == Route.FIRST_GROUP ? Span.ALL : Span.NONE);
         locks = Locks.load(state);
-        versions = new Versions(recent, stepRows, Clears.load(state));
+        versions = new Versions(recent, stepRows, Clears.load(state), head.newestVersion());
         peakBytes = head.bytes();
     }
 

@@ -45,9 +45,11 @@ final class Versions {
     private final Gaps gaps;
     private volatile Clears clears;
 
-    Versions(final RecentValues recent, final int stepRows, final Clears clears) {
+    /** @param newestVersion no stored row has a higher version */
+    Versions(final RecentValues recent, final int stepRows, final Clears clears, final long newestVersion) {
         this.stepRows = stepRows;
         gaps = new Gaps(Math.max(2, stepRows / GAP_SHARE));
+        clears.emptied().forEach(span -> gaps.onCleared(new Gaps.Gap(span, newestVersion, CLEARED_ROWS)));
         this.clears = clears;
         this.recent = recent;
         owner = recent.newOwner();
@@ -59,7 +61,7 @@ final class Versions {
 
     /** Keeps only what concerns the keys that the range has after a split. */
     void onSplit(final Batch batch, final Span left) {
-        gaps.clear();
+        gaps.keepWithin(left);
         store(batch, clears.within(left));
     }
 

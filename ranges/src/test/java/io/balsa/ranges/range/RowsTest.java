@@ -33,7 +33,7 @@ class RowsTest {
     private static final int KEYS = 2 * Rows.STEP_ROWS + 10;
 
     private final MemoryRows rows = new MemoryRows((groupId, child) -> {});
-    private final Versions versions = new Versions(new RecentValues(0), Rows.STEP_ROWS, Clears.NONE);
+    private Versions versions = new Versions(new RecentValues(0), Rows.STEP_ROWS, Clears.NONE, 0);
     private Head head = Head.empty(Span.ALL);
 
     private static Key key(final int number) {
@@ -131,6 +131,38 @@ class RowsTest {
         assertThat(steps).isEqualTo(2);
         assertThat(read(Span.of(key(KEYS - 2)), false, 1, 1).entries()).hasSize(1);
         assertThat(head.liveBytes()).isLessThan(30);
+    }
+
+    @Test
+    void shouldSkipClearedKeysAfterASplitButNoKeysThatAMergeBringsBack() {
+        for (int i = 0; i < KEYS; i++) {
+            write(key(i), new byte[1], 1);
+        }
+        commit(2, footprint -> footprint.clear(Span.ALL));
+
+        versions.onSplit(rows, new Span(Key.FIRST, key(KEYS - 1)));
+        rows.put(Layout.topRow(key(KEYS - 1)), Layout.stamped(3, new byte[1]));
+
+        assertThat(firstKey(false, 3)).isEqualTo(key(KEYS - 1));
+        assertThat(rows.moves()).isLessThan(KEYS / 10);
+    }
+
+    @Test
+    void shouldSkipClearedKeysAfterARestart() {
+        for (int i = 0; i < KEYS; i++) {
+            write(key(i), new byte[1], 1);
+        }
+        commit(2, footprint -> footprint.clear(new Span(Key.FIRST, key(KEYS - 1))));
+        while (!versions.clears().list().isEmpty()) {
+            head = versions.deleteCleared(rows, head);
+        }
+        final long before = rows.moves();
+
+        versions = new Versions(new RecentValues(0), Rows.STEP_ROWS, Clears.load(rows), head.newestVersion());
+
+        assertThat(firstKey(false, 2)).isEqualTo(key(KEYS - 1));
+        assertThat(rows.moves() - before).isLessThan(10);
+        assertThat(firstKey(false, 1)).isEqualTo(key(0));
     }
 
     @Test
