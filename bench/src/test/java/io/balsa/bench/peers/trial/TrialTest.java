@@ -9,6 +9,7 @@ import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.compare.platform.Progress;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,16 +86,37 @@ final class TrialTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldRecordTheFactsAndTheLatenciesOfEvents() throws Exception {
+        register(RestartingSystem.class);
+
+        final PeerTrial trial = run(
+                        RestartingSystem.NAME, 1, PeerLoad.during("idle", 0, 16), PeerLoad.during("busy", 200, 16))
+                .get(0);
+
+        assertThat(trial.failure()).isNull();
+        assertThat(trial.loads())
+                .extracting(LoadFigures::facts)
+                .containsExactly(Map.of("idle", 1.0), Map.of("busy", 2.0));
+        assertThat(trial.loads()).extracting(LoadFigures::latency).doesNotContainNull();
+        assertThat(folder.resolve(trial.loads().get(1).hlog())).isNotEmptyFile();
+    }
+
+    @Test
     @Timeout(60)
     void shouldEndItsProcessWhenAnAdapterFailsAndLeavesAThreadRunning() throws Exception {
-        final Path services = Files.createDirectories(folder.resolve("META-INF/services"));
-        Files.writeString(services.resolve(PeerSystem.class.getName()), BrokenSystem.class.getName());
+        register(BrokenSystem.class);
 
         assertThat(run(BrokenSystem.NAME, 2, CLOSED)).hasSize(2).allSatisfy(trial -> assertThat(trial.failure())
                 .contains("code=1,", "broken-1.log"));
         assertThat(folder.resolve("trials/broken-1.log"))
                 .content()
                 .contains("NoClassDefFoundError: org/example/Client");
+    }
+
+    private void register(final Class<? extends PeerSystem> system) throws IOException {
+        final Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+        Files.writeString(services.resolve(PeerSystem.class.getName()), system.getName());
     }
 
     private List<PeerTrial> run(final int rounds, final PeerLoad... loads) throws Exception {
