@@ -10,7 +10,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.agrona.BufferUtil;
+import org.jspecify.annotations.Nullable;
 
 /** A file that uses a {@link FileChannel}. */
 final class ChannelFile implements DiskFile {
@@ -156,7 +158,9 @@ final class ChannelFile implements DiskFile {
     /** Same as {@link #failed}, but returns a {@link DiskFullException} if the disk is full. */
     private static IOException failedOrFull(final IOException e, final String action, final Path path) {
         final IOException failed = failed(e, action, path);
-        return isFull(path) ? new DiskFullException(String.valueOf(failed.getMessage()), e) : failed;
+        return isNoSpace(e.getMessage()) || isFull(path)
+                ? new DiskFullException(String.valueOf(failed.getMessage()), e)
+                : failed;
     }
 
     /** Returns the reason for an error. Some exceptions have no message, for example those of a closed channel. */
@@ -170,15 +174,33 @@ final class ChannelFile implements DiskFile {
 
     /** Returns a {@link DiskFullException} if the disk is full. Otherwise returns the error itself, which already names the file. */
     static IOException fullOr(final FileSystemException e, final Path path) {
-        return isFull(path)
+        return isNoSpace(e.getReason()) || isFull(path)
                 ? new DiskFullException("file cannot be created: file=" + path + ", reason=" + e.getReason(), e)
                 : e;
     }
 
     /**
-     * Checks whether a disk is full. Decides by the amount of free space, because Java does not provide error codes, and error texts are in
-     * the user's language. A read-only file system and special ones such as {@code /proc} have no free space either, but they are not full.
+     * Returns whether an error is ENOSPC. The free space does not prove this, because another program may have just released some. Java has no
+     * error codes, and the texts are in the user's language. So this method provokes the same error, and compares the texts.
      */
+    private static boolean isNoSpace(final @Nullable String reason) {
+        try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
+            return isRefusal(full, reason);
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean isRefusal(final FileChannel full, final @Nullable String reason) {
+        try {
+            full.write(ZEROES.duplicate());
+            return false;
+        } catch (final IOException e) {
+            return reason != null && reason.equals(e.getMessage());
+        }
+    }
+
+    /** Checks the free space. A read-only file system and special ones such as {@code /proc} have none either, but they are not full. */
     private static boolean isFull(final Path path) {
         Path existing = path.toAbsolutePath();
         while (existing.getParent() != null && !Files.exists(existing)) {

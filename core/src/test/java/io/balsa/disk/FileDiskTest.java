@@ -41,6 +41,15 @@ class FileDiskTest {
 
     /** This happens on a machine whose second disk is not mounted. */
     @Test
+    void shouldReportAFullDiskWhenItHasRoomAgainRightAfterTheError() throws IOException {
+        final FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE);
+        try (DiskFile file = new ChannelFile(folder.resolve("file"), full)) {
+            assertThatThrownBy(() -> file.writeZeroes(0, 1)).isInstanceOf(DiskFullException.class);
+            assertThatThrownBy(file::force).as("another error").isExactlyInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
     void shouldReportALinkWithoutTargetWhenCreatingADirectory() throws IOException {
         final Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("unmounted"));
 
