@@ -94,9 +94,10 @@ public final class Disk implements AutoCloseable {
         return path.toFile().getUsableSpace();
     }
 
-    /** Releases what {@link #fill} has taken. */
+    /** Releases what {@link #fill} has taken. The deletion is synced, so a power cut does not fill the disk again. */
     public void free() throws IOException {
         Files.deleteIfExists(filler);
+        Shell.run("sync", path);
     }
 
     /** Loses all that is not synced. The processes that use the disk must be dead. */

@@ -54,6 +54,20 @@ class DiskTest {
     }
 
     @Test
+    void shouldKeepItsFreedSpaceWhenThePowerIsCut() throws IOException {
+        try (Disk disk = mount()) {
+            disk.fill(0);
+            Shell.run("sync", "--file-system", disk.path());
+            disk.free();
+
+            disk.cutPower();
+            disk.boot();
+
+            assertThat(disk.path().toFile().getUsableSpace()).isGreaterThan(16 << 20);
+        }
+    }
+
+    @Test
     void shouldRefuseWritesOnlyWhileItIsFull() throws IOException {
         try (Disk disk = mount()) {
             final Path file = disk.path().resolve("file");
