@@ -390,7 +390,8 @@ public final class ClientConfig {
 
         /**
          * Sets how many commands, and how many queries, may be unanswered at a time, from 1 to 2^20. As many again may wait in the queue of a
-         * {@link BalsaClient}. Default: 4096, and 1024 in the queue.
+         * {@link BalsaClient}. Default: 4096, and 1024 in the queue. By default, the limit for commands also starts at 1024, and grows only
+         * while the responses have at most 4 KiB.
          */
         public Builder maxOutstanding(final int requests) {
             maxOutstanding = requests;

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner. Ownership: offered buffers are borrowed and copied.
  */
 final class CommandRequests {
+    private static final int SHORT_REPLY_BYTES = 4096;
+
     private static final long NO_SESSION = 0;
     /** Time between two requests to open a session, if the disk of the leader is full. */
     private static final long ASK_AGAIN_NS = 100_000_000L;
@@ -44,6 +46,11 @@ final class CommandRequests {
     private long sessionOrigin;
 
     private int window;
+    /**
+     * Short replies since the last long one. Each allows one more command above {@link ClientConfig#maxQueued}. All nodes store the replies
+     * of a window, so a whole default window of long ones would evict the sessions of other clients.
+     */
+    private int shortReplies;
     /**
      * Sequence of the last command before the current session. The client subtracts this value from each sequence that
      * it sends, so every session starts at 1.
@@ -122,7 +129,7 @@ final class CommandRequests {
             throw new CommandTooLargeException(length, leader.maxCommandBytes());
         }
         final int frameLength = CommandFrame.HEAD_LENGTH + length;
-        final int at = requests.claim(frameLength, window);
+        final int at = requests.claim(frameLength, Math.min(window, config.maxQueued() + shortReplies));
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
@@ -299,6 +306,7 @@ final class CommandRequests {
             }
             default -> {
                 final int headLength = header.blockLength();
+                shortReplies = length - headLength > SHORT_REPLY_BYTES ? 0 : Math.min(window, shortReplies + 1);
                 tell(sequence, status, buffer, offset + headLength, length - headLength);
             }
         }

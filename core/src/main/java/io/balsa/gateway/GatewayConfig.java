@@ -145,7 +145,7 @@ public final class GatewayConfig {
         private int maxResponseBytes = 64 * 1024;
         private int connectionBufferBytes = 256 * 1024;
         private long bufferMemoryBytes = Long.MAX_VALUE;
-        private int sessionWindow = 1024;
+        private int sessionWindow = 4096;
         private int maxSessions = 1024;
         private long maxReplyBytes = 256 << 20;
         private long helloTimeoutMs = 2_000;
@@ -209,7 +209,7 @@ public final class GatewayConfig {
             return this;
         }
 
-        /** Sets the maximum number of unanswered commands per session. Default: 1024. */
+        /** Sets the maximum number of unanswered commands per session. Default: 4096. */
         public Builder sessionWindow(final int commands) {
             sessionWindow = commands;
             return this;
