@@ -69,6 +69,8 @@ final class AppendBuffer {
     /** A reader has needed a file since the halves last changed places. It lags, and will also need the next frames from the file. */
     private volatile boolean hasLateReader;
 
+    private volatile boolean hasFileReader;
+
     /**
      * Creates a buffer that appends at the end of {@code segment}. The caller must have pinned that segment, and this buffer releases the
      * pin.
@@ -155,6 +157,7 @@ final class AppendBuffer {
                 && end() - segment.written() >= LEAST_DIRECT_BYTES
                 && room() >= segment.capacity() / LAST_PART
                 && !hasLateReader
+                && !hasFileReader
                 && isTaken.compareAndSet(false, true);
         try {
             writeFrames(isDirect);
@@ -270,6 +273,15 @@ final class AppendBuffer {
             hasLateReader = true;
         }
         return null;
+    }
+
+    /** Notes that another thread reads each applied entry from its file. Call it before the first sync. */
+    void addFileReader() {
+        hasFileReader = true;
+    }
+
+    boolean hasFileReader() {
+        return hasFileReader;
     }
 
     /** Returns the size of the memory in bytes. Any thread may call it, and may see an older value. */

@@ -34,10 +34,11 @@ public final class CommittedFrames {
     private int nextOffset;
     private int lastSeal;
 
-    /** Creates a reader. */
+    /** Creates a reader. From now on, the log writes each entry to the page cache before it is applied. */
     public CommittedFrames(final Disk disk, final SegmentedLog log) {
         this.disk = disk;
         this.log = log;
+        log.tail().addFileReader();
     }
 
     /** Returns the index of the oldest entry in the log. */

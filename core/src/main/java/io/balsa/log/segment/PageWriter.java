@@ -28,6 +28,7 @@ final class PageWriter {
     private final UnsafeBuffer pages;
     private @Nullable DiskFile directFile;
     private boolean hasTriedDirectFile;
+    private boolean hasWrittenDirectly;
     private boolean isDirect;
 
     /** Whether the last page went to the page cache, so that a part of it can be written without a read. */
@@ -96,9 +97,10 @@ final class PageWriter {
         final int until = start > pageEnd - PAGE_LENGTH ? end : pageEnd;
         // Compute the checksums first, while the pages are in the processor's cache.
         segment.noteSectors(bytes, base, start, until);
-        final DiskFile file =
-                isDirect ? Objects.requireNonNull(directFile) : segment.file().file();
-        file.write(start, bytes.limit(until - base).position(start - base));
+        isDirect = isDirect && tryWriteDirectly(start, until);
+        if (!isDirect) {
+            segment.file().file().write(start, range(start, until));
+        }
 
         isPageCached = !isDirect;
         from = end;
@@ -109,11 +111,37 @@ final class PageWriter {
         }
     }
 
-    /** Forgets the segment, because it is complete or was cut. */
-    void leaveSegment() {
+    /**
+     * A file system may open a file for direct writes, and then refuse them. Java does not tell this from a broken disk. So if the first
+     * write fails, the page cache gets the same pages, and their sync decides.
+     */
+    private boolean tryWriteDirectly(final int start, final int until) throws IOException {
+        try {
+            Objects.requireNonNull(directFile).write(start, range(start, until));
+            hasWrittenDirectly = true;
+            return true;
+        } catch (final IOException e) {
+            if (hasWrittenDirectly) {
+                throw e;
+            }
+            closeDirectFile();
+            return false;
+        }
+    }
+
+    private ByteBuffer range(final int start, final int until) {
+        return bytes.limit(until - base).position(start - base);
+    }
+
+    private void closeDirectFile() {
         // A direct file holds no unwritten bytes, so a failed close loses nothing.
         CloseHelper.quietClose(directFile);
         directFile = null;
+    }
+
+    /** Forgets the segment, because it is complete or was cut. */
+    void leaveSegment() {
+        closeDirectFile();
         hasTriedDirectFile = false;
         end = 0;
     }

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads entries from the mapped segments, in order.
  *
- * <p>An entry may be committed before this node has written it to its file; a cursor on another thread than the appender
- * then writes the entry before reading it. The cursor pins its current segment: the memory of that segment stays valid even if a compaction removes the segment, or if other segments are
- * opened.
+ * <p>An entry may be committed before this node has written it to its file. The cursor then writes the entry first, if this cursor or
+ * {@link CommittedFrames} needs it there. The cursor pins its current segment: the memory of that segment stays valid even if a compaction
+ * removes the segment, or if other segments are opened.
  *
  * <p>A cursor on the thread that appends reads an entry from the {@link AppendBuffer} as long as the entry is in that buffer. Those bytes
  * were verified when they were appended, are probably in the processor's cache, and cause no page fault. In that case, the cursor does not
@@ -192,7 +192,7 @@ final class SegmentCursor implements LogCursor {
         if (current == null || nextIndex > current.lastIndex()) {
             current = locate();
         }
-        if (tail == null && nextOffset >= current.written()) {
+        if ((tail == null || tail.hasFileReader()) && nextOffset >= current.written()) {
             log.flush();
         }
         knownEnd = current.written();

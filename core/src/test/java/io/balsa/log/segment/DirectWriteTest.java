@@ -133,11 +133,47 @@ class DirectWriteTest {
     }
 
     @Test
-    void shouldStopWhenADirectWriteFails() {
-        final Disk disk = WatchedDisk.ofDirectWrites(new SimDisk(), (operation, file) -> {
-            throw new IOException("broken device");
-        });
+    void shouldHaveEachAppliedEntryInThePageCacheForAnArchive() throws IOException {
+        final SimDisk disk = new SimDisk();
         try (SegmentedLog log = open(disk, LogFixture.DIRECTORY)) {
+            final CommittedFrames archive = new CommittedFrames(disk, log);
+            append(log, LARGE, 1, 1000);
+            log.force();
+            append(log, 1, 1000);
+
+            readAll(log.newAppenderCursor(), LARGE + 1);
+
+            assertThat(archive.read(LARGE + 1, LARGE + 1)).isNotNull();
+            assertThat(directWrites).hasValue(0);
+        }
+    }
+
+    private Disk failingAfter(final int writeCount) {
+        return WatchedDisk.ofDirectWrites(new SimDisk(), (operation, file) -> {
+            if (directWrites.get() > writeCount) {
+                throw new IOException("broken device");
+            }
+        });
+    }
+
+    @Test
+    void shouldUseThePageCacheWhenTheFirstDirectWriteIsRefused() {
+        try (SegmentedLog log = open(failingAfter(0), LogFixture.DIRECTORY)) {
+            for (int batch = 0; batch < 2; batch++) {
+                append(log, 3 * LARGE, 1, 1000);
+                log.force();
+            }
+
+            assertThat(LogFixture.read(log)).hasSize(6 * LARGE);
+            assertThat(directWrites).hasValue(1);
+        }
+    }
+
+    @Test
+    void shouldStopWhenALaterDirectWriteFails() {
+        try (SegmentedLog log = open(failingAfter(1), LogFixture.DIRECTORY)) {
+            append(log, LARGE, 1, 1000);
+            log.force();
             append(log, LARGE, 1, 1000);
 
             assertThat(LogFixture.messageOf(log::force)).contains("broken device");
