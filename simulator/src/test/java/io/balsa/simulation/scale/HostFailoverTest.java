@@ -26,7 +26,11 @@ class HostFailoverTest {
     private int groups;
 
     private void start(final int hosts, final int groupCount, final NodeSetting setting, final long value) {
-        cluster = new ScaleCluster(1, hosts, (id, settings) -> settings.set(setting, value));
+        start(hosts, groupCount, new ScaleCluster(1, hosts, (id, settings) -> settings.set(setting, value)));
+    }
+
+    private void start(final int hosts, final int groupCount, final ScaleCluster started) {
+        cluster = started;
         groups = groupCount;
         for (int id = 0; id < groups; id++) {
             cluster.create(IntStream.rangeClosed(1, hosts).toArray());
@@ -90,6 +94,21 @@ class HostFailoverTest {
         start(3, 5, NodeSetting.PEER_VERSION, 9);
 
         assertThat(failOver()).isGreaterThan(ELECTION_MS - AT_ONCE_MS);
+    }
+
+    /** The older host is the dead leader, or a voter that the election needs. */
+    @ParameterizedTest
+    @CsvSource({"1", "2", "3"})
+    void shouldElectAfterTheTimeoutWhenOneHostSpeaksAnOlderProtocol(final int olderId) {
+        start(
+                3,
+                5,
+                new ScaleCluster(
+                        1, 3, (id, settings) -> settings.set(NodeSetting.PEER_VERSION, id == olderId ? 9 : 10)));
+
+        cluster.kill(cluster.leaderOf(0));
+
+        assertThat(submitToAll()).isBetween(ELECTION_MS / 2, 5 * ELECTION_MS);
     }
 
     @Test
