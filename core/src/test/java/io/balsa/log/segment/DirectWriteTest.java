@@ -18,10 +18,10 @@ import io.balsa.log.SyncPolicy;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.directory.NodeStorage;
 import io.balsa.log.format.LogConfig;
+import io.balsa.rig.Background;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.CloseHelper;
@@ -104,9 +104,7 @@ class DirectWriteTest {
         final Runnable[] duringWrite = new Runnable[1];
         final Disk disk = WatchedDisk.ofDirectWrites(new SimDisk(), (operation, file) -> {
             if (directWrites.incrementAndGet() == 1) {
-                CompletableFuture.runAsync(duringWrite[0])
-                        .orTimeout(1, TimeUnit.MINUTES)
-                        .join();
+                Background.run(duringWrite[0]).orTimeout(1, TimeUnit.MINUTES).join();
             }
         });
         final DataDirectory directory = DataDirectory.open(disk, Path.of("/data"), 7, 1, 1, CONFIG);
