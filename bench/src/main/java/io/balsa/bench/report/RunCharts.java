@@ -122,9 +122,12 @@ final class RunCharts {
             series.add(ofNumbers("p99.9", loads, numbers -> numbers.response().p999Ns()));
         }
         final List<Chart.Mark> marks = loads.stream()
-                .filter(load -> load.numbers() == null || label(load).endsWith(Remarks.MARK))
-                .map(load ->
-                        new Chart.Mark(load.ratePerSecond(), load.numbers() == null ? "failed" : Remarks.MARK.strip()))
+                .filter(load -> load.numbers() == null || Remarks.isMarked(label(load)))
+                .map(load -> new Chart.Mark(
+                        load.ratePerSecond(),
+                        load.numbers() == null
+                                ? "failed"
+                                : Validity.marks(run, load.name()).strip()))
                 .toList();
         return new Chart("open", "rates", "Open loop: latency by rate", x, series, limitMs(), marks);
     }

@@ -187,7 +187,7 @@ final class RunTiles {
     }
 
     private static String html(final Tile tile) {
-        return "<div class=\"tile" + (tile.name().contains(Remarks.MARK) ? " doubted" : "") + "\"><span>"
+        return "<div class=\"tile" + (Remarks.isMarked(tile.name()) ? " doubted" : "") + "\"><span>"
                 + HtmlTables.escape(tile.name()) + "</span><b>" + HtmlTables.escape(tile.value()) + "</b><i>"
                 + HtmlTables.escape(tile.remark()) + "</i></div>\n";
     }

@@ -1,7 +1,6 @@
 package io.balsa.bench.report;
 
 import io.balsa.bench.result.LoadRecord;
-import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.compare.report.Format;
@@ -36,7 +35,9 @@ public final class ShortAnswer {
         end.add(validity.standing()
                 + (validity.isGood()
                         ? ": " + validity.sentence()
-                        : validity.isComplete() ? ": figures with" + Remarks.MARK + " are less reliable" : ":"));
+                        : validity.isComplete()
+                                ? ": figures with" + validity.usedMarks() + " are less reliable"
+                                : ":"));
         end.addAll(fit(
                 validity.reasons().stream()
                         .flatMap(reason -> wrap("  - ", reason).stream())

@@ -1,7 +1,6 @@
 package io.balsa.bench.report;
 
 import io.balsa.bench.probe.WarmupRecord;
-import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.MicroRecord;
 import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunRecord;
@@ -33,14 +32,19 @@ record Validity(List<String> defects, List<String> remarks, List<String> cold) {
                 .filter(remark -> !remark.equals(Remarks.ofCold(run.loads()).orElse("")));
     }
 
-    /** Returns the name of a load, with the mark if its figures are doubted. */
+    /** Returns the name of a load, with its marks. */
     static String label(final RunRecord run, final String load) {
-        final boolean isDoubted = run.loads().stream()
+        return load + marks(run, load);
+    }
+
+    static String marks(final RunRecord run, final String load) {
+        return run.loads().stream()
                 .filter(one -> one.name().equals(load))
-                .map(LoadRecord::numbers)
-                .anyMatch(numbers -> numbers != null
-                        && (!Remarks.isQuiet(numbers) || ofWarmup(run).isPresent()));
-        return isDoubted ? load + Remarks.MARK : load;
+                .flatMap(one -> Stream.ofNullable(one.numbers()))
+                .map(numbers -> Remarks.marks(numbers, ofWarmup(run).isPresent()))
+                .filter(marks -> !marks.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     static String label(final MicroRecord benchmark) {
@@ -67,10 +71,15 @@ record Validity(List<String> defects, List<String> remarks, List<String> cold) {
         return remarks.isEmpty() ? "VALID" : "COMPLETE, BUT THE MACHINE WAS BUSY";
     }
 
+    /** Names the marks of a run that has remarks, after a space. */
+    String usedMarks() {
+        return cold.isEmpty() ? Remarks.MARK : (remarks.isEmpty() ? "" : Remarks.MARK + " or") + Remarks.COLD;
+    }
+
     /** Explains the verdict. */
     String sentence() {
         final String marked =
-                remarks.isEmpty() && cold.isEmpty() ? "" : " Figures with" + Remarks.MARK + " are less reliable.";
+                remarks.isEmpty() && cold.isEmpty() ? "" : " Figures with" + usedMarks() + " are less reliable.";
         return switch (defects.size()) {
             case 0 ->
                 "Everything in the profile was measured" + (isGood() ? ", and the machine was quiet." : "." + marked);

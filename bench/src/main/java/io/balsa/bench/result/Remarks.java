@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
  * Finds results that were distorted by a busy machine or by the compiler. They are shown with a remark, and not added to the history.
  */
 public final class Remarks {
-    /** Follows each figure that a remark doubts, or its name. */
+    /** Follows a figure that a busy machine has disturbed, or its name. */
     public static final String MARK = " (?)";
+
+    /** Follows a figure whose code was not warm, or its name. */
+    public static final String COLD = " (cold)";
 
     /**
      * Largest acceptable share of processor time that the hypervisor or a CPU quota withholds from this machine. Above this share, the
@@ -37,14 +40,23 @@ public final class Remarks {
 
     /** Returns whether a load got the processor time that it needed, and ran on warm code. Also returns true if that is unknown. */
     public static boolean isQuiet(final LoadRecord.Numbers load) {
-        return atMost(load.refusedShare(), MOST_REFUSED)
-                && atMost(load.othersShare(), MOST_OTHERS)
-                && Warmup.isWarm(load.compilerShare());
+        return marks(load, false).isEmpty();
     }
 
     /** Returns whether a benchmark's score is stable and the hypervisor withheld almost no processor time. */
     public static boolean isQuiet(final MicroRecord benchmark) {
         return isSettled(benchmark) && atMost(benchmark.steal(), MOST_REFUSED);
+    }
+
+    /** Returns the marks of a load; empty if its figures are reliable. */
+    public static String marks(final LoadRecord.Numbers load, final boolean wasWarmupTooShort) {
+        return (atMost(load.refusedShare(), MOST_REFUSED) && atMost(load.othersShare(), MOST_OTHERS) ? "" : MARK)
+                + (Warmup.isWarm(load.compilerShare()) && !wasWarmupTooShort ? "" : COLD);
+    }
+
+    /** Returns whether a name has a mark. */
+    public static boolean isMarked(final String name) {
+        return name.contains(MARK) || name.contains(COLD);
     }
 
     private static boolean isSettled(final MicroRecord benchmark) {

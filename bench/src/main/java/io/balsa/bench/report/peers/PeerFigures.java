@@ -73,7 +73,7 @@ final class PeerFigures {
 
     /** Returns the mark of a doubted figure if the compiler was still working in any round; otherwise nothing. */
     String mark(final String system, final PeerLoad load) {
-        return of(system, load).stream().allMatch(round -> Warmup.isWarm(round.compilerShare())) ? "" : Remarks.MARK;
+        return of(system, load).stream().allMatch(round -> Warmup.isWarm(round.compilerShare())) ? "" : Remarks.COLD;
     }
 
     /** Returns the sentence that explains the mark, after a space; empty if no figure has it. */
@@ -81,7 +81,7 @@ final class PeerFigures {
         return titles.keySet().stream().allMatch(system -> loads().stream()
                         .allMatch(load -> mark(system, load).isEmpty()))
                 ? ""
-                : " Figures with" + Remarks.MARK + " had not settled: the compiler was still working in a round.";
+                : " Figures with" + Remarks.COLD + " had not settled: the compiler was still working in a round.";
     }
 
     /** Returns the median over the rounds; empty if the load failed in all of them. */

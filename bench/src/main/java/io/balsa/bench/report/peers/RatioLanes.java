@@ -78,7 +78,7 @@ final class RatioLanes {
                 .append(HtmlTables.escape(title
                         + (figures.mark(peer, load).isEmpty()
                                 ? figures.mark(figures.plan().balsa(), load)
-                                : Remarks.MARK)))
+                                : Remarks.COLD)))
                 .append("</span>")
                 .append(lane(title, color(peer), advantage))
                 .append("<span class=\"words\">")

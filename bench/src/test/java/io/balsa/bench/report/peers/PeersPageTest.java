@@ -41,7 +41,7 @@ class PeersPageTest {
 
     @Test
     void shouldMarkTheSystemWhoseCompilerWasStillWorking() {
-        assertThat(page).contains("had not settled", "Slower &lt;1&gt; (?)").doesNotContain("Faster 2 (?)");
+        assertThat(page).contains("had not settled", "Slower &lt;1&gt; (cold)").doesNotContain("Faster 2 (cold)");
     }
 
     @Test
