@@ -842,13 +842,11 @@
             <configuration>
               <publishingServerId>central</publishingServerId>
               <excludeArtifacts>
-                <artifact>balsa-bench</artifact>
                 <artifact>balsa-dist</artifact>
                 <artifact>balsa-examples</artifact>
                 <artifact>balsa-faults</artifact>
                 <artifact>balsa-fixtures</artifact>
                 <artifact>balsa-modules</artifact>
-                <artifact>balsa-rig</artifact>
               </excludeArtifacts>
             </configuration>
           </plugin>

@@ -13,11 +13,6 @@
   <name>Balsa Bench</name>
   <description>JMH benchmarks, latency harness, comparison and report.</description>
 
-  <properties>
-    <!-- Built on the machine that it measures, and never published. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -112,6 +107,20 @@
           <systemPropertyVariables>
             <jmh.ignoreLock>true</jmh.ignoreLock>
           </systemPropertyVariables>
+        </configuration>
+      </plugin>
+
+      <!-- Users write workloads. All other classes are internal. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <additionalOptions>
+            <additionalOption>--source-path '${project.build.sourceDirectory}'</additionalOption>
+          </additionalOptions>
+          <sourceFileIncludes>
+            <include>io/balsa/bench/workload/*.java</include>
+          </sourceFileIncludes>
         </configuration>
       </plugin>
 

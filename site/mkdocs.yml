@@ -28,6 +28,7 @@ nav:
       - docs/start/concepts.md
       - docs/start/first-cluster.md
       - docs/start/first-service.md
+      - docs/start/first-comparison.md
   - Build:
       - docs/build/embedding.md
       - docs/build/clients.md
@@ -56,6 +57,7 @@ nav:
       - docs/measure/figures.md
       - docs/measure/measuring.md
       - docs/measure/service.md
+      - results/README.md
       - Versus, for any JMH project: compare/README.md
   - Reference:
       - docs/reference/guarantees.md
@@ -80,7 +82,7 @@ nav:
       - docs/internals/store.md
       - docs/internals/ranges.md
       - docs/internals/benchmarks.md
-      - Fields of a saved run: results/README.md
+      - The files of the suite: docs/internals/result-files.md
       - docs/internals/testing.md
       - docs/internals/releasing.md
       - docs/internals/earlier-builds.md

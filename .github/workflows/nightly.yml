@@ -1,4 +1,4 @@
-# Runs all tests and checks. The gate of a change runs only a part of the long ones.
+# Runs all tests and checks. The merge check runs only a part of the long ones.
 name: nightly
 
 on:

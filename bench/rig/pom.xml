@@ -15,7 +15,6 @@
   <description>Runs real processes for benchmarks and tests, and disturbs their links, disks and clocks. It knows nothing of Balsa.</description>
 
   <properties>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
     <project.home>${project.basedir}/../..</project.home>
   </properties>
 

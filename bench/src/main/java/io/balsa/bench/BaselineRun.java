@@ -118,12 +118,13 @@ final class BaselineRun {
         if (baseline == null) {
             return () -> alone(comparisons, null);
         }
-        final Baseline then = Baseline.load(suite.results(), baseline, suite.environment());
+        final BaselineBuilds builds = new BaselineBuilds(home, comparisons.builder());
+        final Baseline then = builds.load(suite, baseline);
         then.environment()
                 .differencesTo(suite.environment())
                 .forEach(difference -> System.out.println(
                         "WARNING: the environment has changed since the baseline was saved: " + difference));
-        final Optional<Arm> earlier = new BaselineBuilds(home, comparisons.builder()).find(then, "A");
+        final Optional<Arm> earlier = builds.find(then, "A");
         if (earlier.isPresent()) {
             return () -> inTurns(comparisons, earlier.get());
         }

@@ -44,7 +44,8 @@ import picocli.CommandLine.Spec;
                     + " their benchmarks in turns, in separate JVMs. With --load, it compares what the clients of two clusters see.",
             "A and B are branches, tags or commits. B is '.' by default: this work tree with its local changes. If A is a branch, its merge base with B is measured.",
             "Exit codes: 0 B is faster or within the margin; 1 a benchmark REGRESSED; 2 inconclusive,"
-                    + " more forks are needed; 3 the comparison is invalid; 4 the baseline is from other hardware; 64 usage error."
+                    + " more forks are needed; 3 the comparison is invalid; 4 the baseline is from other hardware, and its"
+                    + " commit cannot be built; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -205,8 +206,8 @@ final class CompareCommand implements Callable<Integer> {
             return comparisons.builder().base(base, revisionB, remarks);
         }
         final Suite suite = comparisons.suite();
-        return new BaselineBuilds(suite.home(), comparisons.builder())
-                .find(Baseline.load(suite.results(), Objects.requireNonNull(baseline), suite.environment()), "A")
+        final BaselineBuilds builds = new BaselineBuilds(suite.home(), comparisons.builder());
+        return builds.find(builds.load(suite, Objects.requireNonNull(baseline)), "A")
                 .orElseThrow(() -> new IOException("the build of this baseline no longer exists: name=" + baseline
                         + "; save it again with --save"));
     }

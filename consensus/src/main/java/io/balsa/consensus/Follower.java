@@ -168,7 +168,7 @@ final class Follower {
             throw new InvariantViolation("a term had two leaders, and this node has committed entries of the other"
                     + " leader: term=" + state.terms().termAt(fromIndex) + ", fromIndex=" + fromIndex + ", leaderId="
                     + state.leaderId()
-                    + "; a disk was replaced by an old copy: see 'Lost entries' in docs/internals/lost-entries.md");
+                    + "; a disk was replaced by an old copy: see docs/operate/failures.md#an-old-copy-of-a-disk");
         }
         state.truncate(fromIndex);
         forgetAnswers();

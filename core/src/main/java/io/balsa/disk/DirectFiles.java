@@ -25,7 +25,7 @@ final class DirectFiles {
             if (!FILE_SYSTEMS.contains(store.type()) || ALIGNMENT % store.getBlockSize() != 0) {
                 return null;
             }
-            // The option is in the module jdk.unsupported, which a custom runtime may lack.
+            // The compiler warns of a direct reference to this option, and no annotation suppresses that.
             final OpenOption direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
                     .getField("DIRECT")
                     .get(null);

@@ -69,7 +69,7 @@ final class FakeCheckout {
         write("core/src/test/java/io/balsa/core/PlainTest.java", "");
         write("simulator/src/test/mutations/nodes/found.txt", "");
         write("bench/faults/target/test-classpath.txt", "");
-        for (final String release : List.of("2104c0d", "c8d1c88", "237dc85", "6353196-ranges")) {
+        for (final String release : List.of("2104c0d", "c8d1c88", "237dc85", "6353196", "6353196-ranges")) {
             write("target/releases/" + release + ".jar", "");
         }
         succeed("git init -q && git symbolic-ref HEAD refs/heads/main");

@@ -27,7 +27,10 @@ class OldBuildsTest {
         "2104c0d, 0, io.balsa.upgrade.PlainLoad, 0",
         "2104c0d, 0, io.balsa.upgrade.PlainLoad, 1000000",
         "c8d1c88, 5, io.balsa.upgrade.FeatureLoad, 0",
-        "c8d1c88, 5, io.balsa.upgrade.FeatureLoad, 1000000"
+        "c8d1c88, 5, io.balsa.upgrade.FeatureLoad, 1000000",
+        "237dc85, 6, io.balsa.upgrade.FeatureLoad, 0",
+        "6353196, 7, io.balsa.upgrade.FeatureLoad, 0",
+        "6353196, 7, io.balsa.upgrade.FeatureLoad, 1000000"
     })
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldUpgradeAndGoBackUnderLoad(

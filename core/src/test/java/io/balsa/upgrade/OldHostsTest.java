@@ -9,19 +9,29 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs hosts of the first release with hosts in one cluster with today's. No request may fail, and no acknowledged command may be lost.
- * {@code .ci/full upgrade} builds the jar and runs this test.
+ * Runs hosts of earlier releases in one cluster with today's. No request may fail, and no acknowledged command may be lost.
+ * {@code .ci/full upgrade} builds the jars and runs this test.
  */
 @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@ParameterizedClass
+@ValueSource(strings = {"237dc85", "6353196"})
 class OldHostsTest {
     private static final Path TODAY = Path.of("target/balsa.jar");
-    private static final Path OLD = Path.of(System.getProperty("balsa.releases", ""), "237dc85.jar");
     private static final int IDLE_TIMEOUTS = 10;
+
+    private final String commit;
+    private final Path old;
+
+    OldHostsTest(final String commit) {
+        this.commit = commit;
+        old = Path.of(System.getProperty("balsa.releases"), commit + ".jar");
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
@@ -57,7 +67,7 @@ class OldHostsTest {
     @ValueSource(ints = {1, 2})
     void shouldLoseNoCommandWhenHostsAreKilledUnderLoad(final int oldHosts) throws Exception {
         try (MixedHosts cluster = start("kills", oldHosts);
-                OldClient client = new OldClient(OLD, GroupsLoad.class, cluster.addresses());
+                OldClient client = new OldClient(old, GroupsLoad.class, cluster.addresses());
                 GroupsLoad newClient = new GroupsLoad(cluster.addresses(), 1)) {
             for (final Host host : oneOfEachBuild(cluster)) {
                 cluster.spreadLeaders();
@@ -77,7 +87,7 @@ class OldHostsTest {
     @Test
     void shouldUpgradeHostByHostUnderLoad() throws Exception {
         try (MixedHosts cluster = start("upgrade", 3);
-                OldClient client = new OldClient(OLD, GroupsLoad.class, cluster.addresses())) {
+                OldClient client = new OldClient(old, GroupsLoad.class, cluster.addresses())) {
             // In the second pass, each host recovers from what both builds have written.
             for (int pass = 0; pass < 2; pass++) {
                 for (final Host host : cluster.hosts()) {
@@ -95,10 +105,10 @@ class OldHostsTest {
     }
 
     /** Starts a cluster whose first hosts are old, and creates its groups. */
-    private static MixedHosts start(final String name, final int oldHosts) throws Exception {
-        final MixedHosts cluster = new MixedHosts(Path.of("target/upgrade", "hosts-" + name + "-" + oldHosts));
+    private MixedHosts start(final String name, final int oldHosts) throws Exception {
+        final MixedHosts cluster = new MixedHosts(Path.of("target/upgrade", commit + "-hosts-" + name + "-" + oldHosts));
         for (int i = 0; i < cluster.hosts().size(); i++) {
-            cluster.hosts().get(i).start(i < oldHosts ? OLD : TODAY);
+            cluster.hosts().get(i).start(i < oldHosts ? old : TODAY);
         }
         cluster.createGroups();
         return cluster;

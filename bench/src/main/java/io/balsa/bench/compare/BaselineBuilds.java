@@ -3,6 +3,7 @@ package io.balsa.bench.compare;
 import io.balsa.compare.build.Build;
 import io.balsa.compare.build.BuildStore;
 import io.balsa.compare.comparison.Baseline;
+import io.balsa.compare.comparison.HardwareMismatchException;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
 import java.io.IOException;
@@ -31,6 +32,23 @@ public final class BaselineBuilds {
     public BaselineBuilds(final Path home, final ArmBuilder builder) {
         store = new BuildStore(Suite.arms(home));
         this.builder = builder;
+    }
+
+    /**
+     * Loads a baseline. One of other hardware is accepted if its build is available, because its saved times are then not needed.
+     *
+     * @throws HardwareMismatchException if only times from other hardware are available
+     */
+    public Baseline load(final Suite suite, final String name) throws IOException, InterruptedException {
+        try {
+            return Baseline.load(suite.results(), name, suite.environment());
+        } catch (final HardwareMismatchException e) {
+            final Baseline foreign = Baseline.ofAnyMachine(suite.results(), name).orElseThrow(() -> e);
+            if (find(foreign, "A").isEmpty()) {
+                throw e;
+            }
+            return foreign;
+        }
     }
 
     /** Saves the build of a new baseline. */

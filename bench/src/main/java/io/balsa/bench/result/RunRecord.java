@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run, saved as {@code run.json}. The fields of this record define the file's format. A test checks that results/README.md documents
+ * One run, saved as {@code run.json}. The fields of this record define the file's format. A test checks that docs/internals/result-files.md documents
  * each of them.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One search, saved as {@code tuning.json}. The fields of this record define the file's format. A test checks that results/README.md
+ * One search, saved as {@code tuning.json}. The fields of this record define the file's format. A test checks that docs/internals/result-files.md
  * documents each of them.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed

@@ -1,9 +1,11 @@
 package io.balsa.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.compare.comparison.Baseline;
+import io.balsa.compare.comparison.HardwareMismatchException;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.Arm;
@@ -70,6 +72,29 @@ class BaselineBuildsTest {
         builds.keep(baseline(1, true), jar);
 
         assertThat(builds.find(baseline(2, true), "A")).isEmpty();
+    }
+
+    @Test
+    void shouldAcceptABaselineOfOtherHardwareOnlyWithItsBuild() throws IOException, InterruptedException {
+        final Suite elsewhere = new Suite(home, jar, SampleEnvironment.of("Xeon", "17"));
+        final Baseline saved = baseline(1, false);
+        saved.save(elsewhere.results());
+
+        assertThatThrownBy(() -> builds.load(elsewhere, "master")).isInstanceOf(HardwareMismatchException.class);
+        builds.keep(saved, jar);
+        assertThat(builds.load(elsewhere, "master")).isEqualTo(saved);
+    }
+
+    @Test
+    void shouldNotChooseBetweenTheCommitsOfTwoOtherMachines() throws IOException {
+        final Suite elsewhere = new Suite(home, jar, SampleEnvironment.of("Xeon", "17"));
+        final Baseline first = baseline(1, false);
+        final Environment second = SampleEnvironment.of("Graviton", "17").of("f".repeat(40), List.of(), false);
+        first.save(elsewhere.results());
+        builds.keep(first, jar);
+        new Baseline("master", second, first.forks()).save(elsewhere.results());
+
+        assertThatThrownBy(() -> builds.load(elsewhere, "master")).isInstanceOf(HardwareMismatchException.class);
     }
 
     @Test

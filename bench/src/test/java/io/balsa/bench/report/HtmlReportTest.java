@@ -386,8 +386,8 @@ class HtmlReportTest {
 
         assertThat(cold.report())
                 .content()
-                .contains("closed-16 59%", "not settled", ">closed-16 (?)<")
-                .doesNotContain(">closed-16<", "\"closed-16\"", "closed-1 (?)");
+                .contains("closed-16 59%", "not settled", ">closed-16 (cold)<")
+                .doesNotContain(">closed-16<", "\"closed-16\"", "closed-1 (cold)", "closed-16 (?)");
     }
 
     @Test

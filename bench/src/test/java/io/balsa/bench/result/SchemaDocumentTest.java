@@ -57,9 +57,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** results/README.md documents every field of every written record, and no other fields. */
+/** docs/internals/result-files.md documents every field of every written record, and no other fields. */
 class SchemaDocumentTest {
-    private static final Path DOCUMENT = Path.of("..", "results", "README.md");
+    private static final Path DOCUMENT = Path.of("../docs/internals/result-files.md");
     private static final Pattern FIELD = Pattern.compile("^\\| `(\\w+)` \\| \\S.* \\|$");
 
     /** The heading over each record's table. */

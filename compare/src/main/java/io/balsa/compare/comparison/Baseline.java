@@ -8,7 +8,10 @@ import io.balsa.compare.result.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -76,24 +79,44 @@ public record Baseline(String name, Environment environment, List<ForkRecord> fo
                     + (names.isEmpty() ? "" : ", available=" + String.join(", ", names)) + "; create it with --save "
                     + name);
         }
-        final Environment environment;
-        final List<ForkRecord> forks;
-        try {
-            environment = EnvironmentFile.read(directory);
-            forks = ForkFile.read(directory.resolve(FORKS));
-        } catch (final IOException e) {
-            throw new IOException(
-                    "the baseline cannot be read: " + e.getMessage()
-                            + "; restore it from version control, or replace it with --save " + name,
-                    e);
-        }
+        final Baseline baseline = read(directory, name);
+        final Environment environment = baseline.environment();
         if (!environment.fingerprint().equals(now.fingerprint())) {
             throw new HardwareMismatchException(
                     "the baseline is in this machine's folder, but was measured on another machine: file="
                             + directory.resolve(ENVIRONMENT) + ", expected=" + now.fingerprint() + ", found="
                             + environment.fingerprint() + "; save it again");
         }
-        return new Baseline(name, environment, forks);
+        return baseline;
+    }
+
+    /**
+     * Loads a baseline of any machine, for its build. The result is empty unless all baselines with this name are of one commit, without local
+     * changes.
+     *
+     * @throws IOException if one of them is damaged
+     */
+    public static Optional<Baseline> ofAnyMachine(final Path results, final String name) throws IOException {
+        final Map<String, Baseline> byCommit = new HashMap<>();
+        for (final String machine : machinesWith(results, name)) {
+            final Baseline found = read(of(results).resolve(machine).resolve(name), name);
+            if (found.environment().dirty()) {
+                return Optional.empty();
+            }
+            byCommit.put(found.environment().commit(), found);
+        }
+        return byCommit.size() == 1 ? byCommit.values().stream().findAny() : Optional.empty();
+    }
+
+    private static Baseline read(final Path directory, final String name) throws IOException {
+        try {
+            return new Baseline(name, EnvironmentFile.read(directory), ForkFile.read(directory.resolve(FORKS)));
+        } catch (final IOException e) {
+            throw new IOException(
+                    "the baseline cannot be read: " + e.getMessage()
+                            + "; restore it from version control, or replace it with --save " + name,
+                    e);
+        }
     }
 
     private static Path of(final Path results) {

@@ -8,6 +8,7 @@ import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.directory.LogInspector;
+import io.balsa.log.directory.NewestSnapshot;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.simulation.SimRandom;
@@ -22,6 +23,7 @@ import io.balsa.statemachine.StateHash;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -130,22 +132,38 @@ final class LogRun {
             damaged = flipped.uncovered(disk, ROOT);
         }
         if (hasCut && damaged == null) {
-            checkRoomForElections(config);
+            onFullCopy(config, LogRun::appendElections);
+            onFullCopy(config, LogRun::joinLaterSnapshot);
         }
         hasCut = false;
     }
 
-    /** A cut may leave a full segment. Opens a copy of the log with another segment size, and appends to it on a full disk. */
-    private void checkRoomForElections(final LogConfig before) {
+    /** A cut may leave a full segment. Opens a copy of the log with another segment size, and changes it on a full disk. */
+    private void onFullCopy(final LogConfig before, final Consumer<SegmentedLog> change) {
         final SimDisk copy = disk.afterPowerCut(Survival.ALL, new Random(0));
         final LogConfig config = new LogConfig(2 * before.segmentBytes(), before.bufferBytes());
         try (DataDirectory directory = DataDirectory.open(copy, ROOT, SimSettings.CLUSTER_ID, 1, 1, config);
                 SegmentedLog log = directory.openLog()) {
             copy.leaveRoom(0);
-            for (int i = 0; i < ELECTIONS; i++) {
-                log.append(log.lastIndex() + 1, log.lastTerm() + 1, EntryType.NO_OP, new UnsafeBuffer(0, 0), 0, 0);
-            }
+            change.accept(log);
         }
+    }
+
+    private static void appendElections(final SegmentedLog log) {
+        for (int i = 0; i < ELECTIONS; i++) {
+            log.append(log.lastIndex() + 1, log.lastTerm() + 1, EntryType.NO_OP, new UnsafeBuffer(0, 0), 0, 0);
+        }
+    }
+
+    /** The node has received a snapshot, and stopped before it replaced its log. */
+    private static void joinLaterSnapshot(final SegmentedLog log) {
+        final NewestSnapshot snapshot = new NewestSnapshot(log.lastIndex() + 1, log.lastTerm() + 1);
+        snapshot.join(log, ROOT);
+        SimViolation.require(
+                log.baseIndex() == snapshot.index() && log.lastIndex() == snapshot.index(),
+                Ending.PROPERTY,
+                "the log does not continue from %s",
+                snapshot);
     }
 
     /**

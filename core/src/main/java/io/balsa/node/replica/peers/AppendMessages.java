@@ -140,7 +140,7 @@ final class AppendMessages {
                     "the leader lacks a committed entry, so this node ignores its entries: node="
                             + status.config().nodeId() + ", index=" + index + ", leaderId=" + from + ", term=" + term
                             + "; unless a new leader takes over, disks were replaced by old copies:"
-                            + " see 'Lost entries' in docs/internals/lost-entries.md");
+                            + " see docs/operate/failures.md#an-old-copy-of-a-disk");
         }
     }
 

@@ -90,7 +90,7 @@ public final class TermStamps implements Stamps {
                 "a term had two leaders, so this node removes the entries of the other leader: node="
                         + status.config().nodeId() + ", fromIndex=" + fromIndex + ", lastIndex=" + log.lastIndex()
                         + ", leaderId=" + leaderId + "; a disk was replaced by an old copy:"
-                        + " see 'Lost entries' in docs/internals/lost-entries.md");
+                        + " see docs/operate/failures.md#an-old-copy-of-a-disk");
         log.truncateSuffix(fromIndex);
         return fromIndex;
     }

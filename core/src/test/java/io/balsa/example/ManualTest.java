@@ -1,0 +1,90 @@
+package io.balsa.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Compares what the manual tells its readers with the package, the release and the tests. */
+class ManualTest {
+    private static final Path ROOT = ReadmeTest.ROOT;
+    private static final Path OPERATE = ROOT.resolve("docs/operate");
+
+    @Test
+    void shouldGiveOperatorsOnlyTheCommandsOfThePackage() throws IOException {
+        for (final Path page : ReadmeTest.pages()) {
+            if (page.startsWith(OPERATE)) {
+                assertThat(find(page, "(scripts/[a-z]+|(?:`|\\n {4,})(?:cluster|log|backup|ranges) [a-z]+)"))
+                        .as("%s: write balsa VERB", page)
+                        .isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void shouldKeepEmergenciesOnThePagesForOperators() {
+        assertThat(OPERATE.resolve("failures.md")).content().doesNotContain("internals/");
+        assertThat(OPERATE.resolve("troubleshooting.md")).content().doesNotContain("internals/");
+    }
+
+    @Test
+    void shouldPublishEachLibraryThatAPageNamesWithItsDependencies() throws IOException {
+        final Set<String> published = new HashSet<>();
+        final Set<String> needed = new HashSet<>();
+        for (final String folder : releasedFolders()) {
+            final Path pom = ROOT.resolve(folder).resolve("pom.xml");
+            published.addAll(find(pom, "</parent>\\s*<artifactId>([\\w-]+)<"));
+            needed.addAll(find(
+                    pom,
+                    "<dependency>\\s*<groupId>io.balsa</groupId>\\s*<artifactId>([\\w-]+)</artifactId>(?!\\s*<scope>test)"));
+        }
+        find(ROOT.resolve("pom.xml"), "<artifact>([\\w-]+)<").forEach(published::remove);
+        for (final Path page : ReadmeTest.pages()) {
+            needed.addAll(find(page, "io\\.balsa(?::|</groupId>\\s*<artifactId>)([\\w-]+)"));
+        }
+
+        assertThat(needed).contains("balsa-bench", "balsa-rig").isSubsetOf(published);
+    }
+
+    @Test
+    void shouldNameOnlyTestsThatExist() throws IOException {
+        final Map<String, Path> named = new HashMap<>();
+        for (final Path page : ReadmeTest.pages()) {
+            find(page, "`([A-Z]\\w+Test)\\b").forEach(test -> named.put(test + ".java", page));
+        }
+        assertThat(named).isNotEmpty();
+        final List<String> others = List.of("bench/faults", "examples", "peers");
+        for (final String folder :
+                Stream.concat(releasedFolders().stream(), others.stream()).toList()) {
+            try (Stream<Path> files = Files.walk(ROOT.resolve(folder).resolve("src"))) {
+                files.forEach(file -> named.remove(file.getFileName().toString()));
+            }
+        }
+
+        assertThat(named).isEmpty();
+    }
+
+    private static List<String> releasedFolders() throws IOException {
+        return List.of(find(ROOT.resolve(".github/workflows/release.yml"), "-pl (\\S+) -am deploy")
+                .get(0)
+                .split(",", -1));
+    }
+
+    /** Returns the first group of each match. */
+    private static List<String> find(final Path file, final String pattern) throws IOException {
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(file))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}
