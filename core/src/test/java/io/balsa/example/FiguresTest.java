@@ -21,10 +21,12 @@ import org.junit.jupiter.api.Test;
  * Compares the figures in the pages with the reports in {@code results/campaign}. With {@code -Dbalsa.accept=true}, it writes them instead.
  *
  * <p>A table after {@code <!-- campaign: PART -->} selects cells of that part's report, by the names of their rows and columns. After
- * {@code <!-- campaign: PART ratios -->}, it shows only what is in brackets.
+ * {@code <!-- campaign: PART ratios -->}, it shows only what is in brackets. {@code <!-- campaign: all -->} has a column for each part,
+ * with the disturbances that its report names.
  */
 class FiguresTest {
     private static final Path CAMPAIGN = ReadmeTest.ROOT.resolve("results/campaign");
+    private static final Path ALL = CAMPAIGN.resolve("all");
     private static final String ROWS = "((?:\\|.*\n)+)";
     private static final Pattern MARKED = Pattern.compile("<!-- campaign: (\\w+)( ratios)? -->\n\n" + ROWS);
 
@@ -46,6 +48,7 @@ class FiguresTest {
             }
             assertThat(page).as("to copy the figures, add -Dbalsa.accept=true").hasContent(filled.toString());
         }
+        used.remove(ALL);
         assertThat(parts()).containsExactlyInAnyOrderElementsOf(used);
     }
 
@@ -58,6 +61,28 @@ class FiguresTest {
         assertThat(commits).hasSize(1);
     }
 
+    @Test
+    void shouldShowEachFixedRateAndEachResultInWhichBalsaWasBehind() throws IOException {
+        final Pattern belowOne = Pattern.compile("(^|\\()0\\.\\d+( to [\\d.]+)?×");
+        final List<String> owed = new ArrayList<>();
+        for (final Path part : parts()) {
+            figuresOf(part).values().stream()
+                    .filter(cell -> cell.startsWith("open-") || belowOne.matcher(cell).find())
+                    .forEach(owed::add);
+        }
+
+        assertThat(ReadmeTest.ROOT.resolve("docs/measure/figures.md")).content().contains(owed);
+    }
+
+    @Test
+    void shouldHaveABaselineOfTheSameCommit() throws IOException {
+        final String commit = Files.readString(CAMPAIGN.resolve("cluster/commit")).strip();
+        try (Stream<Path> files = Files.walk(CAMPAIGN.resolveSibling("baselines"))) {
+            assertThat(files.filter(file -> file.endsWith("campaign/env.json")))
+                    .anySatisfy(file -> assertThat(file).content().contains(commit, "\"dirty\" : false"));
+        }
+    }
+
     private static List<Path> parts() throws IOException {
         try (Stream<Path> files = Files.list(CAMPAIGN)) {
             return files.filter(Files::isDirectory).toList();
@@ -65,7 +90,7 @@ class FiguresTest {
     }
 
     private static String fill(final String table, final Path part, final boolean showsRatios) throws IOException {
-        final Map<List<String>, String> figures = figuresOf(part);
+        final Map<List<String>, String> figures = part.equals(ALL) ? disturbances() : figuresOf(part);
         final List<String> lines = new ArrayList<>(table.lines().toList());
         final List<String> head = cellsOf(lines.get(0));
         for (int i = 2; i < lines.size(); i++) {
@@ -83,9 +108,23 @@ class FiguresTest {
         return String.join("\n", lines) + "\n";
     }
 
+    private static Map<List<String>, String> disturbances() throws IOException {
+        final Map<List<String>, String> figures = new HashMap<>();
+        for (final Path part : parts()) {
+            final String name = part.getFileName().toString();
+            final String report = Files.readString(part.resolve("report.md"));
+            for (final String row : List.of("busy cores were paused", "other programs used")) {
+                final Matcher share = Pattern.compile(row + " (\\d+%)").matcher(report);
+                figures.put(List.of("report", row, "report"), row);
+                figures.put(List.of("report", row, name), share.find() ? share.group(1) : "-");
+            }
+        }
+        return figures;
+    }
+
     /** Keeps the mark of a figure that has not settled. */
     private static String ratioOf(final String figure) {
-        return figure.replaceFirst("^[^(]*?( \\(\\?\\))? \\(([^?]+)\\)$", "$2$1");
+        return figure.replaceFirst("^[^(]*?( \\(cold\\))? \\(([^(]+×)\\)$", "$2$1");
     }
 
     /** The key of a cell is the first heading of its table, its row, and its column. Of two equal headings, the first counts. */
@@ -107,7 +146,7 @@ class FiguresTest {
     }
 
     private static String nameOf(final List<String> row) {
-        return row.get(0).replace(" (?)", "");
+        return row.get(0).replace(" (?)", "").replace(" (cold)", "");
     }
 
     private static List<String> cellsOf(final String line) {
