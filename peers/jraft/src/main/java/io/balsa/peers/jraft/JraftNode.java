@@ -51,7 +51,8 @@ final class JraftNode {
         }
         server.registerProcessor(new Processor(nodes, List.of(machines)));
         server.init(null);
-        if (!setup.killsNodes()) {
+        // Clusters with several groups never rest. They need their timeouts to repair a group that has started badly.
+        if (!setup.killsNodes() && setup.groups() <= 1) {
             nodes.forEach(JraftNode::keepFirstLeader);
         }
         Thread.currentThread().join();
