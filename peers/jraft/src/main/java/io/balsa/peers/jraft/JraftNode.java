@@ -51,8 +51,7 @@ final class JraftNode {
         }
         server.registerProcessor(new Processor(nodes, List.of(machines)));
         server.init(null);
-        // Clusters with several groups never rest. They need their timeouts to repair a group that has started badly.
-        if (!setup.killsNodes() && setup.groups() <= 1) {
+        if (!setup.killsNodes()) {
             nodes.forEach(JraftNode::keepFirstLeader);
         }
         Thread.currentThread().join();
