@@ -43,9 +43,11 @@ public final class BaselineBuilds {
         try {
             return Baseline.load(suite.results(), name, suite.environment());
         } catch (final HardwareMismatchException e) {
-            final Baseline foreign = Baseline.ofAnyMachine(suite.results(), name).orElseThrow(() -> e);
+            final Baseline foreign =
+                    Baseline.ofAnyMachine(suite.results(), name).orElseThrow(() -> e);
             if (find(foreign, "A").isEmpty()) {
-                throw e;
+                throw new HardwareMismatchException(e.getMessage() + ", or make its commit buildable: commit="
+                        + foreign.environment().commit7() + "; a shallow clone needs git fetch --unshallow");
             }
             return foreign;
         }

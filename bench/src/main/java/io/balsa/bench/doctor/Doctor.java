@@ -167,7 +167,7 @@ public final class Doctor {
                 stalls.longestNs() / NS_PER_MS,
                 stalls.capped() ? ", stalls repeat every 100 ms" : "");
         final String advice = stalls.capped()
-                ? "the host limits processor time, and this limit will cause latency peaks under load: compare figures"
+                ? "the hypervisor limits processor time, and this limit will cause latency peaks under load: compare figures"
                         + " only within one run"
                 : "threads stall when the cores and the disk are both busy, or because other programs are running:"
                         + " expect latency peaks under load";

@@ -33,7 +33,7 @@ public final class Remarks {
     private static final double GREATEST_ERROR = 0.5;
 
     private static final String REFUSED =
-            "the host or a quota withheld processor time; the slowest commands had to wait for a processor";
+            "the hypervisor or a quota withheld processor time; the slowest commands had to wait for a processor";
     private static final String SHARED = "other programs used the processors";
 
     private Remarks() {}

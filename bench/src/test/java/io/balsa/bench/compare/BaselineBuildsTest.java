@@ -80,7 +80,9 @@ class BaselineBuildsTest {
         final Baseline saved = baseline(1, false);
         saved.save(elsewhere.results());
 
-        assertThatThrownBy(() -> builds.load(elsewhere, "master")).isInstanceOf(HardwareMismatchException.class);
+        assertThatThrownBy(() -> builds.load(elsewhere, "master"))
+                .isInstanceOf(HardwareMismatchException.class)
+                .hasMessageContainingAll("commit=86efc49", "--unshallow");
         builds.keep(saved, jar);
         assertThat(builds.load(elsewhere, "master")).isEqualTo(saved);
     }

@@ -52,7 +52,7 @@ public final class OriginEvents {
                         + " the majority, and then empty their data directories."
                         + " To keep the data of a minority, do not empty any"
                         + " directory, because no leader could be elected afterwards. Instead, put back the old"
-                        + " directories of the majority, or restore a backup");
+                        + " directories of the majority, or run balsa backup recover");
     }
 
     /** This also happens during a successful restore, which reaches the hosts one after the other. */

@@ -326,7 +326,7 @@ public final class LogProgram {
                         ? "every entry that it had before, according to those nodes"
                         : "every committed entry up to index " + outcome.mustCatchUpTo())
                 + ". A leader can be elected only if a majority of all members has lost no entries."
-                + " Without such a majority, restore a backup";
+                + " Without such a majority, run balsa backup recover";
     }
 
     private DataReport read(final Path directory) {

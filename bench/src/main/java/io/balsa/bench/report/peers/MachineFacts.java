@@ -49,7 +49,7 @@ final class MachineFacts {
         final StallProbe.Stalls stalls = run.stalls();
         final List<String> facts = new ArrayList<>();
         if (refused >= LITTLE) {
-            facts.add("the host or a quota withheld %.0f%% of the processor time".formatted(PERCENT * refused));
+            facts.add("the hypervisor or a quota withheld %.0f%% of the processor time".formatted(PERCENT * refused));
         }
         if (stalls != null && stalls.share() >= LITTLE) {
             facts.add(words(stalls));
@@ -70,7 +70,7 @@ final class MachineFacts {
                 .formatted(
                         PERCENT * stalls.share(),
                         stalls.longestNs() / NS_PER_MS,
-                        stalls.capped() ? ", because the host limits processor time" : "");
+                        stalls.capped() ? ", because the hypervisor limits processor time" : "");
     }
 
     private static String syncs(final List<MachineProbe> probes) {

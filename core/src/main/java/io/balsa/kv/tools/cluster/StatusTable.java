@@ -269,7 +269,7 @@ final class StatusTable {
                         + " different origins, so the nodes reject each other: nodes by origin=" + nodes,
                 "To keep the majority's data, first stop all nodes with another origin. Then empty their directories.",
                 "To keep a minority's data, do not empty any directory, because that could prevent leader elections.",
-                "Instead, put back the old directories of the majority, or restore a backup.");
+                "Instead, put back the old directories of the majority, or run balsa backup recover.");
     }
 
     /** Returns the index from which the lag of a node is measured. It is the maximum of the leader's last index and all commit indexes. */
