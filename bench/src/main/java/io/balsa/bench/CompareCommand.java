@@ -8,7 +8,6 @@ import io.balsa.bench.profile.Profile;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.SoloRun;
 import io.balsa.compare.build.BenchmarkCode;
-import io.balsa.compare.comparison.Baseline;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.flames.RegressionFlames;

@@ -67,7 +67,8 @@ class FiguresTest {
         final List<String> owed = new ArrayList<>();
         for (final Path part : parts()) {
             figuresOf(part).values().stream()
-                    .filter(cell -> cell.startsWith("open-") || belowOne.matcher(cell).find())
+                    .filter(cell ->
+                            cell.startsWith("open-") || belowOne.matcher(cell).find())
                     .forEach(owed::add);
         }
 
@@ -76,7 +77,8 @@ class FiguresTest {
 
     @Test
     void shouldHaveABaselineOfTheSameCommit() throws IOException {
-        final String commit = Files.readString(CAMPAIGN.resolve("cluster/commit")).strip();
+        final String commit =
+                Files.readString(CAMPAIGN.resolve("cluster/commit")).strip();
         try (Stream<Path> files = Files.walk(CAMPAIGN.resolveSibling("baselines"))) {
             assertThat(files.filter(file -> file.endsWith("campaign/env.json")))
                     .anySatisfy(file -> assertThat(file).content().contains(commit, "\"dirty\" : false"));

@@ -43,9 +43,10 @@ class ManualTest {
         for (final String folder : releasedFolders()) {
             final Path pom = ROOT.resolve(folder).resolve("pom.xml");
             published.addAll(find(pom, "</parent>\\s*<artifactId>([\\w-]+)<"));
-            needed.addAll(find(
-                    pom,
-                    "<dependency>\\s*<groupId>io.balsa</groupId>\\s*<artifactId>([\\w-]+)</artifactId>(?!\\s*<scope>test)"));
+            needed.addAll(
+                    find(
+                            pom,
+                            "<dependency>\\s*<groupId>io.balsa</groupId>\\s*<artifactId>([\\w-]+)</artifactId>(?!\\s*<scope>test)"));
         }
         find(ROOT.resolve("pom.xml"), "<artifact>([\\w-]+)<").forEach(published::remove);
         for (final Path page : ReadmeTest.pages()) {

@@ -106,7 +106,8 @@ class OldHostsTest {
 
     /** Starts a cluster whose first hosts are old, and creates its groups. */
     private MixedHosts start(final String name, final int oldHosts) throws Exception {
-        final MixedHosts cluster = new MixedHosts(Path.of("target/upgrade", commit + "-hosts-" + name + "-" + oldHosts));
+        final MixedHosts cluster =
+                new MixedHosts(Path.of("target/upgrade", commit + "-hosts-" + name + "-" + oldHosts));
         for (int i = 0; i < cluster.hosts().size(); i++) {
             cluster.hosts().get(i).start(i < oldHosts ? old : TODAY);
         }
