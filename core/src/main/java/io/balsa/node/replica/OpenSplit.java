@@ -45,6 +45,7 @@ final class OpenSplit {
     private @Nullable Throwable failure;
     private boolean isStored;
     private int waitTicks;
+    private long failedTicks;
 
     /**
      * @param asksFirst whether to wait for an answer before storing the child
@@ -91,6 +92,12 @@ final class OpenSplit {
 
     void tick() {
         waitTicks = Math.max(0, waitTicks - 1);
+        failedTicks += stage() == Stage.FAILED ? 1 : 0;
+    }
+
+    /** Returns whether this replica has been unable to store the child for this many election timeouts. */
+    boolean hasFailedFor(final int timeouts) {
+        return failedTicks >= (long) timeouts * raft.config().electionTicks();
     }
 
     /** Takes the next step. Returns whether the parent may give up the handed state. */

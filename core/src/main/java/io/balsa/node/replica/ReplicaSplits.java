@@ -192,12 +192,12 @@ public final class ReplicaSplits implements SplitHandler, Part {
         }
         standInForOlderMembers(owned.splits().children());
         final Split split = owned.splits().awaited();
-        if (split == null) {
+        if (split == null || isRestarting) {
             return 0;
         }
         final long index = replica.apply().appliedIndex();
         if (owned.splits().isTentative()) {
-            return isRestarting ? 0 : awaitVerdict(owned.splits(), split, new Descent(groupId, index));
+            return awaitVerdict(owned.splits(), split, new Descent(groupId, index));
         }
         if (owned.exceptions().isInDoubt()) {
             // The new group would keep a wrong state. So ask the other members now, not after further entries.
@@ -323,6 +323,10 @@ public final class ReplicaSplits implements SplitHandler, Part {
         tell(split, descent, current.stage(), !isComplete);
         if (!isComplete) {
             current.requireHope();
+            if (current.hasFailedFor(2 * PATIENCE) && !host.has(split.groupId())) {
+                // No invitation has come, so the only copy may be gone. A restart applies the command again.
+                restart(Set.of());
+            }
         }
         return isComplete;
     }
