@@ -53,6 +53,10 @@ final class AdapterTest {
         return VARIANTS.getOrDefault(systems().get(0).name(), List.of()).stream();
     }
 
+    static Stream<String> largeStates() {
+        return systems().stream().map(PeerSystem::name).filter(PeerModules.LARGE_STATE::equals);
+    }
+
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("plainSystems")
     void shouldMeasureTheSystemAndStopAllNodes(final PeerSystem system) throws Exception {
@@ -105,6 +109,28 @@ final class AdapterTest {
         });
     }
 
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("largeStates")
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    void shouldMeasureEachEventOfALargeState(final String name) throws Exception {
+        final List<PeerLoad> loads = Stream.concat(
+                        Stream.of("fill", "overwrite", "restart").map(event -> PeerLoad.during(event, 0, 1_000)),
+                        Stream.of("undisturbed", "snapshots", "one node down", "catch-up")
+                                .map(event -> PeerLoad.during(event, 100, 1_000)))
+                .toList();
+
+        final PeerTrial trial = run(name + "+4", loads);
+
+        assertThat(trial.title()).isEqualTo("state of 4 MB");
+        assertThat(trial.loads()).allSatisfy(figures -> {
+            assertThat(figures.failure()).isNull();
+            assertThat(figures.facts().values()).isNotEmpty().allMatch(value -> value > 0);
+        });
+        assertThat(trial.loads().subList(3, loads.size()))
+                .extracting(LoadFigures::latency)
+                .doesNotContainNull();
+    }
+
     private static List<PeerSystem> systems() {
         return ServiceLoader.load(PeerSystem.class).stream()
                 .map(ServiceLoader.Provider::get)
@@ -113,6 +139,12 @@ final class AdapterTest {
     }
 
     private PeerTrial measure(final String system, final List<PeerLoad> loads) throws Exception {
+        final PeerTrial trial = run(system, loads);
+        assertThat(trial.loads()).extracting(LoadFigures::latency).doesNotContainNull();
+        return trial;
+    }
+
+    private PeerTrial run(final String system, final List<PeerLoad> loads) throws Exception {
         final PeersPlan plan = new PeersPlan(List.of(system), true, 3, 2, 1, loads, 1, 1, 1, 0, Hosts.NONE, Map.of());
         final PeersDirectory directory = PeersDirectory.create(folder, Instant.now(), system);
         final Progress progress = new Progress(System.out, false, System::nanoTime, 0).silent();
@@ -127,7 +159,6 @@ final class AdapterTest {
 
         assertThat(trial.failure()).isNull();
         assertThat(trial.loads()).extracting(LoadFigures::load).isEqualTo(loads);
-        assertThat(trial.loads()).extracting(LoadFigures::latency).doesNotContainNull();
         assertThat(ProcessHandle.current().children()).isEmpty();
         // A process that has ended, but is not reaped yet, has no command.
         assertThat(started)
