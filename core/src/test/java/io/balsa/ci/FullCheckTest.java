@@ -31,6 +31,7 @@ class FullCheckTest {
                 "core/node/Node",
                 "core/upgrade/OldBuilds",
                 "etcd/etcd/PortFuzz",
+                "compare/compare/PlainJmh",
                 "bench/bench/PlantedSlowdowns",
                 "peers/peers/Adapter",
                 "ranges/ranges/Model")) {
