@@ -110,7 +110,8 @@ class AdaptiveSyncTest {
         disk.release();
         node.awaitStop();
 
-        assertThat(node.failure()).hasMessageContaining("could not be synced");
+        // The cycle or the thread that prepares segments may be the first to report the failure.
+        assertThat(node.failure()).hasMessageContainingAll("log force failed: planted failure", "check the disk");
         assertThat(fatalErrors).hasValue(1);
         assertThat(node.status().commitIndex()).isEqualTo(commitIndex);
     }
