@@ -23,15 +23,14 @@ class HostFullDiskTest extends CountingHosts {
     private static final int LONE_GROUP = GROUPS;
 
     private volatile boolean isFull;
+    private String activeSegment = "";
 
     @Test
     void shouldRefuseWritesAndContinueWhenThereIsRoom() {
         start(3, config -> config.set(NodeSetting.SEGMENT_BYTES, 256 << 10).set(NodeSetting.SYNC_STALL_MS, 500));
         hosts.stop(1);
         final RaftHost host = hosts.start(1, WatchedDisk.of((operation, file) -> {
-            if (isFull
-                    && operation.equals("writeZeroes")
-                    && file.path().toString().endsWith(".tmp")) {
+            if (operation.startsWith("write") && isNextSegment(file.path().toString()) && isFull) {
                 throw new DiskFullException("full");
             }
         }));
@@ -50,6 +49,7 @@ class HostFullDiskTest extends CountingHosts {
                     .exceptionally(refused -> null));
         }
 
+        assertThat(events.linesWith("cannot store votes")).allMatch(line -> line.startsWith("node 1 "));
         assertThatThrownBy(() -> add(1, LONE_GROUP)).hasCauseInstanceOf(LeaderDiskFullException.class);
         IntStream.of(host.groups())
                 .forEach(id -> assertThat(CountingMachine.countOf(host.group(id).query(ADD)))
@@ -62,6 +62,15 @@ class HostFullDiskTest extends CountingHosts {
         isFull = false;
         addWhenAccepted(LONE_GROUP);
         Spin.until(() -> IntStream.of(host.groups()).allMatch(id -> machine(1, id).count == 2));
+    }
+
+    /** The next segment gets a new file, or an old one that the collector has freed. Both would give the log room again. */
+    private synchronized boolean isNextSegment(final String writtenFile) {
+        if (writtenFile.endsWith(".log") && writtenFile.compareTo(activeSegment) >= 0) {
+            activeSegment = writtenFile;
+            return false;
+        }
+        return writtenFile.endsWith(".log") || writtenFile.endsWith(".log.tmp");
     }
 
     private void addWhenAccepted(final int groupId) {

@@ -19,6 +19,10 @@ import java.util.List;
  * are rare, and never occur on the commit path.
  */
 public final class NodeEvents {
+    private static final String DISK_FULL =
+            "node {0} cannot create the next log segment, so it rejects writes but answers queries;"
+                    + " make room on the disk, or fix the error named in the reason; reason={1}";
+
     private NodeEvents() {}
 
     public static void recovered(
@@ -231,12 +235,12 @@ public final class NodeEvents {
     }
 
     public static void diskFull(final int nodeId, final String reason) {
-        log(
-                System.Logger.Level.WARNING,
-                "node {0} cannot create the next log segment, so it rejects writes but answers queries;"
-                        + " make room on the disk, or fix the error named in the reason; reason={1}",
-                nodeId,
-                reason);
+        log(System.Logger.Level.WARNING, DISK_FULL, nodeId, reason);
+    }
+
+    public static void noRoomForVotes(final int nodeId, final String reason) {
+        EventLog.logForHost(
+                System.Logger.Level.WARNING, DISK_FULL + "; until then, it cannot store votes either", nodeId, reason);
     }
 
     public static void roomAgain(final int nodeId) {

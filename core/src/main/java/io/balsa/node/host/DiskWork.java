@@ -98,7 +98,7 @@ final class DiskWork {
         final long waitedNs = stall.tick(nowNs, isOutOfRoom);
         if (isOutOfRoom && hadRoom) {
             outOfRoomSinceNs = nowNs;
-            NodeEvents.diskFull(nodeId, storage.files().whyNoRoom() + "; until then, it cannot store votes either");
+            NodeEvents.noRoomForVotes(nodeId, storage.files().whyNoRoom());
         } else {
             checkSyncTime(isOutOfRoom ? nowNs - outOfRoomSinceNs : waitedNs);
         }
