@@ -89,6 +89,7 @@
 
     <!-- Most tests wait for disks, elections and other processes. They use free ports and temporary folders, so two JVMs can run them. -->
     <test.jvms>2</test.jvms>
+    <test.timeout>120 s</test.timeout>
     <!--
       Most tests end before the optimizing compiler of the JVM pays off. The profile `thorough` has other flags.
     -->
@@ -535,7 +536,7 @@
           <properties>
             <configurationParameters>
               junit.jupiter.extensions.autodetection.enabled = true
-              junit.jupiter.execution.timeout.default = 120 s
+              junit.jupiter.execution.timeout.default = ${test.timeout}
               junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
               junit.jupiter.execution.timeout.threaddump.enabled = true
             </configurationParameters>
@@ -698,6 +699,8 @@
       </activation>
       <properties>
         <test.jvm.flags>-XX:+UseSerialGC -XX:InlineSmallCode=1000 -XX:FreqInlineSize=80</test.jvm.flags>
+        <!-- Some long tests compute for a minute. The limit is for tests that hang, so a busy machine must not reach it. -->
+        <test.timeout>600 s</test.timeout>
       </properties>
     </profile>
     <!-- `mvn -Pbench verify` measures; see .mvn/modules. Even a skipped step prints three lines for each POM, so these are unbound. -->
