@@ -32,7 +32,7 @@ class ClusterArenaTest {
         try (ClusterArena arena = new ClusterArena(
                 SearchSpace.of(profile.nodes(), 2),
                 ClusterSpec.of(profile),
-                new TrialLoad(1, 0.5, 0.5, 2),
+                new TrialLoad(1, 0.5, 3, 2),
                 files,
                 turns)) {
             arena.keepRate(20);

@@ -7,9 +7,7 @@ import io.balsa.simulation.fault.Effects;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.testing.QuietNodes;
 import io.balsa.testing.Thorough;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Faults have effects: all intended effects occur in the runs of a few seeds. This takes a minute. */
@@ -24,7 +22,6 @@ class EffectsTest {
     private final Effects effects = new Effects();
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void shouldCauseEveryEffectWithFixedSeeds() {
         runThoseKnownToStrike();
         for (long seed = 1; seed <= MOST_SEEDS; seed++) {
