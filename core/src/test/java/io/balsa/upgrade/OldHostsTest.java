@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs hosts of earlier releases in one cluster with today's. No request may fail, and no acknowledged command may be lost.
- * {@code .ci/full upgrade} builds the jars and runs this test.
+ * {@code .ci/full upgrade} builds the jars and runs this test. Each method has its own condition, because the report of a disabled
+ * parameterized class does not say why no test has run.
  */
-@EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @ParameterizedClass
 @ValueSource(strings = {"237dc85", "6353196"})
@@ -30,11 +30,12 @@ class OldHostsTest {
 
     OldHostsTest(final String commit) {
         this.commit = commit;
-        old = Path.of(System.getProperty("balsa.releases"), commit + ".jar");
+        old = Path.of(System.getProperty("balsa.releases", ""), commit + ".jar");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
     void shouldKeepLeadersWhenIdleAndReplaceThoseOfAKilledHost(final int oldHosts) throws Exception {
         try (MixedHosts cluster = start("idle", oldHosts);
                 GroupsLoad load = new GroupsLoad(cluster.addresses())) {
@@ -65,6 +66,7 @@ class OldHostsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
     void shouldLoseNoCommandWhenHostsAreKilledUnderLoad(final int oldHosts) throws Exception {
         try (MixedHosts cluster = start("kills", oldHosts);
                 OldClient client = new OldClient(old, GroupsLoad.class, cluster.addresses());
@@ -85,6 +87,7 @@ class OldHostsTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
     void shouldUpgradeHostByHostUnderLoad() throws Exception {
         try (MixedHosts cluster = start("upgrade", 3);
                 OldClient client = new OldClient(old, GroupsLoad.class, cluster.addresses())) {
