@@ -27,7 +27,8 @@ public interface TimedStateMachine extends StateMachine {
 
     /**
      * Returns whether the leader keeps setting the clock, once per {@link #timeStepMs}, while it handles many expired timers. The clock then
-     * jumps only if the cluster was unavailable. The timers must not cause endless work, or the nodes would fall further and further behind.
+     * jumps only if the cluster was unavailable, or by at least 1.5 seconds if the leader's time of day is set forward. The timers must not
+     * cause endless work, or the nodes would fall further and further behind.
      *
      * @hidden only the key-value store uses it
      */

@@ -39,6 +39,7 @@ import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -122,7 +123,15 @@ class TimersTest {
             final Replica replica = node.replica();
             final MemoryLogStore log = new MemoryLogStore(1_024, 1_024);
             final LeaderClock clock = new LeaderClock(
-                    () -> 9_000, replica.raft(), log, replica.features(), replica.applier(), null, machine, 10);
+                    () -> 9_000,
+                    () -> 0,
+                    replica.raft(),
+                    log,
+                    replica.features(),
+                    replica.applier(),
+                    null,
+                    machine,
+                    10);
 
             log.fill();
             clock.startCycle();
@@ -266,7 +275,9 @@ class TimersTest {
     @Test
     void shouldKeepSettingTheClockWhileManyLeasesEnd() {
         final AtomicLong timeMs = new AtomicLong(1_700_000_000_000L);
-        final Environment environment = withTime(new SimDisk(), timeMs::get);
+        // Time passes on both clocks. Otherwise the node would see that the time of day was set.
+        final Environment environment =
+                withTime(new SimDisk(), timeMs::get, () -> System.nanoTime() + timeMs.get() * 1_000_000);
         final NodeConfig config = config(List.of(LocalCluster.membersOnFreePorts(1)), 1)
                 .set(NodeSetting.APPLY_BATCH, 1)
                 .build();
@@ -391,7 +402,11 @@ class TimersTest {
     }
 
     private static Environment withTime(final Disk disk, final LongSupplier timeMs) {
-        return new MachineEnvironment(disk, SystemNanoClock.INSTANCE) {
+        return withTime(disk, timeMs, SystemNanoClock.INSTANCE);
+    }
+
+    private static Environment withTime(final Disk disk, final LongSupplier timeMs, final NanoClock monotonic) {
+        return new MachineEnvironment(disk, monotonic) {
             @Override
             public long timeMs() {
                 return timeMs.getAsLong();

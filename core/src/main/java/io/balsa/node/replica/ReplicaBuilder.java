@@ -208,7 +208,15 @@ public final class ReplicaBuilder {
         final CommandVersions versions =
                 new CommandVersions(config, machine, host.clock(), raft, log, features, apply, seat.status());
         final LeaderClock clock = new LeaderClock(
-                host.timeMs(), raft, log, features, apply, versions, machine, config.getInt(NodeSetting.TICK_MS));
+                host.timeMs(),
+                host.clock(),
+                raft,
+                log,
+                features,
+                apply,
+                versions,
+                machine,
+                config.getInt(NodeSetting.TICK_MS));
         final ChangeRequests changes =
                 new ChangeRequests(config.nodeId(), raft, handOver, adminRequests, host.replies());
         agenda.add(Topic.VERSIONS, versions);

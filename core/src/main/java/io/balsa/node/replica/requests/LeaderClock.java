@@ -15,6 +15,7 @@ import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import java.util.function.LongSupplier;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,9 @@ public final class LeaderClock implements Part {
     private final boolean isUsed;
     private final int timedSince;
     private final int stepMs;
-    private final boolean isSteady;
+    /** Replaces {@link #clock} if the state machine needs a steady clock. */
+    private final @Nullable SteadyClock steady;
+
     private final int tickMs;
     /** Created when this node first needs the time. */
     private @Nullable SlewedClock clock;
@@ -74,6 +77,7 @@ public final class LeaderClock implements Part {
     /** @param machineTimeMs clock of this machine, in milliseconds since 1970 */
     public LeaderClock(
             final LongSupplier machineTimeMs,
+            final NanoClock monotonic,
             final Raft raft,
             final LogStore log,
             final Features features,
@@ -91,7 +95,9 @@ public final class LeaderClock implements Part {
         isUsed = stateMachine instanceof TimedStateMachine;
         timedSince = stateMachine instanceof TimedStateMachine timed ? timed.timedSince() : 0;
         stepMs = stateMachine instanceof TimedStateMachine timed ? timed.timeStepMs() : 1;
-        isSteady = stateMachine instanceof TimedStateMachine timed && timed.needsSteadyClock();
+        steady = stateMachine instanceof TimedStateMachine timed && timed.needsSteadyClock()
+                ? new SteadyClock(machineTimeMs, monotonic)
+                : null;
     }
 
     /** Returns the length of a time entry in the log, or 0 if the clock is not used. */
@@ -124,7 +130,7 @@ public final class LeaderClock implements Part {
             if (nowMs >= expiryMs && !tryWrite(state, nowMs) && log.isFull(FRAME_BYTES)) {
                 time = Time.BLOCKED;
             }
-        } else if (isPending && isSteady && raft.commitIndex() >= writtenIndex) {
+        } else if (isPending && steady != null && raft.commitIndex() >= writtenIndex) {
             // The cluster works, but this node is still busy with timers. Without further time entries, the state
             // machine would take this period for an outage.
             final long nowMs = nowMs(state);
@@ -199,10 +205,14 @@ public final class LeaderClock implements Part {
     }
 
     private long nowMs(final OwnedState state) {
+        final long reachedMs = Math.max(writtenMs, state.timeMs());
+        if (steady != null) {
+            return steady.timeMs(reachedMs);
+        }
         if (clock == null) {
             clock = new SlewedClock();
         }
-        return clock.timeMs(machineTimeMs.getAsLong(), Math.max(writtenMs, state.timeMs()));
+        return clock.timeMs(machineTimeMs.getAsLong(), reachedMs);
     }
 
     private boolean tryWrite(final OwnedState state, final long timeMs) {
