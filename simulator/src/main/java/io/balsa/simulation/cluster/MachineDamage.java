@@ -124,9 +124,16 @@ public final class MachineDamage {
     public boolean rot() {
         if (machine.isRunning() && damagedFile == null) {
             damagedFile = DiskRot.flipBit(machine.disk(), machine.dataDirectory(), random);
+            machine.disk().whenRenaming(this::onRenamed);
             return damagedFile != null;
         }
         return false;
+    }
+
+    private void onRenamed(final Path from, final Path to) {
+        if (damagedFile != null) {
+            damagedFile = damagedFile.afterRename(from, to);
+        }
     }
 
     /** Makes a page of a file unreadable for the next process. */

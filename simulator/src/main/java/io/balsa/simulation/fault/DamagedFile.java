@@ -56,6 +56,13 @@ public record DamagedFile(Path path, long entryIndex, long keptIndex) {
         return new DamagedFile(directory != null && directory.endsWith(Damage.LOG_DIRECTORY) ? directory : file, 0, 0);
     }
 
+    /** The log reuses the file of a segment under a new name, without overwriting it. So the damage moves with the file. */
+    public DamagedFile afterRename(final Path from, final Path to) {
+        return path.equals(from) && FileKind.of(to) == FileKind.SEGMENT
+                ? new DamagedFile(to, entryIndex, keptIndex)
+                : this;
+    }
+
     /** Returns whether an error message of a node refers to this damage. If a snapshot is missing, the node cannot know which one. */
     public boolean isNamedBy(final String complaint) {
         return complaint.contains(path.toString())
