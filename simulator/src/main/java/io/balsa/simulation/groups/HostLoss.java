@@ -8,7 +8,7 @@ import io.balsa.simulation.fault.FaultKind;
 
 /**
  * Lets one host at a time lose acknowledged data, at any moment, and acts as its operator. Another host can follow when all groups have
- * their voters back.
+ * their voters back. No loss takes the majority of a group, because such a group must not elect a leader.
  *
  * <p>Threading: one thread.
  */
@@ -47,7 +47,7 @@ final class HostLoss {
     /** Returns whether a host may lose replicas now, and if so, excludes all other hosts. */
     boolean tryChoose(final int hostId) {
         victimId = areGroupsFounded && victimId == 0 ? hostId : victimId;
-        return victimId == hostId;
+        return victimId == hostId && groups.alive().stream().noneMatch(group -> group.needsForEachMajority(hostId));
     }
 
     void strike(final Fault fault) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** What the simulator knows about one group: its checkers, and its replica on each host. Threading: one thread. */
@@ -163,6 +164,17 @@ final class SimGroup {
                         && replica.raft().term() == checkers.electionSafety().newestTerm())
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns whether a host is one of at most two voters. A child has only two if its parent had only two at the split. */
+    boolean needsForEachMajority(final int hostId) {
+        return replicas.stream()
+                .filter(SimReplica::isRunning)
+                .map(replica -> replica.raft().membership())
+                .filter(members -> members.contains(hostId))
+                .anyMatch(members -> LongStream.of(members.incomingMask(), members.outgoingMask())
+                        .anyMatch(voters ->
+                                Long.bitCount(voters) <= 2 && (voters & (1L << members.slotOf(hostId))) != 0));
     }
 
     /** Returns whether the group has three voters or more, which all have their data and know each other. */

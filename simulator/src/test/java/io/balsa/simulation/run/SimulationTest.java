@@ -75,7 +75,9 @@ class SimulationTest {
         "101, overload, 3",
         "1276287990, loss, 3",
         "46, salvage, 4",
-        "230738791, placement, 5"
+        "230738791, placement, 5",
+        "235648528, reshape, 3",
+        "235648536, disk, 5"
     })
     void shouldFindNoViolationWithSeedsThatOnceShowedABug(final long seed, final String plan, final int nodeCount) {
         assertThat(check(RunSpec.of(seed, FaultPlan.of(plan), nodeCount)).committedIndex())
