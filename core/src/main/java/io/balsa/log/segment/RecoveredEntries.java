@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  * read twice. Threading: one owner.
  */
 public final class RecoveredEntries {
-    private long[] firstIndexes = new long[1];
-    private long[] terms = new long[1];
+    private static final long[] NONE = {};
+
+    private long[] firstIndexes = NONE;
+    private long[] terms = NONE;
     private int runCount;
-    private long[] membershipIndexes = new long[1];
+    private long[] membershipIndexes = NONE;
     private int membershipCount;
-    private long[] noOpIndexes = new long[1];
+    private long[] noOpIndexes = NONE;
     private int noOpCount;
     private @Nullable CutTail cutTail;
 
@@ -51,7 +53,7 @@ public final class RecoveredEntries {
     }
 
     private static long[] withRoom(final long[] values, final int count) {
-        return count < values.length ? values : Arrays.copyOf(values, 2 * count);
+        return count < values.length ? values : Arrays.copyOf(values, Math.max(1, 2 * count));
     }
 
     /** Passes each range of entries with the same term to the consumer, in order. */
