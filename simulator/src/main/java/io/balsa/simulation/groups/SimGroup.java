@@ -2,6 +2,8 @@ package io.balsa.simulation.groups;
 
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.quorum.JointQuorum;
+import io.balsa.consensus.quorum.VoteResult;
 import io.balsa.node.replica.peers.Descent;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.SimCluster;
@@ -10,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** What the simulator knows about one group: its checkers, and its replica on each host. Threading: one thread. */
@@ -172,9 +173,7 @@ final class SimGroup {
                 .filter(SimReplica::isRunning)
                 .map(replica -> replica.raft().membership())
                 .filter(members -> members.contains(hostId))
-                .anyMatch(members -> LongStream.of(members.incomingMask(), members.outgoingMask())
-                        .anyMatch(voters ->
-                                Long.bitCount(voters) <= 2 && (voters & (1L << members.slotOf(hostId))) != 0));
+                .anyMatch(members -> JointQuorum.vote(members, 0, 1L << members.slotOf(hostId)) == VoteResult.LOST);
     }
 
     /** Returns whether the group has three voters or more, which all have their data and know each other. */
