@@ -227,11 +227,16 @@ class ClientStrainTest {
     void shouldFailAFunctionWhoseWorkNeverEnds() {
         final CompletableFuture<Object> call = client.runAsync(tx -> {
             tx.put(bytes("half"), bytes("x"));
-            Futures.ignore(tx.getAsync(bytes("first")).thenCompose(value -> new CompletableFuture<>()));
+            Futures.ignore(tx.getAsync(bytes("first")).thenCompose(value -> {
+                // Time that passes during a read is blamed on the store.
+                groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(6));
+                return new CompletableFuture<>();
+            }));
             return CompletableFuture.completedFuture(null);
         });
 
-        Patience.until(() -> groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(2)) > 0 && call.isDone());
+        // The attempt may set its alarm only after that jump.
+        Patience.until(() -> groups.nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(20)) > 0 && call.isDone());
 
         assertThatThrownBy(call::join)
                 .hasCauseInstanceOf(LimitExceededException.class)
