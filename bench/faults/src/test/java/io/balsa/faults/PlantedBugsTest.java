@@ -27,7 +27,8 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "node, simulator/src/test/mutations/nodes/log-written-and-not-forced, durability|linearizability",
+        // After a blackout, other commands take the indexes of the lost ones. A server may show that before a client.
+        "node, simulator/src/test/mutations/nodes/log-written-and-not-forced, durability|linearizability|state machine safety",
         "hosts, simulator/src/test/mutations/nodes/duplicate-applied, exactly once|state machine safety",
         "etcd, simulator/src/test/mutations/nodes/read-not-confirmed-by-the-leader, linearizability",
         "ranges, ranges/src/test/mutations/prepare-misses-a-change, wrong answer|cycle|lost append|diverging reads"
