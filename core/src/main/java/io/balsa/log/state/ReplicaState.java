@@ -38,7 +38,7 @@ public interface ReplicaState {
     /** Durably sets the loss mark, or clears it with 0. A marked node does not vote. */
     void writeLoss(long index);
 
-    /** Returns the membership mark: the index of the last membership change that may have taken effect, 0 for none. */
+    /** Returns the membership mark: a committed index at or after each membership change that may have taken effect, 0 for none. */
     long membershipIndex();
 
     /** Returns the term of the entry at {@link #membershipIndex}, 0 if unknown. */

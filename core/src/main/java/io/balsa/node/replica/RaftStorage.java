@@ -3,6 +3,7 @@ package io.balsa.node.replica;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
+import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
@@ -101,11 +102,29 @@ final class RaftStorage {
 
     /** See {@link io.balsa.consensus.RaftOutput#onMembershipMark}. */
     boolean markMembership(final long sequence, final long index, final long term) {
+        final boolean isNew = tryMark(index, term);
+        if (isNew) {
+            log.requestSync(sequence);
+        }
+        return isNew;
+    }
+
+    /**
+     * Stores the commit index of a replica that a peer has contradicted. It may have the last copy of acknowledged commands. If a restart
+     * made it forget that they are committed, the leader would replace them. A node finishes the write when it is closed.
+     */
+    void markCommit(final Raft raft) {
+        final long index = Math.min(raft.commitIndex(), raft.status().persistedIndex());
+        if (index > raft.status().baseIndex()) {
+            tryMark(index, raft.status().termAt(index));
+        }
+    }
+
+    private boolean tryMark(final long index, final long term) {
         if (index <= state.membershipIndex()) {
             return false;
         }
         log.writeMark(() -> state.writeMembership(index, term));
-        log.requestSync(sequence);
         return true;
     }
 }

@@ -78,6 +78,7 @@ public final class ReplicaBuilder {
     private final PeerIndexes peerIndexes;
     private final PeerReports reports;
     private final TermStamps stamps;
+    private final RaftStorage storage;
     private final HandOver handOver;
     private final Election election;
     private final WaitingReads reads;
@@ -133,6 +134,7 @@ public final class ReplicaBuilder {
         peerOrigins = new PeerOrigins(nodeId, raft.origins(), origin, agenda.marker(Topic.ORIGIN));
         transport = peerOrigins.guard(seat.peers(), seat.groupId(), seat.peers().codecs());
         stamps = new TermStamps(raft, log);
+        storage = new RaftStorage(nodeId, recovery.state(), log, origin, stamps);
         final Zones zones = new Zones(config, raft);
         peerIndexes = new PeerIndexes(nodeId, recovery.state());
         final int commandVersion = PartSettings.newestCommandVersion(config, starting.machine);
@@ -230,7 +232,7 @@ public final class ReplicaBuilder {
                 transport,
                 seat,
                 PartSettings.maxAppendBytes(config),
-                new RaftStorage(config.nodeId(), starting.recovery.state(), log, local.origin(), stamps),
+                storage,
                 state,
                 reads,
                 snapshots,
@@ -353,6 +355,7 @@ public final class ReplicaBuilder {
                 host.networkCounters(),
                 seat.peers().codecs());
         dispatcher.compareStamps(stamps);
+        dispatcher.beforeStop(storage::markCommit);
         dispatcher.compareExceptions(states.exceptions());
         dispatcher.passVoteRequests(election);
         if (splits != null) {

@@ -32,6 +32,7 @@ import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestFlagsDecoder;
 import io.balsa.codec.sbe.peer.WakeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
+import io.balsa.consensus.InvariantViolation;
 import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
@@ -39,6 +40,7 @@ import io.balsa.network.Announcement;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerMessage;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +72,7 @@ public final class PeerDispatcher implements FrameHandler {
     private @Nullable ExceptionCountHandler exceptionCounts;
     private @Nullable SplitHandler splits;
     private @Nullable VoteRequests votes;
+    private Consumer<Raft> beforeStop = stopped -> {};
 
     /**
      * Creates the dispatcher of a group.
@@ -150,6 +153,11 @@ public final class PeerDispatcher implements FrameHandler {
         votes = handler;
     }
 
+    /** Sets what runs when a message contradicts what the core knows, which stops the replica. Called before the first message. */
+    public void beforeStop(final Consumer<Raft> action) {
+        beforeStop = action;
+    }
+
     @Override
     public void onPeerConnected(final int peerId) {
         codecs.check.checksumOf(peerId);
@@ -190,7 +198,12 @@ public final class PeerDispatcher implements FrameHandler {
         final FrameChecksum checksum = codecs.check.checksumOf(fromPeerId);
         String fault = MessageCheck.checkHead(buffer, offset, length, checksum);
         if (fault == null) {
-            fault = dispatch(fromPeerId, buffer, offset, length, checksum);
+            try {
+                fault = dispatch(fromPeerId, buffer, offset, length, checksum);
+            } catch (final InvariantViolation e) {
+                beforeStop.accept(raft);
+                throw e;
+            }
         }
         if (fault != null) {
             return MessageCheck.reject(fromPeerId, fault, length, counters);
