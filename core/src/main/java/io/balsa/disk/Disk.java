@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The operations that Balsa needs from a file system.
@@ -62,17 +61,6 @@ public interface Disk {
 
     /** Opens a file for reading and writing. Fails if the file does not exist. */
     DiskFile open(Path file) throws IOException;
-
-    /**
-     * Opens an existing file for writes that bypass the page cache. Their offsets, lengths and memory addresses must be multiples of 4,096.
-     * Such a write waits for the device, but is durable only after a sync of the file, through any descriptor.
-     *
-     * @return null if the file cannot be opened in this way
-     * @hidden only the node uses it
-     */
-    default @Nullable DiskFile tryOpenDirect(final Path file) {
-        return null;
-    }
 
     /** Opens a file only for reading, so the process needs no permission to write. Fails if the file does not exist. */
     DiskFile openToRead(Path file) throws IOException;

@@ -81,15 +81,14 @@
  *
  * <h2>How bytes reach the disk</h2>
  *
- * <p>The log writes with {@code pwrite}, and syncs with {@code fdatasync}. Entries never extend a file; they only overwrite bytes that were
- * written before. The benchmark {@code WriteWayBenchmark} compares the ways to write:
+ * <p>The log writes with {@code pwrite} into the page cache, and syncs with {@code fdatasync}. Entries never extend a file; they only
+ * overwrite bytes that were written before. The benchmark {@code WriteWayBenchmark} compares this with two other ways:
  *
  * <ul>
- *   <li>Small batches go through the page cache, from which the node later reads old entries.
- *   <li>On ext4 and XFS, a large batch that is synced goes directly to the device, which takes much less processor time. Readers find the
- *       newest entries in the {@code AppendBuffer}. While a reader needs older ones, all batches go through the page cache again.
  *   <li>A memory-mapped file with {@code msync} would be much slower. It also reports a full or broken disk only later, as an
  *       {@code InternalError}.
+ *   <li>Direct writes would save processor time, but raise the rate of a cluster by less than a tenth. They also bypass the page cache,
+ *       from which the node sends older entries to followers.
  * </ul>
  *
  * <h2>What recovery can and cannot detect</h2>

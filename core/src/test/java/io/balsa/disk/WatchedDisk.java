@@ -38,22 +38,6 @@ public final class WatchedDisk {
         });
     }
 
-    /** Wraps any disk, and watches only the writes that bypass the page cache. */
-    public static Disk ofDirectWrites(final Disk real, final Watcher watcher) {
-        final Watcher ofWrites = (operation, file) -> {
-            if (operation.equals("write")) {
-                watcher.before(operation, file);
-            }
-        };
-        return (Disk) Proxy.newProxyInstance(
-                Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {
-                    final Object result = invoke(method, real, arguments);
-                    return result instanceof DiskFile file && method.getName().equals("tryOpenDirect")
-                            ? watched(file, ofWrites)
-                            : result;
-                });
-    }
-
     /** Creates a disk that always reports the same free space. */
     public static Disk withFreeBytes(final long bytes) {
         final FileDisk real = new FileDisk();

@@ -4,7 +4,6 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.log.format.SegmentLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * writes all waiting frames. When the current half is full, the halves change places. If the older half is not written by then, the
  * appender writes it itself.
  *
- * <p>Threading: any thread calls {@link #write} and {@link #writeForSync}. Only the appender calls the other methods, unless they say
+ * <p>Threading: any thread calls {@link #write}. Only the appender calls the other methods, unless they say
  * otherwise. The following rules make the concurrent calls safe:
  *
  * <ul>
@@ -37,26 +36,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The active segment is <em>pinned</em>: its file stays open and is not reused. The previous segment stays pinned until all its entries
  * are durable. After that, its file can be reused, even if the disk has no room for a new segment.
  *
- * <p>Two kinds of writes hold the monitor while they wait for the disk: the first write to a segment, and a direct write. A
- * {@link QueuedLog} avoids both with {@link #tryWrite}. The monitor is not held while the active segment's entries are synced.
+ * <p>The first write to a segment holds the monitor while it waits for the disk. A {@link QueuedLog} avoids that with {@link #tryWrite}. The
+ * monitor is not held while the active segment's entries are synced.
  */
 final class AppendBuffer {
-    /** Shorter batches go through the page cache. A direct write would save little, and later readers would need the disk. */
-    static final int LEAST_DIRECT_BYTES = 16 << 10;
-
     /**
      * Maximum number of waiting bytes for which {@code isWriteShort} returns true. Copying this many bytes takes about as long as waking a
      * thread.
      */
     private static final int SHORT_WRITE_BYTES = 64 << 10;
 
-    /** The last part of a segment is not written directly, so that the appender can move to the next segment without a wait. */
-    private static final int LAST_PART = 32;
-
     private final PageWriter writer;
-
-    /** Set during a direct write and during {@link #tryWrite}, so that they exclude each other. */
-    private final AtomicBoolean isTaken = new AtomicBoolean();
 
     private LogSegment previous;
     private LogSegment segment;
@@ -65,9 +55,6 @@ final class AppendBuffer {
 
     /** The half in which the next write begins. */
     private volatile BufferHalf writing;
-
-    /** A reader has needed a file since the halves last changed places. It lags, and will also need the next frames from the file. */
-    private volatile boolean hasLateReader;
 
     private volatile boolean hasFileReader;
 
@@ -109,7 +96,6 @@ final class AppendBuffer {
         next.reserve(leastBytes);
         older = current;
         current = next;
-        hasLateReader = false;
     }
 
     /** Returns whether frames of this total length fit into the memory without a write. */
@@ -126,47 +112,23 @@ final class AppendBuffer {
     /**
      * Writes all waiting frames to the page cache. If the segment has no header yet, writes the header first, even if no frame waits. Only
      * the last file may lack a header, so call this method before another file is created.
+     *
+     * @return the segment that was written. The entries of all earlier segments are durable
      */
-    synchronized void write() throws IOException {
+    synchronized LogSegment write() throws IOException {
+        final LogSegment active = segment;
         writeHeader();
-        writeFrames(false);
+        writeFrames();
+        return active;
     }
 
     /** Like {@link #write}, but returns false instead of waiting for the disk. After a success, no write waits until the next append. */
     boolean tryWrite() throws IOException {
-        if (!segment.hasHeader() || !isTaken.compareAndSet(false, true)) {
+        if (!segment.hasHeader()) {
             return false;
         }
-        try {
-            write();
-            return true;
-        } finally {
-            isTaken.set(false);
-        }
-    }
-
-    /**
-     * Like {@link #write}, but a large batch may bypass the page cache.
-     *
-     * @return the segment that was written. The entries of all earlier segments are durable
-     */
-    synchronized LogSegment writeForSync() throws IOException {
-        final LogSegment active = segment;
-        writeHeader();
-        final boolean isDirect = writer.canWriteDirectly(segment)
-                && end() - segment.written() >= LEAST_DIRECT_BYTES
-                && room() >= segment.capacity() / LAST_PART
-                && !hasLateReader
-                && !hasFileReader
-                && isTaken.compareAndSet(false, true);
-        try {
-            writeFrames(isDirect);
-            return active;
-        } finally {
-            if (isDirect) {
-                isTaken.set(false);
-            }
-        }
+        write();
+        return true;
     }
 
     private void writeHeader() throws IOException {
@@ -177,10 +139,10 @@ final class AppendBuffer {
         }
     }
 
-    private void writeFrames(final boolean isDirect) throws IOException {
+    private void writeFrames() throws IOException {
         // Read the current half first: the end of the other one is then final.
         final BufferHalf last = current;
-        writer.begin(segment, isDirect);
+        writer.begin(segment);
         final boolean hasOlder = writing != last;
         if (hasOlder) {
             writer.add(segment, writing);
@@ -266,13 +228,7 @@ final class AppendBuffer {
         if (half.holds(other, offset)) {
             return half;
         }
-        if (older.holds(other, offset)) {
-            return older;
-        }
-        if (!hasLateReader) {
-            hasLateReader = true;
-        }
-        return null;
+        return older.holds(other, offset) ? older : null;
     }
 
     /** Notes that another thread reads each applied entry from its file. Call it before the first sync. */

@@ -597,7 +597,7 @@ public final class SegmentedLog implements DurableLog {
         // Read the last index before the write, because the sync may not cover entries that are appended later.
         final long covered = (long) LAST_INDEX.getAcquire(this);
         // Sync the segment that was written. A compaction may have removed it from the segment list.
-        tail.writeForSync().force();
+        tail.write().force();
         manifest.synced(covered);
     }
 
