@@ -10,6 +10,7 @@ import io.balsa.client.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Spin;
 import io.balsa.typed.Codec;
 import io.balsa.typed.TypedClient;
 import io.balsa.typed.TypedEventHandler;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -120,18 +122,13 @@ class JobsTest implements TypedEventHandler<Jobs.Job> {
     }
 
     private void await(final String job) {
-        while (!events.contains(job)) {
-            Thread.yield();
-        }
+        Spin.until(() -> events.contains(job));
     }
 
     private static RaftNode leaderOf(final List<RaftNode> nodes) {
-        int leaderId = 0;
-        while (leaderId == 0) {
-            Thread.yield();
-            leaderId = nodes.get(0).status().leaderId();
-        }
-        return nodes.get(leaderId - 1);
+        final AtomicInteger leaderId = new AtomicInteger();
+        Spin.until(() -> leaderId.updateAndGet(old -> nodes.get(0).status().leaderId()) != 0);
+        return nodes.get(leaderId.get() - 1);
     }
 
     private static RaftNode start(final Member member, final Path data, final Member... members) {

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Spin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -221,13 +223,13 @@ class BalsaClientTest {
 
     /** The error message tells the caller to repeat the command. The node may have room before the client knows it. */
     private static String repeatWhileFull(final BalsaClient client, final String command) {
-        while (true) {
-            try {
-                return text(client.command(bytes(command)));
-            } catch (final LeaderDiskFullException e) {
-                Thread.onSpinWait();
-            }
-        }
+        final AtomicReference<String> answer = new AtomicReference<>();
+        Spin.poll(
+                "room for " + command,
+                Spin.LIMIT,
+                LeaderDiskFullException.class,
+                () -> answer.compareAndSet(null, text(client.command(bytes(command)))));
+        return answer.get();
     }
 
     @Test

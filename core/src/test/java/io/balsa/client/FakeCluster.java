@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.gateway.GatewayConfig;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Spin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FakeCluster implements AutoCloseable {
     public static final long CLUSTER_ID = 77;
-    private static final long TIME_LIMIT_NS = 30_000_000_000L;
 
     private final Map<Integer, FakeNode> nodes = new HashMap<>();
     private final Map<Integer, String> addresses = new HashMap<>();
@@ -116,14 +116,12 @@ public final class FakeCluster implements AutoCloseable {
 
     /** Steps the cluster and the other given parts until the condition holds. */
     public void runUntil(final Runnable other, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + TIME_LIMIT_NS;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("condition not met in time");
-            }
-            step();
-            other.run();
-        }
+        Spin.stepUntil(
+                () -> {
+                    step();
+                    other.run();
+                },
+                condition);
     }
 
     /** Applies a command once; returns its reply, or null if the session is unknown. */

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.testing.Spin;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -14,12 +15,12 @@ public record WaitingCaller<T>(Thread thread, FutureTask<T> call) {
         final Thread thread = new Thread(call);
         thread.setDaemon(true);
         thread.start();
-        while (thread.getState() != Thread.State.TIMED_WAITING) {
+        Spin.until(() -> {
             if (call.isDone()) {
                 throw new AssertionError("the call did not wait");
             }
-            Thread.yield();
-        }
+            return thread.getState() == Thread.State.TIMED_WAITING;
+        });
         return new WaitingCaller<>(thread, call);
     }
 

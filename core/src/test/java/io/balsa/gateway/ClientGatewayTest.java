@@ -19,6 +19,7 @@ import io.balsa.codec.sbe.client.SessionOpenedDecoder;
 import io.balsa.link.Link;
 import io.balsa.rig.Ports;
 import io.balsa.testing.ManualClock;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,8 +30,6 @@ import java.nio.channels.Selector;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -334,24 +333,24 @@ class ClientGatewayTest {
         final FakeNode node = cluster.node(1);
         final RawClient mute = gateway.connect();
         final RawClient idle = gateway.connect();
-        final Runnable step = () -> {
+        final Spin.Step<RuntimeException> step = () -> {
             node.step(clock.nanoTime());
             mute.receive();
             idle.receive();
         };
         idle.send(ForeignFrames.hello(0));
-        spin(step, () -> idle.frameCount() == 1 && gateway.counters().connections() == 2);
+        Spin.stepUntil(step, () -> idle.frameCount() == 1 && gateway.counters().connections() == 2);
 
         final IntConsumer passMillisecond = count -> {
             clock.advanceMillis(1);
             node.gateway().doWork(clock.nanoTime());
         };
         IntStream.range(0, 2_100).forEach(passMillisecond);
-        spin(step, mute::isEnded);
+        Spin.stepUntil(step, mute::isEnded);
         assertThat(idle.isEnded()).isFalse();
 
         IntStream.range(0, 60_000).forEach(passMillisecond);
-        spin(step, idle::isEnded);
+        Spin.stepUntil(step, idle::isEnded);
         assertThat(gateway.counters().timeouts()).isEqualTo(2);
         assertThat(gateway.counters().badFrames()).isZero();
     }
@@ -437,14 +436,6 @@ class ClientGatewayTest {
                             reply -> {}))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("maxResponseBytes=65536 does not fit the egress ring");
-        }
-    }
-
-    private static void spin(final Runnable step, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - deadlineNs).isNegative();
-            step.run();
         }
     }
 }

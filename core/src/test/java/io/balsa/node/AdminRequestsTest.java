@@ -6,6 +6,7 @@ import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.example.ReplicatedCounter;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -37,9 +38,7 @@ class AdminRequestsTest {
     }
 
     private static void run(final RaftNode node, final BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            node.doWork();
-        }
+        Spin.stepUntil(node::doWork, condition);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.disk.SimDisk;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -239,8 +240,6 @@ class FullLogTest {
     }
 
     private static void run(final LocalCluster cluster, final BooleanSupplier isDone) {
-        while (!isDone.getAsBoolean()) {
-            cluster.doWork();
-        }
+        Spin.stepUntil(cluster::doWork, isDone);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.example.ReplicatedCounter;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -34,9 +35,7 @@ class InvokedAgentsTest {
     }
 
     private static void run(final RaftNode node, final BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            node.doWork();
-        }
+        Spin.stepUntil(node::doWork, condition);
     }
 
     private static CompletableFuture<Void> afterChange(final RaftNode node, final Runnable callback) {
@@ -63,9 +62,7 @@ class InvokedAgentsTest {
 
         final CompletableFuture<Void> closing = afterChange(node, () -> {
             closer.start();
-            while (closer.isAlive() && closer.getState() != Thread.State.BLOCKED) {
-                Thread.yield();
-            }
+            Spin.until(() -> !closer.isAlive() || closer.getState() == Thread.State.BLOCKED);
         });
         run(node, closing::isDone);
 

@@ -7,6 +7,7 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.testing.QuietNodes;
 import io.balsa.testing.SmallNode;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -83,16 +84,16 @@ class LeaseClockTest {
 
     /** No time passes, because the answer may wait for another thread. */
     private static byte[] await(final RaftNode node, final CompletableFuture<byte[]> answer) {
-        while (!answer.isDone()) {
-            node.doWork();
-        }
+        Spin.stepUntil(node::doWork, answer::isDone);
         return answer.join();
     }
 
     private void run(final RaftNode node, final BooleanSupplier isDone) {
-        while (!isDone.getAsBoolean()) {
-            passedMs += 10;
-            node.doWork();
-        }
+        Spin.stepUntil(
+                () -> {
+                    passedMs += 10;
+                    node.doWork();
+                },
+                isDone);
     }
 }

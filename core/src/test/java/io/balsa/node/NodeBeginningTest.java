@@ -412,8 +412,6 @@ class NodeBeginningTest {
     }
 
     private static void run(final LocalCluster cluster, final BooleanSupplier isDone) {
-        while (!isDone.getAsBoolean()) {
-            cluster.doWork();
-        }
+        Spin.stepUntil(cluster::doWork, isDone);
     }
 }

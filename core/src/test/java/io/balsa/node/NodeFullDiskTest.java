@@ -18,6 +18,7 @@ import io.balsa.log.segment.QueuedLog;
 import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -449,9 +450,7 @@ class NodeFullDiskTest {
     }
 
     private static void run(final LocalCluster cluster, final BooleanSupplier isDone) {
-        while (!isDone.getAsBoolean()) {
-            cluster.doWork();
-        }
+        Spin.stepUntil(cluster::doWork, isDone);
     }
 
     /**

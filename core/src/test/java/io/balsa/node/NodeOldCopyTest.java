@@ -13,6 +13,7 @@ import io.balsa.log.directory.NewestSnapshot;
 import io.balsa.log.directory.NodeStorage;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Folders;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -219,9 +220,7 @@ class NodeOldCopyTest {
     }
 
     private static void run(final LocalCluster cluster, final BooleanSupplier isDone) {
-        while (!isDone.getAsBoolean()) {
-            cluster.doWork();
-        }
+        Spin.stepUntil(cluster::doWork, isDone);
     }
 
     private Path directoryOf(final int nodeId) {

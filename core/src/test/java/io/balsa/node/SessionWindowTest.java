@@ -8,6 +8,7 @@ import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
 import io.balsa.rig.Ports;
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.testing.Spin;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedStateMachine;
@@ -51,9 +52,7 @@ class SessionWindowTest {
         while (client.offerCommand(command, 0, command.capacity()) >= 0) {
             count++;
         }
-        while (client.outstandingCommands() > 0) {
-            client.poll(1_000_000);
-        }
+        Spin.stepUntil(() -> client.poll(1_000_000), () -> client.outstandingCommands() == 0);
         return count;
     }
 

@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,8 +52,6 @@ class WallClockTest {
     }
 
     private static void run(final LocalCluster cluster, final BooleanSupplier isDone) {
-        while (!isDone.getAsBoolean()) {
-            cluster.doWork();
-        }
+        Spin.stepUntil(cluster::doWork, isDone);
     }
 }

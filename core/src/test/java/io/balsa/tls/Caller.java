@@ -2,6 +2,7 @@ package io.balsa.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -28,11 +29,14 @@ final class Caller implements AutoCloseable {
         socket.configureBlocking(false);
         key = socket.register(selector, SelectionKey.OP_CONNECT);
         socket.connect(echo.address());
-        final long startNs = System.nanoTime();
         try {
-            while (!socket.isConnected() && !socket.finishConnect()) {
-                step(startNs);
-            }
+            Spin.stepUntil(
+                    () -> {
+                        if (!socket.finishConnect()) {
+                            step();
+                        }
+                    },
+                    socket::isConnected);
         } catch (final IOException e) {
             close();
             throw e;
@@ -49,8 +53,7 @@ final class Caller implements AutoCloseable {
         random.nextBytes(sent);
         final ByteBuffer out = ByteBuffer.wrap(sent);
         final ByteBuffer in = ByteBuffer.allocate(length);
-        final long startNs = System.nanoTime();
-        while (in.hasRemaining()) {
+        final Spin.Step<IOException> transfer = () -> {
             final int size = Math.min(out.remaining(), 1 + random.nextInt(60_000));
             final ByteBuffer first = out.slice(out.position(), size / 2);
             final ByteBuffer second = out.slice(out.position() + size / 2, size - size / 2);
@@ -62,13 +65,14 @@ final class Caller implements AutoCloseable {
                 throw new IOException("closed by the server");
             }
             key.interestOps(SelectionKey.OP_READ | (out.hasRemaining() ? SelectionKey.OP_WRITE : 0));
-            step(startNs);
-        }
+            step();
+        };
+        Spin.stepUntil(transfer, () -> !in.hasRemaining());
         assertThat(in.array()).isEqualTo(sent);
     }
 
-    private void step(final long startNs) throws IOException {
-        assertThat(System.nanoTime() - startNs).isLessThan(Echo.DEADLINE_NS);
+    private void step() throws IOException {
+
         echo.step();
         selector.select(ready -> {}, 1);
     }

@@ -1,7 +1,6 @@
 package io.balsa.tls;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,9 +15,8 @@ import java.util.function.Consumer;
 /** A server that sends back what it receives. */
 final class Echo implements AutoCloseable {
     /** Only a failing test reaches this time limit. */
-    static final long DEADLINE_NS = 20_000_000_000L;
-
     private final Selector selector;
+
     private final ServerSocketChannel listener;
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(100_000);
     private boolean rejectsTls;
@@ -57,11 +55,7 @@ final class Echo implements AutoCloseable {
     }
 
     void awaitEnd() throws IOException {
-        final long startNs = System.nanoTime();
-        while (open > 0) {
-            assertThat(System.nanoTime() - startNs).isLessThan(DEADLINE_NS);
-            step();
-        }
+        Spin.stepUntil(this::step, () -> open <= 0);
     }
 
     private void accept() {

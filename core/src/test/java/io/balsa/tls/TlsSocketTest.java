@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Spin;
 import io.balsa.tools.TestAuthority;
 import java.io.IOException;
 import java.io.InputStream;
@@ -125,20 +126,16 @@ class TlsSocketTest {
                 Caller other = new Caller(TlsConfig.OFF, echo)) {
             slow.configureBlocking(false);
             slow.connect(echo.address());
-            final long startNs = System.nanoTime();
-            while (!echo.isHandshakeSeen()) {
-                assertThat(System.nanoTime() - startNs).isLessThan(Echo.DEADLINE_NS);
+            final Spin.Step<IOException> connect = () -> {
                 slow.finishConnect();
                 echo.step();
-            }
+            };
+            Spin.stepUntil(connect, echo::isHandshakeSeen);
             other.exchange(new Random(8), 100);
             assertThat(slow.isConnected()).isFalse();
 
             isReadable.countDown();
-            while (!slow.finishConnect()) {
-                assertThat(System.nanoTime() - startNs).isLessThan(Echo.DEADLINE_NS);
-                echo.step();
-            }
+            Spin.stepUntil(connect, slow::isConnected);
         }
     }
 
@@ -291,11 +288,8 @@ class TlsSocketTest {
                 }
             });
             handshake.start();
-            final long startNs = System.nanoTime();
-            while (log.linesWith("rejected a connection").isEmpty()) {
-                assertThat(System.nanoTime() - startNs).isLessThan(Echo.DEADLINE_NS);
-                echo.step();
-            }
+            Spin.stepUntil(
+                    echo::step, () -> !log.linesWith("rejected a connection").isEmpty());
             handshake.join();
         }
 
@@ -349,11 +343,7 @@ class TlsSocketTest {
 
             selector.selectNow();
 
-            final long startNs = System.nanoTime();
-            while (closed.get() != null) {
-                assertThat(System.nanoTime() - startNs).isLessThan(Echo.DEADLINE_NS);
-                System.gc();
-            }
+            Spin.stepUntil(System::gc, () -> closed.get() == null);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.balsa.etcd;
 
-import static io.balsa.etcd.GuardedCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ClientConfig;
@@ -12,6 +11,7 @@ import io.balsa.etcd.AccessTable.Level;
 import io.balsa.kv.KvState;
 import io.balsa.kv.protocol.KvAlarmLayout;
 import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.testing.Spin;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,9 +111,9 @@ final class AccessMatrixTest {
 
             third.close();
             undo(cluster);
-            await(() -> second.store().revision() == first.store().revision());
+            Spin.poll(() -> second.store().revision() == first.store().revision());
             first.close();
-            await(() -> second.node().status().leaderId() == 0);
+            Spin.poll(() -> second.node().status().leaderId() == 0);
             crossImpaired("cut off", second);
         }
         assertThat(String.join("\n", faults)).isEmpty();

@@ -1,8 +1,8 @@
 package io.balsa.etcd;
 
-import static io.balsa.etcd.GuardedCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ final class AutoCompactionTest {
         }
 
         try (GatewayNode node = first.restart(settings)) {
-            await(() -> node.store().compactedRevision() == 2);
+            Spin.poll(() -> node.store().compactedRevision() == 2);
             assertThat(node.get("/health")).startsWith("200");
         }
     }

@@ -1,6 +1,5 @@
 package io.balsa.etcd;
 
-import static io.balsa.etcd.GuardedCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import io.balsa.etcd.ApiClient.Call;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Spin;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.Member;
@@ -53,7 +53,7 @@ final class ClusterServiceTest {
             assertThat(client.send(add("http://127.0.0.1:1"))).contains("ID: 4").doesNotContain("ID: 5");
             assertThat(client.send(add("https://127.0.0.1:1"))).endsWith("Peer URLs already exists");
             assertThat(client.send(promote(4))).endsWith("which is in sync with leader");
-            await(() -> nodes.get(2).post("cluster/member/list", "").contains("\"http://127.0.0.1:1\""));
+            Spin.poll(() -> nodes.get(2).post("cluster/member/list", "").contains("\"http://127.0.0.1:1\""));
             assertThat(nodes.get(2).post("cluster/member/add", "{'peerURLs':['http://127.0.0.1:1']}"))
                     .contains("\"member\":{\"ID\":\"4\"");
             assertThat(client.send(promote(2))).endsWith("can only promote a learner member");
@@ -108,7 +108,7 @@ final class ClusterServiceTest {
     void shouldServeOnlyWhileItIsAMember(final boolean missesItsRemoval) {
         final List<GatewayNode> nodes = GatewayNode.cluster(folder, 3);
         try (ApiClient client = new ApiClient(nodes.get(0).port())) {
-            await(() -> nodes.stream().allMatch(node -> node.get("/health").startsWith("200")));
+            Spin.poll(() -> nodes.stream().allMatch(node -> node.get("/health").startsWith("200")));
             assertThat(client.send(lead(1))).startsWith("header");
             final String url = members(client).get(2).getPeerURLs(0);
             if (missesItsRemoval) {
@@ -129,10 +129,10 @@ final class ClusterServiceTest {
                     assertThatThrownBy(events::next).hasMessageStartingWith("UNAVAILABLE");
                 }
             }
-            await(() -> nodes.get(2).get("/health").equals("closed"));
+            Spin.poll(() -> nodes.get(2).get("/health").equals("closed"));
 
             assertThat(client.send(add(url))).contains("ID: 3");
-            await(() -> nodes.get(2).get("/health").startsWith("200"));
+            Spin.poll(() -> nodes.get(2).get("/health").startsWith("200"));
         } finally {
             CloseHelper.closeAll(nodes);
         }

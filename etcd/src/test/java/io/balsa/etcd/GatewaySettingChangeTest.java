@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.balsa.client.FreePorts;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Spin;
 import io.balsa.tls.TlsMode;
 import io.balsa.tools.TestAuthority;
 import io.etcd.jetcd.api.KeyValue;
@@ -173,13 +174,13 @@ final class GatewaySettingChangeTest {
 
     private void lead(final int nodeId) {
         final RaftNode target = nodes.get(nodeId - 1).node();
-        while (target.status().leaderId() != nodeId) {
-            // Only the leader accepts the request.
-            nodes.forEach(node -> node.node()
-                    .transferLeadership(nodeId)
-                    .exceptionally(refusal -> null)
-                    .join());
-        }
+        // Only the leader accepts the request.
+        Spin.stepUntil(
+                () -> nodes.forEach(node -> node.node()
+                        .transferLeadership(nodeId)
+                        .exceptionally(refusal -> null)
+                        .join()),
+                () -> target.status().leaderId() == nodeId);
     }
 
     /** Sends a short value, a long value, and several values in one transaction through each gateway. */

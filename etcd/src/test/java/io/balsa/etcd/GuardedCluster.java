@@ -1,7 +1,6 @@
 package io.balsa.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
@@ -17,14 +16,13 @@ import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.node.ShiftedClock;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.agrona.CloseHelper;
@@ -53,15 +51,15 @@ final class GuardedCluster implements AutoCloseable {
                 new Properties(),
                 (config, store) -> clock.launch(GatewayNode.upTo(commandVersion, config), store));
         client = BalsaClient.open(ClientConfig.of(nodes.get(0).node()));
-        await(() -> KvState.decode(client.query(KvState.toQuery())).limits().keepSomething());
+        Spin.poll(() -> KvState.decode(client.query(KvState.toQuery())).limits().keepSomething());
         putSecret(new byte[KvLogins.TOKEN_LENGTH]);
         // The snapshots contain the secret, but no users.
         for (final GatewayNode node : nodes) {
-            await(() -> node.store().revision() > 1);
+            Spin.poll(() -> node.store().revision() > 1);
             try (StatusProbe probe = StatusProbe.of(node.node().config().self().clientAddress(), 0)) {
                 probe.askForSnapshot(Duration.ofSeconds(30));
             }
-            await(() -> node.node().status().snapshotIndex() > 0);
+            Spin.poll(() -> node.node().status().snapshotIndex() > 0);
         }
         final KvPassword password = quickPassword();
         final KvUsers users = new KvUsers(client::command, client::query);
@@ -99,14 +97,6 @@ final class GuardedCluster implements AutoCloseable {
         command(token, KvLeaseLayout.grant(FOREIGN_LEASE, Duration.ofDays(9).toMillis()));
         final KvPut put = KvPut.of("safe".getBytes(UTF_8), "secret".getBytes(UTF_8));
         command(token, KvTxn.create().then(put.lease(FOREIGN_LEASE)).toCommand());
-    }
-
-    /** Waits for a condition. The time limit of the test ends the wait. */
-    static void await(final BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            assertThat(Thread.interrupted()).isFalse();
-            LockSupport.parkNanos(2_000_000);
-        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Spin;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KeyValue;
@@ -184,11 +185,9 @@ final class JetcdTest {
         assertThat(leaders.take()).isEqualTo(bytes("two"));
     }
 
-    private void awaitKeys(final int count) throws Exception {
+    private void awaitKeys(final int count) {
         final GetOption option = GetOption.builder().isPrefix(true).build();
-        while (client.getKVClient().get(KEY, option).get().getCount() < count) {
-            Thread.onSpinWait();
-        }
+        Spin.poll(() -> client.getKVClient().get(KEY, option).join().getCount() >= count);
     }
 
     private static ByteSequence bytes(final String text) {

@@ -1,6 +1,5 @@
 package io.balsa.etcd;
 
-import static io.balsa.etcd.GuardedCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ReadMode;
@@ -12,6 +11,7 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLogins;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -73,7 +73,7 @@ final class OpenCallsTest {
                 JsonCall waiter = probe.open("/v3/lock/lock", NAME, ann)) {
             assertThat(watch.next()).contains("created").doesNotContain("canceled");
             assertThat(observer.next()).contains("\"kv\"");
-            await(() -> node.store().revision() > revision);
+            Spin.poll(() -> node.store().revision() > revision);
 
             probe.json("/v3/auth/" + path, change, root);
             probe.json("/v3/kv/put", KEY, root);
@@ -122,12 +122,12 @@ final class OpenCallsTest {
             source.tick();
             final long beforeUseMs =
                     System.currentTimeMillis() - Duration.ofHours(3).toMillis();
-            await(() -> Stream.of(reader, watcher)
+            Spin.poll(() -> Stream.of(reader, watcher)
                     .noneMatch(token -> KvCallers.of(node.store()).isUnusedSince(token, beforeUseMs)));
         }
         cluster.clock.shift(0);
 
-        await(() -> probe.store(KvState.toQuery(), ReadMode.LOCAL, idle).equals("INVALID_TOKEN"));
+        Spin.poll(() -> probe.store(KvState.toQuery(), ReadMode.LOCAL, idle).equals("INVALID_TOKEN"));
         assertThat(List.of(writer, reader, watcher))
                 .allMatch(token ->
                         probe.store(KvState.toQuery(), ReadMode.LOCAL, token).equals("OK"));

@@ -1,6 +1,5 @@
 package io.balsa.etcd;
 
-import static io.balsa.etcd.GuardedCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import io.balsa.client.FreePorts;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Spin;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import io.balsa.tools.TestAuthority;
@@ -89,12 +89,12 @@ final class ProbesTest {
     void shouldStayAliveButNotReadyWithoutAMajority() {
         final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
         try (GatewayNode node = nodes.get(0)) {
-            await(() -> node.post("kv/put", PUT).startsWith("200")
+            Spin.poll(() -> node.post("kv/put", PUT).startsWith("200")
                     && node.get("/readyz").startsWith("200"));
 
             nodes.get(1).close();
-            await(() -> node.get("/metrics").matches("(?s).*sent_failures_total\\{To=\"2\"} [1-9].*"));
-            await(() -> node.get("/metrics").contains("\netcd_server_has_leader 0\n"));
+            Spin.poll(() -> node.get("/metrics").matches("(?s).*sent_failures_total\\{To=\"2\"} [1-9].*"));
+            Spin.poll(() -> node.get("/metrics").contains("\netcd_server_has_leader 0\n"));
 
             assertThat(node.get("/health")).startsWith("503").contains("RAFT NO LEADER");
             assertThat(node.get("/health?serializable=true")).startsWith("200");
@@ -115,7 +115,7 @@ final class ProbesTest {
         try (GatewayNode node = GatewayNode.cluster(
                         folder, 1, settings, (config, store) -> RaftNode.launch(GatewayNode.upTo(0, config), store))
                 .get(0)) {
-            await(() -> node.get("/readyz").matches("(?s)503.*writes failed.*max.command.version.*"));
+            Spin.poll(() -> node.get("/readyz").matches("(?s)503.*writes failed.*max.command.version.*"));
 
             assertThat(node.get("/health")).startsWith("503").contains("max.command.version");
             assertThat(node.get("/health?serializable=true")).startsWith("200");
@@ -129,8 +129,8 @@ final class ProbesTest {
         final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
         try (GatewayNode one = nodes.get(0);
                 GatewayNode two = nodes.get(1)) {
-            await(() -> two.get("/readyz").startsWith("200"));
-            await(() -> {
+            Spin.poll(() -> two.get("/readyz").startsWith("200"));
+            Spin.poll(() -> {
                 nodes.forEach(node -> node.node()
                         .changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2))
                         .exceptionally(refused -> null)

@@ -11,6 +11,7 @@ import io.balsa.kv.KvRights;
 import io.balsa.kv.KvUsers;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Spin;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import io.balsa.tools.TestAuthority;
@@ -78,7 +79,7 @@ final class ServerTlsTest {
                             new File(client.getProperty("tls.certificate")), new File(client.getProperty("tls.key")));
             assertThat(range(node, known).getCount()).isZero();
             assertThatThrownBy(() -> range(node, context(client))).isInstanceOf(StatusRuntimeException.class);
-            GuardedCluster.await(() -> isLogged("no certificate from an authority in etcd.tls.authorities"));
+            Spin.poll(() -> isLogged("no certificate from an authority in etcd.tls.authorities"));
             assertThat(logged).anyMatch(line -> line.contains("address=/127.0.0.1:"));
         }
     }
@@ -102,7 +103,7 @@ final class ServerTlsTest {
                                 .build(),
                         store));
 
-        GuardedCluster.await(() -> nodes.get(0).node().status().leaderId() != 0);
+        Spin.poll(() -> nodes.get(0).node().status().leaderId() != 0);
         final GatewayNode follower = nodes.get(2 - nodes.get(0).node().status().leaderId());
         try (ApiClient root = client(follower, authority, "root");
                 ApiClient ann = client(follower, authority, "ann")) {
@@ -199,18 +200,17 @@ final class ServerTlsTest {
             connectUntilLogged(node, first, "does not match the certificate");
 
             Files.write(key, Files.readAllBytes(Path.of(second.getProperty("tls.key"))));
-            while (!isLogged("certificates renewed")) {
-                isServed(node, second);
-            }
+            Spin.stepUntil(() -> isServed(node, second), () -> isLogged("certificates renewed"));
             assertThat(isServed(node, second)).isTrue();
         }
     }
 
     /** Each connection must succeed with the previous certificate, also the one that makes the node read the files. */
     private void connectUntilLogged(final GatewayNode node, final Properties previous, final String text) {
-        do {
+        Spin.poll(() -> {
             assertThat(isServed(node, previous)).isTrue();
-        } while (!isLogged(text));
+            return isLogged(text);
+        });
     }
 
     private boolean isLogged(final String text) {

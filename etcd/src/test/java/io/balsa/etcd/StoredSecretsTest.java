@@ -1,6 +1,5 @@
 package io.balsa.etcd;
 
-import static io.balsa.etcd.GuardedCluster.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,6 +24,7 @@ import io.balsa.kv.protocol.KvResponses;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ShiftedClock;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +117,8 @@ final class StoredSecretsTest {
         start();
         final GatewayNode node = nodes.get(2);
         final byte[] token = login(node, "root");
-        await(() -> node.post("kv/range", KEY, HexFormat.of().formatHex(token)).startsWith("200"));
+        Spin.poll(() ->
+                node.post("kv/range", KEY, HexFormat.of().formatHex(token)).startsWith("200"));
         final byte[] ofGateway = node.store().callers().gatewayToken("certified");
         write(ofGateway);
         try (AccessProbe probe = new AccessProbe(node, Duration.ofSeconds(60));
@@ -126,7 +127,8 @@ final class StoredSecretsTest {
 
             versionOfNode1++;
             restartNode1();
-            await(() -> nodes.stream().allMatch(each -> each.store().callers().isConcealing()));
+            Spin.poll(
+                    () -> nodes.stream().allMatch(each -> each.store().callers().isConcealing()));
 
             assertEnded(ofGateway);
             clock.shift(Duration.ofHours(11).toMillis());
@@ -144,7 +146,7 @@ final class StoredSecretsTest {
             assertEnded(token);
             assertRefused(KvStatus.WRONG_PASSWORD, () -> login("root", LOGIN_KEY));
             for (final GatewayNode each : nodes) {
-                await(() -> each.get("/readyz").startsWith("200"));
+                Spin.poll(() -> each.get("/readyz").startsWith("200"));
                 assertThat(each.post("kv/range", KEY, HexFormat.of().formatHex(token)))
                         .contains("invalid auth token");
                 assertThat(each.post("kv/put", KEY, HexFormat.of().formatHex(login(each, "root"))))
@@ -157,7 +159,7 @@ final class StoredSecretsTest {
     private void start() {
         nodes = GatewayNode.cluster(folder, 3, new Properties(), this::launch);
         connect();
-        nodes.forEach(node -> await(() -> node.get("/readyz").startsWith("200")));
+        nodes.forEach(node -> Spin.poll(() -> node.get("/readyz").startsWith("200")));
         final List<String> root = List.of(KvRights.ROOT);
         final KvUsers users = new KvUsers(client::command, client::query);
         users.change(rights -> rights.withUser("root", new KvRights.User(PASSWORD, root))
@@ -208,12 +210,12 @@ final class StoredSecretsTest {
     }
 
     private static void snapshot(final GatewayNode node, final byte[] token) {
-        await(() -> node.get("/readyz").startsWith("200"));
+        Spin.poll(() -> node.get("/readyz").startsWith("200"));
         try (StatusProbe probe = StatusProbe.of(node.node().config().self().clientAddress(), 0)) {
             probe.credentials(token);
             probe.askForSnapshot(Duration.ofSeconds(30));
         }
-        await(() -> node.node().status().snapshotIndex() > 0);
+        Spin.poll(() -> node.node().status().snapshotIndex() > 0);
     }
 
     private String files() throws IOException {

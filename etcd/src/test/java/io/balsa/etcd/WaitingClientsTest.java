@@ -6,6 +6,7 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.balsa.testing.Spin;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
@@ -216,9 +217,7 @@ final class WaitingClientsTest {
                 assertThat(client.call(1, "/v3lockpb.Lock/Lock", lock)).isEqualTo("0");
                 client.open(3, "/v3lockpb.Lock/Lock");
                 client.send(DATA, Http2Flags.END_STREAM, 3, lock);
-                while (reader.kv().range(keys).getCount() < 2) {
-                    Thread.onSpinWait();
-                }
+                Spin.poll(() -> reader.kv().range(keys).getCount() >= 2);
             }
             assertThat(client.result()).isEqualTo("14 etcdserver: server stopped");
         }

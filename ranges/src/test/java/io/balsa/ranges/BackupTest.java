@@ -1,6 +1,5 @@
 package io.balsa.ranges;
 
-import static io.balsa.ranges.Patience.until;
 import static io.balsa.ranges.Texts.bytes;
 import static io.balsa.ranges.Texts.number;
 import static io.balsa.ranges.Texts.texts;
@@ -11,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.ClientException;
 import io.balsa.ranges.backup.BackupWriter;
 import io.balsa.rig.Background;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -186,9 +186,7 @@ class BackupTest {
             assertThat(early.get(MARK_KEY)).isNull();
             final Thread restoring = Thread.currentThread();
             final CompletableFuture<Void> interrupt = Background.run(() -> {
-                while (early.get(bytes(0)) == null) {
-                    Thread.onSpinWait();
-                }
+                Spin.until(() -> early.get(bytes(0)) != null);
                 restoring.interrupt();
             });
             assertThatIOException().isThrownBy(() -> store.restore(backup, QUIET));
@@ -234,10 +232,10 @@ class BackupTest {
                     });
                 }
             });
-            until(() -> store.ranges().size() > 2);
+            Spin.poll(() -> store.ranges().size() > 2);
             for (int i = 0; i < 3; i++) {
                 final int before = transfers.get();
-                until(() -> transfers.get() > before + 10);
+                Spin.poll(() -> transfers.get() > before + 10);
                 backups.add(folder.resolve("backup-" + i));
                 assertThat(store.backup(backups.get(i), QUIET).keys()).isEqualTo(accounts);
             }

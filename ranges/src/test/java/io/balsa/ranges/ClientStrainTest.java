@@ -13,6 +13,7 @@ import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.rig.Background;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,13 +84,13 @@ class ClientStrainTest {
             return gate;
         });
 
-        Patience.until(() -> runs.get() >= PLACES);
+        Spin.poll(() -> runs.get() >= PLACES);
         client.getAsync(bytes("first")).join();
         assertThat(runs).hasValue(PLACES);
 
         // The running calls may be waiting for the others.
         groups.endPauses();
-        Patience.until(() -> runs.get() >= 2 * PLACES);
+        Spin.poll(() -> runs.get() >= 2 * PLACES);
         gate.complete("done");
         assertThat(calls).allMatch(call -> call.join().equals("done"));
     }
@@ -104,13 +105,13 @@ class ClientStrainTest {
             runs.incrementAndGet();
             return gate;
         });
-        Patience.until(() -> runs.get() == PLACES - 1);
+        Spin.poll(() -> runs.get() == PLACES - 1);
         groups.lostGroupId = Route.REGISTER_GROUP;
         final List<CompletableFuture<Object>> waiting = startCalls(20 * PLACES, tx -> gate);
 
         first.complete("done");
         ending.join();
-        Patience.until(groups::timeOut);
+        Spin.poll(groups::timeOut);
 
         assertThat(waiting).allMatch(CompletableFuture::isCompletedExceptionally);
     }
@@ -125,10 +126,10 @@ class ClientStrainTest {
                     tx.put(bytes(key), bytes("x"));
                     return runs.incrementAndGet() <= count ? firstRun : secondRun;
                 }));
-        Patience.until(() -> runs.get() == count);
+        Spin.poll(() -> runs.get() == count);
         put(key, 1);
         firstRun.complete("lost");
-        Patience.until(() -> runs.get() > count && groups.unanswered.get() == 0);
+        Spin.poll(() -> runs.get() > count && groups.unanswered.get() == 0);
         return calls;
     }
 
@@ -142,7 +143,7 @@ class ClientStrainTest {
         secondRun.complete("too late");
         int timeouts = 0;
         while (!calls.stream().allMatch(CompletableFuture::isDone)) {
-            Patience.until(() -> groups.unanswered.get() == 0);
+            Spin.poll(() -> groups.unanswered.get() == 0);
             timeouts += groups.timeOut() ? 1 : 0;
         }
 
@@ -236,7 +237,7 @@ class ClientStrainTest {
         });
 
         // The attempt may set its alarm only after that jump.
-        Patience.until(() -> groups.nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(20)) > 0 && call.isDone());
+        Spin.poll(() -> groups.nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(20)) > 0 && call.isDone());
 
         assertThatThrownBy(call::join)
                 .hasCauseInstanceOf(LimitExceededException.class)
@@ -268,7 +269,7 @@ class ClientStrainTest {
         groups.lostGroupId = Route.FIRST_GROUP;
         final CompletableFuture<Void> call = Background.run(() ->
                 client.run(CallLimits.within(Duration.ofSeconds(1)), Futures.done(), tx -> tx.get(bytes("first"))));
-        Patience.until(() -> !groups.lost.isEmpty());
+        Spin.poll(() -> !groups.lost.isEmpty());
 
         groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
 
@@ -279,7 +280,7 @@ class ClientStrainTest {
     void shouldFailTheFurtherReadsOfAFunctionThatHasPassedItsTimeout() {
         assertThatThrownBy(() -> client.run(CallLimits.within(Duration.ofMillis(1)), Futures.done(), tx -> {
                     groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
-                    Patience.until(() -> tx.get(bytes("first")) == null);
+                    Spin.poll(() -> tx.get(bytes("first")) == null);
                     return null;
                 }))
                 .hasMessageContaining("passed its timeout");
@@ -325,7 +326,7 @@ class ClientStrainTest {
     void shouldStopToRenewASnapshotThatNoCodeCanClose() {
         client.snapshotAsync().join();
 
-        Patience.until(() -> {
+        Spin.poll(() -> {
             System.gc();
             groups.endPauses();
             return groups.unanswered.get() == 0 && groups.pauses.isEmpty();

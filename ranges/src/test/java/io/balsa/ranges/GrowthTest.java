@@ -1,9 +1,9 @@
 package io.balsa.ranges;
 
-import static io.balsa.ranges.Patience.until;
 import static io.balsa.ranges.Texts.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Spin;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,16 +57,16 @@ class GrowthTest {
                 random.nextBytes(value);
                 tx.put(key, value);
             });
-            until(() -> store.ranges().stream().allMatch(range -> range.liveBytes() <= 8 << 20));
+            Spin.poll(() -> store.ranges().stream().allMatch(range -> range.liveBytes() <= 8 << 20));
             assertThat(store.ranges()).hasSizeGreaterThan(2);
 
             // A tenth stays in each range, so no merge frees this space.
             writeEach(store, i -> i % 10 != 0, Transaction::delete);
-            until(() -> store.ranges().stream().allMatch(range -> range.oldBytes() == 0));
-            until(() -> bytesOutsideTheLog(hosts.folderOf(3).toFile()) < KEYS * VALUE_BYTES / 3);
+            Spin.poll(() -> store.ranges().stream().allMatch(range -> range.oldBytes() == 0));
+            Spin.poll(() -> bytesOutsideTheLog(hosts.folderOf(3).toFile()) < KEYS * VALUE_BYTES / 3);
 
             writeEach(store, i -> i % 200 != 0, Transaction::delete);
-            until(() -> store.ranges().size() == 1 && hosts.server(2).host().groups().length == 2);
+            Spin.poll(() -> store.ranges().size() == 1 && hosts.server(2).host().groups().length == 2);
 
             IntStream.of(1, 2, 3).forEach(hosts::stop);
             hosts.start(1);
@@ -89,13 +89,13 @@ class GrowthTest {
                 return store.ranges().size();
             };
             final AtomicInteger rounds = new AtomicInteger();
-            until(() -> rangesUnderLoad.getAsInt() > 1 || rounds.incrementAndGet() == 50);
+            Spin.poll(() -> rangesUnderLoad.getAsInt() > 1 || rounds.incrementAndGet() == 80);
             assertThat(store.ranges()).hasSize(1);
 
             hosts.start(2);
-            until(() -> rangesUnderLoad.getAsInt() > 1);
+            Spin.poll(() -> rangesUnderLoad.getAsInt() > 1);
 
-            until(() -> store.ranges().size() == 1);
+            Spin.poll(() -> store.ranges().size() == 1);
         }
     }
 }

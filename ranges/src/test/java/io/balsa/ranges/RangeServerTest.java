@@ -1,6 +1,5 @@
 package io.balsa.ranges;
 
-import static io.balsa.ranges.Patience.until;
 import static io.balsa.ranges.Texts.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +17,7 @@ import io.balsa.ranges.server.HostSettings;
 import io.balsa.ranges.server.Machines;
 import io.balsa.rig.Ports;
 import io.balsa.rocksdb.SharedDatabase;
+import io.balsa.testing.Spin;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +53,7 @@ class RangeServerTest {
             IntStream.range(0, KEYS).forEach(i -> tx.put(bytes(i), new byte[20 * ranges]));
             return true;
         });
-        until(() -> store.ranges().size() >= ranges);
+        Spin.poll(() -> store.ranges().size() >= ranges);
     }
 
     private static int keyCount(final LocalStore hosts) {
@@ -67,7 +67,7 @@ class RangeServerTest {
     }
 
     private static void awaitHealth(final LocalStore hosts) {
-        until(() -> {
+        Spin.poll(() -> {
             final HostSurvey survey = survey(hosts);
             return survey.groups().size() >= 2
                     && survey.groups().keySet().stream()
@@ -179,7 +179,7 @@ class RangeServerTest {
 
             hosts.start(4);
 
-            until(() -> hosts.server(4).host().groups().length >= 5);
+            Spin.poll(() -> hosts.server(4).host().groups().length >= 5);
             awaitHealth(hosts);
             hosts.stop(1);
             assertThat(keyCount(hosts)).isEqualTo(KEYS);
@@ -198,7 +198,7 @@ class RangeServerTest {
                 hosts.start(id);
             }
 
-            until(() -> survey(hosts).groups().values().stream()
+            Spin.poll(() -> survey(hosts).groups().values().stream()
                     .allMatch(replicas ->
                             replicas.size() == 3 && replicas.get(0).voters().size() == 3));
 
@@ -274,10 +274,11 @@ class RangeServerTest {
             assertThatThrownBy(() -> HostAdmin.of(config).remove(1, 1)).hasMessageContaining("admin.users");
             assertThatThrownBy(() -> SnapshotRequest.send(config)).hasMessageContaining("admin.users");
 
-            until(() -> MetricsText.of(1, host.metrics()).contains("balsa_ranges_version{node_id=\"1\"} 1\n"));
+            Spin.poll(() -> MetricsText.of(1, host.metrics()).contains("balsa_ranges_version{node_id=\"1\"} 1\n"));
             try (Snapshot open = store.snapshot()) {
                 assertThat(open.version()).isOne();
-                until(() -> MetricsText.of(1, host.metrics()).matches("(?s).*_oldest_snapshot_seconds\\S* [1-9].*"));
+                Spin.poll(
+                        () -> MetricsText.of(1, host.metrics()).matches("(?s).*_oldest_snapshot_seconds\\S* [1-9].*"));
                 assertThat(MetricsText.of(1, host.metrics())).contains("balsa_ranges_snapshots{node_id=\"1\"} 1\n");
             }
             try (InputStream page =

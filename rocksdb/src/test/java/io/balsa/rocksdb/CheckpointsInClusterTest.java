@@ -19,6 +19,7 @@ import io.balsa.node.RaftNode;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
@@ -171,17 +172,18 @@ class CheckpointsInClusterTest {
     }
 
     private void writeUntil(final BooleanSupplier isDone) {
-        while (!isDone.getAsBoolean()) {
-            assertThat(Thread.interrupted()).as("timed out").isFalse();
-            final CompletableFuture<?>[] writes = new CompletableFuture<?>[8];
-            for (int i = 0; i < writes.length; i++) {
-                final byte[] row = new byte[300];
-                random.nextBytes(row);
-                writes[i] = nodes[1].submit(row);
-            }
-            CompletableFuture.allOf(writes).join();
-            rowCount += writes.length;
+        Spin.stepUntil(this::write, isDone);
+    }
+
+    private void write() {
+        final CompletableFuture<?>[] writes = new CompletableFuture<?>[8];
+        for (int i = 0; i < writes.length; i++) {
+            final byte[] row = new byte[300];
+            random.nextBytes(row);
+            writes[i] = nodes[1].submit(row);
         }
+        CompletableFuture.allOf(writes).join();
+        rowCount += writes.length;
     }
 
     private NodeConfig.Builder config(final String name, final int nodeId, final Member... members) {

@@ -14,6 +14,7 @@ import io.balsa.statemachine.DiskStateMachine.Checkpoint;
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.Timers;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
@@ -243,9 +244,7 @@ class RocksStateMachineTest {
         machine.run(batch -> {
             batch.put(KEY, KEY);
             other.start();
-            while (other.getState() == Thread.State.RUNNABLE) {
-                Thread.yield();
-            }
+            Spin.until(() -> other.getState() != Thread.State.RUNNABLE);
             batch.delete(KEY);
         });
 

@@ -10,13 +10,13 @@ import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -110,21 +110,12 @@ final class ServiceProcesses implements AutoCloseable {
 
     /** Waits for a condition, which may ask nodes that do not answer yet. Fails if a node has stopped by itself. */
     void await(final String what, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + patience.toNanos();
-        ClientException last = null;
-        while (System.nanoTime() < deadlineNs
-                && Stream.of(processes).allMatch(each -> each == null || each.isRunning())) {
-            try {
-                if (condition.getAsBoolean()) {
-                    return;
-                }
-            } catch (final ClientException e) {
-                last = e;
+        Spin.poll(what + "; see the logs in " + folder, patience, ClientException.class, () -> {
+            if (!Stream.of(processes).allMatch(each -> each == null || each.isRunning())) {
+                throw new AssertionError("a node has stopped: waitingFor=" + what + "; see the logs in " + folder);
             }
-            LockSupport.parkNanos(20_000_000);
-        }
-        throw new AssertionError(
-                "a node has stopped, or the time is up: waitingFor=" + what + "; see the logs in " + folder, last);
+            return condition.getAsBoolean();
+        });
     }
 
     @Override

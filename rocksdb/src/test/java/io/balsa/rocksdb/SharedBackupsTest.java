@@ -13,6 +13,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftHost;
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.testing.Spin;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedClient;
@@ -57,9 +58,8 @@ class SharedBackupsTest {
                 assertThat(client(first, 9).query("row 7")).isEqualTo("found");
                 assertThat(client(first, 2).query("later")).isEqualTo("missing");
             }
-            while (first.group(9).status().leaderId() + first.group(2).status().leaderId() != 0) {
-                Thread.yield();
-            }
+            Spin.until(() ->
+                    first.group(9).status().leaderId() + first.group(2).status().leaderId() == 0);
             backups.replace(
                     backups.recover(9, folder.resolve("nine"), lines -> true).path(), 9, 1);
             assertThat(client(first, 9).query("")).isEqualTo(ROWS + 1 + " rows");
@@ -72,10 +72,8 @@ class SharedBackupsTest {
             assertThat(client(first, 9).query("later")).isEqualTo("found");
             // A recovery that was given up has cost the replica nothing.
             client(second, 2).command("again");
-            while (first.group(2).status().appliedIndex()
-                    < second.group(2).status().lastIndex()) {
-                Thread.yield();
-            }
+            Spin.until(() -> first.group(2).status().appliedIndex()
+                    >= second.group(2).status().lastIndex());
             assertThat(client(first, 2).query("", ReadMode.LOCAL)).isEqualTo(ROWS + 1 + " rows");
         }
 

@@ -1,14 +1,14 @@
 package io.balsa.rocksdb;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.balsa.rig.Disk;
 import io.balsa.statemachine.NoRoomException;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** For tests that fill a real file system. */
 final class SmallDisk {
@@ -23,19 +23,19 @@ final class SmallDisk {
         }
     }
 
-    /** Repeats a call until it returns a result other than false, and has found room. The timeout of the test ends the wait. */
-    static <T> T await(final Callable<T> call) throws Exception {
-        while (true) {
+    /** Repeats a call until it returns a result other than false, and has found room. RocksDB checks the disk only every five seconds. */
+    static <T> T await(final Callable<T> call) {
+        final AtomicReference<T> result = new AtomicReference<>();
+        Spin.poll("room on the disk", Spin.LIMIT, NoRoomException.class, () -> {
             try {
-                final T result = call.call();
-                if (!Boolean.FALSE.equals(result)) {
-                    return result;
-                }
-            } catch (final NoRoomException e) {
-                // RocksDB checks the disk only every five seconds.
+                result.set(call.call());
+            } catch (final RuntimeException e) {
+                throw e;
+            } catch (final Exception e) {
+                throw new AssertionError(e);
             }
-            assertThat(Thread.interrupted()).as("timed out").isFalse();
-            LockSupport.parkNanos(20_000_000);
-        }
+            return !Boolean.FALSE.equals(result.get());
+        });
+        return result.get();
     }
 }

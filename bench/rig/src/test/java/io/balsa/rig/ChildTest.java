@@ -3,6 +3,7 @@ package io.balsa.rig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,9 +70,8 @@ class ChildTest {
 
             parent.beginKill();
 
-            while (!stateOf(pid).matches("|Z.*")) {
-                Thread.onSpinWait();
-            }
+            final String[] state = {stateOf(pid)};
+            Spin.stepUntil(() -> state[0] = stateOf(pid), () -> state[0].matches("|Z.*"));
         }
     }
 

@@ -7,6 +7,7 @@ import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,9 +34,9 @@ final class ServiceHostTest {
                 for (int tag = 0; tag < GROUPS; tag++) {
                     assertThat(port.offer(tag)).isTrue();
                 }
-                while (failures.size() < GROUPS) {
-                    port.poll((tag, failure) -> failures.add(failure), 1_000_000);
-                }
+                Spin.stepUntil(
+                        () -> port.poll((tag, failure) -> failures.add(failure), 1_000_000),
+                        () -> failures.size() >= GROUPS);
             }
 
             assertThat(failures).containsOnlyNulls();

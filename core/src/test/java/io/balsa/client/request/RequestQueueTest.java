@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.WaitingCaller;
 import io.balsa.rig.Background;
+import io.balsa.testing.Spin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -128,12 +129,10 @@ class RequestQueueTest {
                 .toList();
 
         final long[] next = new long[callers];
+        final Request[] polled = new Request[1];
         for (int taken = 0; taken < callers * requests; taken++) {
-            Request request = queue.poll();
-            while (request == null) {
-                Thread.onSpinWait();
-                request = queue.poll();
-            }
+            Spin.stepUntil(Thread::onSpinWait, () -> (polled[0] = queue.poll()) != null);
+            final Request request = polled[0];
             final int caller = (int) (request.deadlineNs() % callers);
             assertThat(request.deadlineNs() / callers).isEqualTo(next[caller]);
             next[caller]++;

@@ -17,6 +17,7 @@ import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
 import io.balsa.log.format.LogConfig;
 import io.balsa.rig.Background;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -142,9 +143,7 @@ class LogConcurrencyTest {
     private static Thread begin(final Runnable work) {
         final Thread thread = new Thread(work);
         thread.start();
-        while (thread.getState() == Thread.State.RUNNABLE) {
-            Thread.onSpinWait();
-        }
+        Spin.until(() -> thread.getState() != Thread.State.RUNNABLE);
         return thread;
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
+import io.balsa.testing.Spin;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,23 +179,15 @@ class InProcessTransportTest {
         final int count = 200_000;
         final CountDownLatch done = new CountDownLatch(1);
         final Thread receiver = new Thread(() -> {
-            while (recorder2.numbers.size() < count) {
-                if (node2.doWork(0) == 0) {
-                    Thread.onSpinWait();
-                }
-            }
+            Spin.stepUntil(() -> node2.doWork(0), () -> recorder2.numbers.size() >= count);
             done.countDown();
         });
         receiver.setDaemon(true);
         receiver.start();
 
-        long number = 1;
-        while (number <= count) {
-            if (offer(node1, 2, number)) {
-                number++;
-            } else {
-                Thread.onSpinWait();
-            }
+        for (int i = 1; i <= count; i++) {
+            final long number = i;
+            Spin.stepUntil(Thread::onSpinWait, () -> offer(node1, 2, number));
         }
         done.await();
 

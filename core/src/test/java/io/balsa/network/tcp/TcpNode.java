@@ -7,6 +7,7 @@ import io.balsa.network.NodeIdentity;
 import io.balsa.network.PeerAddress;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.ReadyKeys;
+import io.balsa.testing.Spin;
 import io.balsa.tls.TlsConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,9 +27,8 @@ final class TcpNode implements AutoCloseable {
     static final long CLUSTER_ID = 42;
 
     /** Only a failing test reaches this time limit. */
-    private static final long DEADLINE_NS = 20_000_000_000L;
-
     private final Selector selector;
+
     private final int id;
     private final NetworkCounters counters = new NetworkCounters();
     private final TcpTransport transport;
@@ -148,15 +148,7 @@ final class TcpNode implements AutoCloseable {
 
     /** Runs the nodes in turn until a condition is true. */
     static void await(final String condition, final BooleanSupplier holds, final TcpNode... nodes) {
-        final long startNs = System.nanoTime();
-        while (!holds.getAsBoolean()) {
-            if (System.nanoTime() - startNs > DEADLINE_NS) {
-                throw new AssertionError("not reached: " + condition + "; " + Arrays.toString(nodes));
-            }
-            for (final TcpNode node : nodes) {
-                node.step();
-            }
-        }
+        Spin.stepUntil(() -> condition + "; " + Arrays.toString(nodes), () -> run(1, nodes), holds);
     }
 
     /** Runs the nodes in turn for a number of cycles. */

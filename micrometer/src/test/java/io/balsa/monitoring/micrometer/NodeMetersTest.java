@@ -10,6 +10,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftHost;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ThreadingMode;
+import io.balsa.testing.Spin;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
@@ -47,9 +48,7 @@ class NodeMetersTest {
                 NodeMeters meters = new NodeMeters(host)) {
             meters.bindTo(registry);
             final CompletableFuture<Void> created = host.create(7, 1);
-            while (!created.isDone()) {
-                host.doWork();
-            }
+            Spin.stepUntil(host::doWork, created::isDone);
 
             final String text = registry.scrape();
             assertThat(host.metrics()).allSatisfy(metric -> assertThat(text)
@@ -70,9 +69,7 @@ class NodeMetersTest {
                 NodeMeters meters = new NodeMeters(node)) {
             meters.bindTo(registry);
             old.close();
-            while (node.status().leaderId() != 1) {
-                node.doWork();
-            }
+            Spin.stepUntil(node::doWork, () -> node.status().leaderId() == 1);
 
             assertThat(registry.scrape()).contains("balsa_is_leader{node_id=\"1\"} 1");
         }

@@ -9,7 +9,6 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
-import io.balsa.ranges.Patience;
 import io.balsa.ranges.RangeBackup;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
@@ -18,6 +17,7 @@ import io.balsa.ranges.tools.RangesCommand;
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +100,7 @@ class OldStoreTest {
     }
 
     private void awaitHealthUnderLoad() {
-        Patience.until(this::isHealthy);
+        Spin.poll(this::isHealthy);
         for (final Child client : clients) {
             client.discardLines();
             for (int fresh = 0; fresh < 5; fresh++) {

@@ -7,9 +7,9 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -32,9 +32,7 @@ final class KeyedMachinesTest {
             for (int i = 0; i < 30; i++) {
                 assertThat(count(node, i % 3)).isEqualTo(i / 3 + 1);
             }
-            while (node.status().snapshotIndex() == 0) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Spin.until(() -> node.status().snapshotIndex() > 0);
         }
 
         try (RaftNode node = RaftNode.launch(config, new KeyedMachines())) {
