@@ -90,6 +90,8 @@
     <!-- Most tests wait for disks, elections and other processes. They use free ports and temporary folders, so two JVMs can run them. -->
     <test.jvms>2</test.jvms>
     <test.timeout>120 s</test.timeout>
+    <!-- `mvn -pl core -am test -Dtest=Name` passes through modules without this test. See the profile `named-tests`. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!--
       Most tests end before the optimizing compiler of the JVM pays off. The profile `thorough` has other flags.
     -->
@@ -311,7 +313,7 @@
       </resource>
       <!-- Every jar contains the licence. -->
       <resource>
-        <directory>${project.basedir}/..</directory>
+        <directory>${project.home}</directory>
         <targetPath>META-INF</targetPath>
         <includes>
           <include>LICENSE</include>
@@ -702,6 +704,38 @@
         <!-- Some long tests compute for a minute. The limit is for tests that hang, so a busy machine must not reach it. -->
         <test.timeout>600 s</test.timeout>
       </properties>
+    </profile>
+    <!-- If -pl names one folder, that module must have a test that -Dtest names. Otherwise a misspelt name would pass. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-tests</id>
+                <goals>
+                  <goal>regex-property</goal>
+                </goals>
+                <configuration>
+                  <name>surefire.failIfNoSpecifiedTests</name>
+                  <value>${session.request.selectedProjects} ${project.basedir}</value>
+                  <regex>^\[(.+?)/?\] .*/\1$</regex>
+                  <replacement>true</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- `mvn -Pbench verify` measures; see .mvn/modules. Even a skipped step prints three lines for each POM, so these are unbound. -->
     <profile>

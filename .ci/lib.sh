@@ -99,7 +99,7 @@ need_build() {
 # others are.
 run_tests() {
   [ -n "$1" ] || { echo "a stage has no tests to run: stage=$stage" >&2 && return 1; }
-  need_build && maven_tests "$1" jar:jar surefire:test -Dsurefire.failIfNoSpecifiedTests=false "${@:2}" \
+  need_build && maven_tests "$1" jar:jar surefire:test "${@:2}" \
     "-Dtest=$(sed 's|.*/src/test/java/||; s|\.java$||' <<<"$1" | paste -sd , -)"
 }
 
@@ -169,9 +169,13 @@ stage_javadoc() {
   need_build && maven -q -pl core -am jar:jar javadoc:javadoc
 }
 
-# The package runs without a JDK.
+# The jar of each module has the licence, and the package runs without a JDK. A jar stores the names of its files as plain text.
 stage_package() {
-  need_build && "${LIMIT[@]}" dist/try
+  local bare
+  need_build || return
+  bare=$(find ./*/target ./bench/*/target -maxdepth 1 -name '*.jar' ! -name '*-javadoc.jar' -exec grep -L META-INF/LICENSE {} + 2>/dev/null)
+  [ -z "$bare" ] || { echo "a jar lacks META-INF/LICENSE: jars=${bare//$'\n'/,}; check project.home in its POM" >&2 && return 1; }
+  "${LIMIT[@]}" dist/try
 }
 
 # choose_stages ALL [NAME...]: sets STAGES to the named stages, or else to all. A name also stands for the stages NAME-*.

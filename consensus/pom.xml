@@ -17,8 +17,6 @@
     <!-- Users of this module need no JVM flag, so its tests get none. -->
     <jvm.flags/>
     <jvm.descriptors/>
-    <!-- `mvn -pl core -am test -Dtest=Name` passes through this module. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencies>

@@ -447,32 +447,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>bench</id>
-      <!-- The performance suite needs only the plain jar. -->
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution><id>unlink-shaded-jars</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-source-plugin</artifactId>
-            <executions>
-              <execution><id>sources</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-shade-plugin</artifactId>
-            <executions>
-              <execution><id>balsa-jar</id><phase>none</phase></execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Most other modules wait for this one, and two JVMs with short tests leave processors idle. -->
     <profile>
       <id>quick</id>

@@ -39,7 +39,7 @@ public final class Seeds {
             throw new AssertionError(
                     "failed: seed=" + seed + "; replay with: mvn test -pl "
                             + Path.of("").toAbsolutePath().getFileName()
-                            + " -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest=" + test.getSimpleName()
+                            + " -am -Dtest=" + test.getSimpleName()
                             + " -Dbalsa.thorough=true -Dbalsa.seed=" + seed + System.lineSeparator()
                             + failure.getMessage(),
                     failure);

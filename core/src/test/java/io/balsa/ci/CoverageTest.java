@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CoverageTest {
     private static final Pattern HAS_TESTS =
             Pattern.compile("^ *@(Test|ParameterizedTest|TestFactory|RepeatedTest|UnderFaults)\\b", Pattern.MULTILINE);
-    private static final Pattern NEEDED_PROPERTY = Pattern.compile("@EnabledIfSystemProperty\\(named = \"([^\"]+)\"");
+    private static final Pattern NEEDED_PROPERTY = Pattern.compile(
+            "(?:@EnabledIfSystemProperty\\(named = |Boolean\\.getBoolean\\()\"(?!balsa\\.accept)([^\"]+)\"\\s*[,)]");
 
     /** The sources of the test classes, by path. */
     private static final Map<String, String> TESTS = new TreeMap<>();
@@ -38,7 +39,7 @@ class CoverageTest {
             final String text = name.endsWith(".java") ? Files.readString(REAL.resolve(file)) : "";
             if (name.endsWith("Test.java") || HAS_TESTS.matcher(text).find()) {
                 TESTS.put(name, text);
-                checkout.write(name, "");
+                checkout.write(name, text);
             } else if (name.endsWith(".patch")) {
                 PATCHES.add(name);
             }
@@ -79,6 +80,7 @@ class CoverageTest {
                 .isEmpty();
     }
 
+    /** {@code balsa.accept} is the exception: it makes a test rewrite the file that it expects. */
     @Test
     void shouldSetEachPropertyThatATestWaitsFor() {
         TESTS.forEach(
@@ -87,6 +89,15 @@ class CoverageTest {
                             .as(test)
                             .anyMatch(call -> call.contains(" -D" + property.group(1) + "="));
                 }));
+    }
+
+    @Test
+    void shouldRunEachRehearsal() throws IOException {
+        try (Stream<Path> files = Files.list(REAL.resolve("dist/rehearsal"))) {
+            assertThat(files.filter(Files::isExecutable))
+                    .isNotEmpty()
+                    .allMatch(script -> full.calls().stream().anyMatch(call -> call.startsWith(script.getFileName() + " ")));
+        }
     }
 
     /** {@code MutantHuntTest} checks that {@code --mutations} plants all bugs in the folder {@code nodes}. */

@@ -79,10 +79,10 @@ final class FakeCheckout {
         for (final String script : List.of("bench", "simulate", "site", "faults")) {
             program("scripts/" + script, "");
         }
-        for (final String script : List.of("dist/try", "site/try", "examples/projects/try")) {
+        for (final String script : List.of("dist/try", "site/try", "examples/projects/try", "dist/rehearsal/run", "dist/rehearsal/from-etcd")) {
             program(script, "");
         }
-        for (final String tool : "shellcheck actionlint gradle mkdocs python3 curl ip nft mkfs.ext4".split(" ", -1)) {
+        for (final String tool : "shellcheck actionlint gradle mkdocs python3 curl openssl kube-apiserver ip nft mkfs.ext4".split(" ", -1)) {
             program("../tools/" + tool, "");
         }
         program("../tools/mvn", MAVEN);

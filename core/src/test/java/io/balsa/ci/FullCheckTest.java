@@ -24,7 +24,7 @@ class FullCheckTest {
     @BeforeEach
     void create(@TempDir final Path folder) throws IOException, InterruptedException {
         checkout = new FakeCheckout(folder);
-        checkout.write(LOG_TEST, "");
+        checkout.write(LOG_TEST, "getBoolean(\"balsa.long\")");
         checkout.write("bench/faults/src/test/java/io/balsa/faults/RunTest.java", "");
         for (final String test : List.of(
                 "consensus/consensus/Vote",
@@ -159,6 +159,18 @@ class FullCheckTest {
         assertThat(outcome.output())
                 .contains("a program is missing and cannot be installed: program=no-such-program")
                 .containsPattern("\nsite +\\d+ s +FAILED\njavadoc +\\d+ s +passed\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"core/target/balsa-core.jar", "bench/rig/target/balsa-rig.jar"})
+    void shouldFailWhenAJarLacksTheLicence(final String jar) throws Exception {
+        checkout.write("etcd/target/balsa-etcd.jar", "META-INF/LICENSE");
+        checkout.write(jar, "META-INF/MANIFEST.MF");
+
+        final Outcome outcome = checkout.run(".ci/full package");
+
+        assertThat(outcome.exitCode()).isOne();
+        assertThat(outcome.output()).contains("a jar lacks META-INF/LICENSE: jars=./" + jar + ";");
     }
 
     @Test

@@ -203,7 +203,8 @@ class GateTest {
     @ParameterizedTest
     @CsvSource({
         "peers/aeron/src/main/java/Node.java, -pl peers/aeron -am",
-        "bench/src/main/java/io/balsa/bench/peers/Trial.java, -pl !dist"
+        "bench/src/main/java/io/balsa/bench/peers/Trial.java, -pl !dist",
+        "bench/rig/src/main/java/io/balsa/rig/machine/Machine.java, -pl !dist"
     })
     void shouldStartOtherSystemsWhenTheirCodeChanges(final String file, final String modules) throws Exception {
         checkout.write(file, "");

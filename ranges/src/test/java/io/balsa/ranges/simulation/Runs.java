@@ -22,7 +22,7 @@ final class Runs {
             } catch (final AssertionError | RuntimeException e) {
                 throw new AssertionError(
                         e.getMessage()
-                                + "\nto repeat: mvn -pl ranges -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest="
+                                + "\nto repeat: mvn -pl ranges -am test -Dtest="
                                 + test.getSimpleName() + " -Dbalsa.seed=" + seed,
                         e);
             }
