@@ -100,6 +100,12 @@ public final class Disk implements AutoCloseable {
         Shell.run("sync", path);
     }
 
+    /** Drops the files above 64 KiB from the page cache. Pages that are mapped or not yet written stay. */
+    public void cool() throws IOException {
+        // A file may be deleted meanwhile, and a disk without power cannot be read.
+        Shell.run("sh", "-c", "find \"$0\" -type f -size +64k -exec dd if={} iflag=nocache count=0 ';'; true", path);
+    }
+
     /** Loses all that is not synced. The processes that use the disk must be dead. */
     public void cutPower() throws IOException {
         Files.writeString(unsynced, "lost");

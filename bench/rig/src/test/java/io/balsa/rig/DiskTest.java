@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,6 +65,22 @@ class DiskTest {
             disk.boot();
 
             assertThat(disk.path().toFile().getUsableSpace()).isGreaterThan(16 << 20);
+        }
+    }
+
+    @Test
+    void shouldDropAFileFromTheCacheWhenItCools() throws IOException {
+        try (Disk disk = mount()) {
+            final Path file = Files.write(disk.path().resolve("file"), new byte[1 << 20]);
+            Shell.run("sync", file);
+
+            disk.cool();
+
+            try (FileChannel channel = FileChannel.open(file)) {
+                assertThat(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size())
+                                .isLoaded())
+                        .isFalse();
+            }
         }
     }
 
