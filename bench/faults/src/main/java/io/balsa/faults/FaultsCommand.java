@@ -1,5 +1,6 @@
 package io.balsa.faults;
 
+import io.balsa.faults.Systems.Harshness;
 import io.balsa.simulation.SimViolation;
 import io.balsa.testing.ScriptProgram;
 import java.io.IOException;
@@ -32,6 +33,9 @@ public final class FaultsCommand {
     @Option(names = "--history")
     private @Nullable Path history;
 
+    @Option(names = "--hard")
+    private boolean isHard;
+
     private FaultsCommand() {}
 
     public static void main(final String[] arguments) throws Exception {
@@ -61,14 +65,15 @@ public final class FaultsCommand {
             Files.writeString(history, "");
         }
         final Path folder = Files.createTempDirectory("balsa-" + NAME + "-").toAbsolutePath();
-        final String command = "scripts/" + NAME + " " + system + " --seconds " + seconds + " --seed " + seed;
+        final String command = "scripts/" + NAME + " " + system + (isHard ? " --hard" : "") + " --seconds " + seconds
+                + " --seed " + seed;
         System.out.println(command + ", in " + folder);
         try {
             system.run(
                     folder,
                     seed,
                     Systems.LEAST_VOTERS,
-                    true,
+                    isHard ? Harshness.HARD : Harshness.ALL_FAULTS,
                     Duration.ofSeconds(seconds),
                     history == null ? folder.resolve("history.edn") : history);
         } catch (final SimViolation e) {

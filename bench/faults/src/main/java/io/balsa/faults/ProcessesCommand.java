@@ -1,5 +1,6 @@
 package io.balsa.faults;
 
+import io.balsa.faults.Systems.Harshness;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.run.RunSpec;
 import io.balsa.testing.ScriptProgram;
@@ -55,7 +56,13 @@ public final class ProcessesCommand {
         final Path history = folder.resolve("history.edn");
         IoUtil.delete(folder.toFile(), true);
         try {
-            system.run(Files.createDirectories(folder), seed, nodes, false, Duration.ofSeconds(seconds), history);
+            system.run(
+                    Files.createDirectories(folder),
+                    seed,
+                    nodes,
+                    Harshness.UNPRIVILEGED,
+                    Duration.ofSeconds(seconds),
+                    history);
             System.out.println("done: seconds=" + seconds + " history=" + history);
             return 0;
         } catch (final SimViolation violation) {

@@ -4,6 +4,7 @@
  *
  * <pre>
  *   run         the same for all systems: the machines, the schedule of faults, and the verdict
+ *   hard        limits, greedy clients, and the judge of what fails without a fault
  *   registers   a node, and hosts with groups: linearizable registers
  *   etcd        etcd's API: transactions, watches, leases and locks
  *   ranges      the range store: strictly serializable transactions

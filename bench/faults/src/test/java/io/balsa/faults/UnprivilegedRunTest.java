@@ -18,7 +18,13 @@ class UnprivilegedRunTest {
     @ParameterizedTest
     @EnumSource(names = {"NODE", "HOSTS", "ETCD"})
     void shouldFindNoViolation(final Systems system, @TempDir final Path folder) throws IOException {
-        system.run(folder, 1, Systems.LEAST_VOTERS, false, Duration.ofSeconds(10), folder.resolve("history.edn"));
+        system.run(
+                folder,
+                1,
+                Systems.LEAST_VOTERS,
+                Systems.Harshness.UNPRIVILEGED,
+                Duration.ofSeconds(10),
+                folder.resolve("history.edn"));
 
         assertThat(folder.resolve("history.edn")).isNotEmptyFile();
     }

@@ -1,5 +1,7 @@
 package io.balsa.faults.etcd;
 
+import io.balsa.faults.hard.GreedyClient;
+import io.balsa.faults.hard.Term;
 import io.balsa.faults.run.Patience;
 import io.balsa.faults.run.Server;
 import io.balsa.faults.run.Site;
@@ -27,14 +29,18 @@ import java.util.function.BooleanSupplier;
 /** Nodes with the gateway for etcd. For each node, there is a watcher and one caller for each of transactions, leases and locks. */
 public final class EtcdSubject implements Subject {
     private static final long PAUSE_MS = 20;
-    /** A lease may have ended while its client was waiting. */
-    private static final Set<Status.Code> EXPECTED =
-            Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.NOT_FOUND);
+    private static final String PORT = "etcd.port";
+    /** A lease may have ended while its client was waiting, and a full node refuses. */
+    private static final Set<Status.Code> EXPECTED = Set.of(
+            Status.Code.UNAVAILABLE,
+            Status.Code.DEADLINE_EXCEEDED,
+            Status.Code.NOT_FOUND,
+            Status.Code.RESOURCE_EXHAUSTED);
 
     private final Site site;
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final EtcdHistory history = new EtcdHistory();
-    private final EtcdWork work = new EtcdWork(channels, history);
+    private final EtcdWork work;
     private final List<List<Event>> watched = new ArrayList<>();
     private final List<CompletableFuture<Void>> watchers = new ArrayList<>();
     private final List<CompletableFuture<Void>> callers = new ArrayList<>();
@@ -43,14 +49,20 @@ public final class EtcdSubject implements Subject {
 
     public EtcdSubject(final Site site) {
         this.site = site;
+        work = new EtcdWork(channels, history, site);
         for (final Server server : site.servers()) {
-            final int port = Ports.free();
-            server.identity().setProperty("etcd.port", Integer.toString(port));
-            channels.add(NettyChannelBuilder.forAddress(server.member().host(), port)
-                    .usePlaintext()
-                    .proxyDetector(address -> null)
-                    .build());
+            server.identity().setProperty(PORT, Integer.toString(Ports.free()));
+            channels.add(channelTo(server));
         }
+    }
+
+    private static ManagedChannel channelTo(final Server server) {
+        return NettyChannelBuilder.forAddress(
+                        server.member().host(),
+                        Integer.parseInt(server.identity().getProperty(PORT)))
+                .usePlaintext()
+                .proxyDetector(address -> null)
+                .build();
     }
 
     @Override
@@ -65,6 +77,10 @@ public final class EtcdSubject implements Subject {
                 Integer.toString(20 << server.random().below(5)),
                 "etcd.compaction.keep.revisions",
                 "20000"));
+        if (site.isHard()) {
+            settings.remove("segment.bytes");
+            settings.putAll(Map.of("snapshot.entries", "10000", "etcd.compaction.keep.revisions", "3000"));
+        }
         return JavaProgram.of(KvServer.class, "--config", server.settingsFile(settings));
     }
 
@@ -104,6 +120,17 @@ public final class EtcdSubject implements Subject {
     @Override
     public int leaderId() {
         return site.leaderOfNodes();
+    }
+
+    @Override
+    public Map<Integer, Term> terms() {
+        return site.termOfNodes();
+    }
+
+    @Override
+    public GreedyClient greedyClient(final int number) {
+        return new GreedyChannel(
+                channelTo(site.servers().get(number % site.servers().size())));
     }
 
     @Override

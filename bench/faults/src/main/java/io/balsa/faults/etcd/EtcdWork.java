@@ -4,6 +4,9 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static io.balsa.simulation.SimViolation.require;
 
 import com.google.protobuf.ByteString;
+import io.balsa.faults.hard.Judge;
+import io.balsa.faults.hard.Outcome;
+import io.balsa.faults.run.Site;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KVGrpc;
@@ -27,6 +30,8 @@ import io.etcd.jetcd.api.lock.UnlockRequest;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.util.Iterator;
 import java.util.List;
@@ -41,6 +46,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>Threading: any thread.
  */
 final class EtcdWork {
+    /** The timeout of a call under hard conditions: that of Balsa's own client. */
+    static final int HARD_TIMEOUT_MS = 10_000;
+
     private static final int ACCOUNTS = 4;
     private static final int TTL_S = 2;
     private static final int CALL_TIMEOUT_MS = 1500;
@@ -51,10 +59,14 @@ final class EtcdWork {
 
     private final List<ManagedChannel> nodes;
     private final EtcdHistory history;
+    private final Judge judge;
+    private final int timeoutMs;
     private final AtomicInteger numbers = new AtomicInteger();
     private final AtomicInteger lockedWrites = new AtomicInteger();
 
-    EtcdWork(final List<ManagedChannel> nodes, final EtcdHistory history) {
+    EtcdWork(final List<ManagedChannel> nodes, final EtcdHistory history, final Site site) {
+        judge = site.judge();
+        timeoutMs = site.isHard() ? HARD_TIMEOUT_MS : CALL_TIMEOUT_MS;
         this.nodes = nodes;
         this.history = history;
     }
@@ -147,14 +159,23 @@ final class EtcdWork {
                         .setRangeEnd(END)
                         .setStartRevision(from))
                 .build();
-        for (final Iterator<WatchResponse> answers = answers(WatchGrpc.getWatchMethod(), request);
+        for (final Iterator<WatchResponse> answers = answers(WatchGrpc.getWatchMethod(), request, CALL_TIMEOUT_MS);
                 answers.hasNext(); ) {
             final List<Event> received = answers.next().getEventsList();
             received.stream()
                     .filter(event -> event.getType() == Event.EventType.DELETE)
                     .forEach(event -> history.onDelete(event.getKv().getKey().toStringUtf8()));
-            events.addAll(received);
+            received.forEach(event -> events.add(withoutGreedyValue(event)));
         }
+    }
+
+    /** The values of greedy clients would fill the memory of the run. */
+    private static Event withoutGreedyValue(final Event event) {
+        return event.getKv().getKey().startsWith(GreedyChannel.PREFIX)
+                ? event.toBuilder()
+                        .setKv(event.getKv().toBuilder().clearValue())
+                        .build()
+                : event;
     }
 
     /** Puts a key that tells the watchers that no further event matters. */
@@ -213,17 +234,33 @@ final class EtcdWork {
     }
 
     private <Q, A> A call(final MethodDescriptor<Q, A> method, final Q request) {
-        final Iterator<A> answers = answers(method, request);
-        final A answer = Objects.requireNonNull(answers.next());
-        require(!answers.hasNext(), "one answer", "a call has several: %s", method.getBareMethodName());
-        return answer;
+        final long beginNs = System.nanoTime();
+        try {
+            final Iterator<A> answers = answers(method, request, timeoutMs);
+            final A answer = Objects.requireNonNull(answers.next());
+            require(!answers.hasNext(), "one answer", "a call has several: %s", method.getBareMethodName());
+            judge.onCall(beginNs, System.nanoTime(), Outcome.ANSWERED, "");
+            return answer;
+        } catch (final StatusRuntimeException e) {
+            judge.onCall(beginNs, System.nanoTime(), outcomeOf(e), method.getBareMethodName() + ": " + e.getMessage());
+            throw e;
+        }
+    }
+
+    /** A lease may have ended while its client was waiting. That is an answer. */
+    static Outcome outcomeOf(final Throwable error) {
+        return switch (Status.fromThrowable(error).getCode()) {
+            case NOT_FOUND -> Outcome.ANSWERED;
+            case RESOURCE_EXHAUSTED -> Outcome.REFUSED;
+            default -> Outcome.FAILED;
+        };
     }
 
     /** Fails at once if the node cannot be reached. */
-    private <Q, A> Iterator<A> answers(final MethodDescriptor<Q, A> method, final Q request) {
+    private <Q, A> Iterator<A> answers(final MethodDescriptor<Q, A> method, final Q request, final int limitMs) {
         final ManagedChannel node = nodes.get(ThreadLocalRandom.current().nextInt(nodes.size()));
         node.resetConnectBackoff();
         return ClientCalls.blockingServerStreamingCall(
-                node, method, CallOptions.DEFAULT.withDeadlineAfter(CALL_TIMEOUT_MS, TimeUnit.MILLISECONDS), request);
+                node, method, CallOptions.DEFAULT.withDeadlineAfter(limitMs, TimeUnit.MILLISECONDS), request);
     }
 }

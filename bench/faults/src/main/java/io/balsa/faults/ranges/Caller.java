@@ -5,6 +5,7 @@ import static io.balsa.faults.ranges.Texts.text;
 
 import io.balsa.client.ClientException;
 import io.balsa.client.IndeterminateOutcomeException;
+import io.balsa.faults.hard.Outcome;
 import io.balsa.ranges.KeyReader;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Transaction;
@@ -29,6 +30,8 @@ final class Caller {
 
     static final String COMMITTING = "COMMITTING";
     static final String WRONG = "WRONG";
+    /** The start of the text of a call that the store has clearly refused, or that the caller has aborted. */
+    static final String REFUSED = "refused, ";
 
     private static final double ABORTED_SHARE = 0.02;
 
@@ -74,7 +77,8 @@ final class Caller {
         } catch (final IndeterminateOutcomeException e) {
             report(ListCall.Ending.INFO, String.valueOf(e.getMessage()));
         } catch (final ClientException | CancellationException e) {
-            report(ListCall.Ending.FAIL, String.valueOf(e.getMessage()));
+            final boolean isRefused = e instanceof CancellationException || Outcome.of(e) == Outcome.REFUSED;
+            report(ListCall.Ending.FAIL, (isRefused ? REFUSED : "") + e.getMessage());
         } catch (final RuntimeException | Error e) {
             e.printStackTrace();
             report(WRONG, e.toString());

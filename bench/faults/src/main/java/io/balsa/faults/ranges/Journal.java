@@ -1,5 +1,7 @@
 package io.balsa.faults.ranges;
 
+import io.balsa.faults.hard.Judge;
+import io.balsa.faults.hard.Outcome;
 import io.balsa.simulation.SimViolation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import java.util.stream.Collectors;
 final class Journal {
     private record OpenCall(long beginNs, List<ListStep> appends, boolean isCommitting) {}
 
+    private final Judge judge;
     private final Map<Integer, OpenCall> open = new HashMap<>();
     private final Map<Integer, Integer> processes = new HashMap<>();
     private final List<ListCall> listCalls = new ArrayList<>();
@@ -31,6 +34,10 @@ final class Journal {
     private boolean isOutage;
     private long outageEndNs = lastCommitNs;
 
+    Journal(final Judge judge) {
+        this.judge = judge;
+    }
+
     synchronized void accept(final String line) {
         final String[] fields = line.split("\t", 4);
         final int caller = Integer.parseInt(fields[1]);
@@ -47,6 +54,8 @@ final class Journal {
     private void onEnd(final int caller, final ListCall.Ending ending, final long timeNs, final String text) {
         final OpenCall call = Objects.requireNonNull(open.remove(caller));
         record(caller, call, ending, timeNs, ending == ListCall.Ending.OK ? ListStep.parse(text) : call.appends);
+        final Outcome failure = text.startsWith(Caller.REFUSED) ? Outcome.REFUSED : Outcome.FAILED;
+        judge.onCall(call.beginNs, timeNs, ending == ListCall.Ending.OK ? Outcome.ANSWERED : failure, text);
         final boolean hasMetOutage = isOutage || call.beginNs <= outageEndNs;
         switch (ending) {
             case OK -> succeeded++;

@@ -2,6 +2,8 @@ package io.balsa.faults.ranges;
 
 import static io.balsa.faults.ranges.Texts.bytes;
 
+import io.balsa.faults.hard.GreedyClient;
+import io.balsa.faults.hard.Term;
 import io.balsa.faults.run.Fault;
 import io.balsa.faults.run.Fault.Reach;
 import io.balsa.faults.run.HostOperator;
@@ -25,7 +27,7 @@ import java.util.stream.IntStream;
 /** The hosts of {@code scripts/ranges}, and two processes with clients. */
 public final class RangesSubject implements Subject {
     private final long originNs = System.nanoTime();
-    private final Journal journal = new Journal();
+    private final Journal journal;
     private final Site site;
     private final SimRandom random;
     private final List<ClientMachine> clients;
@@ -35,6 +37,7 @@ public final class RangesSubject implements Subject {
 
     public RangesSubject(final Site site) {
         this.site = site;
+        journal = new Journal(site.judge());
         random = site.random("clients", 0);
         clients = IntStream.range(0, ClientMachine.COUNT)
                 .mapToObj(index -> new ClientMachine(index, site, journal, originNs))
@@ -60,6 +63,11 @@ public final class RangesSubject implements Subject {
                 // With the low rate, busy ranges split. With the high one, even busy ranges merge.
                 "ranges.split.rate", draws.happens(0.3) ? "200" : "1000000",
                 "ranges.quiet.ms", "1000"));
+        if (site.isHard()) {
+            // The settings of a user, except that ranges split within a run.
+            settings.keySet().retainAll(List.of("admin.users", "placement.replace.ms"));
+            settings.setProperty("ranges.split.bytes", "8m");
+        }
         return JavaProgram.of(RangesCommand.class, "serve", "--config", server.settingsFile(settings));
     }
 
@@ -80,6 +88,16 @@ public final class RangesSubject implements Subject {
     @Override
     public int leaderId() {
         return operator.leaderOf(Route.REGISTER_GROUP);
+    }
+
+    @Override
+    public Map<Integer, Term> terms() {
+        return operator.terms();
+    }
+
+    @Override
+    public GreedyClient greedyClient(final int number) {
+        return new GreedyStore(RangeStore.open(site.clientAddresses()));
     }
 
     @Override
@@ -143,6 +161,15 @@ public final class RangesSubject implements Subject {
     public void finish() throws IOException {
         reshaper.stop();
         reshaper.awaitStop();
+        if (site.isHard()) {
+            // The last transaction could not read so much.
+            Patience.await(
+                    "the values of the greedy clients are deleted",
+                    () -> store.run(tx -> {
+                        GreedyStore.clear(tx);
+                        return "";
+                    }));
+        }
         clients.get(0).process().endInput().awaitSuccess(Patience.LIMIT);
         clients.get(1).awaitCommit(random).close();
         Patience.await("all ranges are healthy, and have no lock", reshaper::problem);

@@ -1,6 +1,9 @@
 package io.balsa.faults.registers;
 
 import io.balsa.client.ClientException;
+import io.balsa.client.GroupClient;
+import io.balsa.faults.hard.GreedyClient;
+import io.balsa.faults.hard.Term;
 import io.balsa.faults.run.Fault;
 import io.balsa.faults.run.HostOperator;
 import io.balsa.faults.run.Patience;
@@ -33,7 +36,8 @@ public final class HostsSubject extends RegisterSubject {
         this.hasPlacement = hasPlacement;
         operator = new HostOperator(site);
         splitter = new HostClient(clientConfig);
-        site.servers().forEach(server -> ProcessSettings.addThoseOfHost(server.identity(), hasPlacement));
+        site.servers()
+                .forEach(server -> ProcessSettings.addThoseOfHost(server.identity(), hasPlacement, site.isHard()));
     }
 
     @Override
@@ -78,6 +82,17 @@ public final class HostsSubject extends RegisterSubject {
     public int leaderId() {
         moving.getNow(null);
         return operator.leaderOf(0);
+    }
+
+    @Override
+    public Map<Integer, Term> terms() {
+        return operator.terms();
+    }
+
+    @Override
+    public GreedyClient greedyClient(final int number) {
+        final GroupClient client = GroupClient.open(clientConfig);
+        return new GreedyCaller(client.group(number % RangeMachine.FIRST_GROUPS), client::close);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.balsa.faults.registers;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ReadMode;
+import io.balsa.faults.hard.GreedyClient;
+import io.balsa.faults.hard.Term;
 import io.balsa.faults.run.Fault;
 import io.balsa.faults.run.Site;
 import java.io.IOException;
@@ -31,6 +33,17 @@ public final class NodeSubject extends RegisterSubject {
     @Override
     public int leaderId() {
         return site.leaderOfNodes();
+    }
+
+    @Override
+    public Map<Integer, Term> terms() {
+        return site.termOfNodes();
+    }
+
+    @Override
+    public GreedyClient greedyClient(final int number) {
+        final BalsaClient client = BalsaClient.open(clientConfig);
+        return new GreedyCaller(client, client::close);
     }
 
     @Override

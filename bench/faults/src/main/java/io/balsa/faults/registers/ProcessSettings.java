@@ -55,6 +55,16 @@ final class ProcessSettings {
         return settings;
     }
 
+    /** Returns the settings for hard conditions. They are those of a user, except that snapshots come within a run. */
+    static Properties drawUsual(final SimRandom random) {
+        final Properties settings = new Properties();
+        settings.setProperty(NodeSetting.SNAPSHOT_LOG_BYTES.key(), Integer.toString(64 << 20 << random.below(4)));
+        settings.setProperty(NodeSetting.SNAPSHOT_ENTRIES.key(), Integer.toString(5_000 << random.below(3)));
+        settings.setProperty(NodeSetting.LOG_TAIL_ENTRIES.key(), "2000");
+        settings.setProperty(NodeSetting.APPLY_THREAD.key(), random.happens(0.5) ? "1" : "2");
+        return settings;
+    }
+
     /** Changes a setting if its new value is in its range and suits the others. */
     private static void change(final Properties settings, final NodeSetting setting, final SimRandom random) {
         final long usual = USUAL.getOrDefault(setting, setting.defaultValue());
@@ -70,12 +80,14 @@ final class ProcessSettings {
         }
     }
 
-    /** Adds what a host needs. Its groups share the load, so each takes its snapshots after fewer entries. */
-    static void addThoseOfHost(final Properties identity, final boolean hasPlacement) {
+    /** Adds what a host needs. Its groups share the load, so each takes its snapshots after fewer entries, unless the conditions are hard. */
+    static void addThoseOfHost(final Properties identity, final boolean hasPlacement, final boolean isHard) {
         identity.setProperty("admin.users", "*");
         identity.setProperty("threading.mode", ThreadingMode.SHARED.name());
-        identity.setProperty(NodeSetting.SNAPSHOT_ENTRIES.key(), "200");
-        identity.setProperty(NodeSetting.LOG_TAIL_ENTRIES.key(), "20");
+        if (!isHard) {
+            identity.setProperty(NodeSetting.SNAPSHOT_ENTRIES.key(), "200");
+            identity.setProperty(NodeSetting.LOG_TAIL_ENTRIES.key(), "20");
+        }
         identity.setProperty(NodeSetting.PLACEMENT.key(), hasPlacement ? "1" : "0");
         // The longer faults make placement replace a host.
         identity.setProperty(NodeSetting.PLACEMENT_REPLACE_MS.key(), "6000");

@@ -33,10 +33,12 @@ abstract class RegisterSubject implements Subject {
         work = new RegisterWork(site);
         random = site.random("workload", 0);
         rude = new RudeClient(random);
-        clientConfig = ClientConfig.builder()
-                .members(site.clientAddresses())
-                .requestTimeout(REQUEST_TIMEOUT)
-                .build();
+        clientConfig = site.isHard()
+                ? ClientConfig.of(site.clientAddresses())
+                : ClientConfig.builder()
+                        .members(site.clientAddresses())
+                        .requestTimeout(REQUEST_TIMEOUT)
+                        .build();
     }
 
     @Override
@@ -44,7 +46,11 @@ abstract class RegisterSubject implements Subject {
         return JavaProgram.of(
                 RegisterServer.class,
                 kind,
-                server.settingsFile(ProcessSettings.draw(server.identity(), server.random())));
+                server.settingsFile(
+                        site.isHard()
+                                ? ProcessSettings.drawUsual(server.random())
+                                : ProcessSettings.draw(server.identity(), server.random())),
+                site.isHard() ? RegisterServer.SLOW : RegisterServer.FAST);
     }
 
     @Override

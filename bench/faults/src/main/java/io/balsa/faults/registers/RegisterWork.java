@@ -1,5 +1,7 @@
 package io.balsa.faults.registers;
 
+import io.balsa.client.ClientException;
+import io.balsa.faults.hard.Outcome;
 import io.balsa.faults.run.Patience;
 import io.balsa.faults.run.Site;
 import io.balsa.rig.Background;
@@ -65,7 +67,12 @@ final class RegisterWork implements AutoCloseable {
         Patience.letPass(operationIds.get() < hurriedUntilId ? 0 : PAUSE_MS);
     }
 
+    void onError(final Operation operation, final ClientException error) {
+        site.judge().onCall(operation.invokedNs(), System.nanoTime(), Outcome.of(error), error.toString());
+    }
+
     void onAnswered(final Operation operation) {
+        site.judge().onCall(operation.invokedNs(), System.nanoTime(), Outcome.ANSWERED, "");
         answered.incrementAndGet();
         if (operation.kind() != Kind.READ) {
             lastWriteBeginNs.accumulateAndGet(operation.invokedNs(), Math::max);

@@ -72,9 +72,11 @@ final class ThreadCaller implements Runnable {
         } catch (final IndeterminateOutcomeException | ResponseLostException e) {
             // The operation may have been applied, or may still be applied. A lost response may have named another
             // group.
+            work.onError(operation, e);
             return false;
         } catch (final ClientException e) {
             operation.refuse();
+            work.onError(operation, e);
             return false;
         }
         work.onAnswered(operation);

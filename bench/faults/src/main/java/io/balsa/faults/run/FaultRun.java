@@ -18,11 +18,14 @@ import java.util.stream.Collectors;
 public final class FaultRun {
     /** A short run goes on for up to this many rounds, until everything has happened once. */
     private static final int MOST_EXTRA_ROUNDS = 4;
+    /** Under hard conditions, a calm follows this many faults. */
+    private static final int FAULTS_BETWEEN_CALMS = 3;
 
     private final long originNs = System.nanoTime();
     private final Site site;
     private final Subject subject;
     private final FaultSchedule faults;
+    private final Calms calms;
     private final Consumer<String> out;
 
     /** @param out receives the progress and the summary */
@@ -31,23 +34,32 @@ public final class FaultRun {
         this.subject = subject;
         this.out = out;
         faults = new FaultSchedule(site, subject);
+        calms = new Calms(site, subject);
     }
 
     /**
-     * Runs for a time, and at least until each kind of fault has taken effect. Closes the subject.
+     * Runs for a time, and at least until each kind of fault has taken effect. Under hard conditions, calms take most of the time, and a
+     * short run has only some kinds. Closes the subject.
      *
      * @param history the file for other checkers, which is also written if the run fails
      * @throws SimViolation if the system has failed, or the run has not tested it
      */
     public void run(final Duration time, final Path history) throws IOException {
-        try (subject) {
+        try (subject;
+                calms) {
             start();
-            loseLeader();
-            disturb(time);
+            if (site.isHard()) {
+                disturbBetweenCalms(time);
+            } else {
+                loseLeader();
+                disturb(time);
+            }
             show("the faults end");
             subject.finish();
             site.servers().forEach(Server::stop);
+            requireNoDeathByMemory();
         } catch (final ChildFailure e) {
+            requireNoDeathByMemory();
             throw new SimViolation("crash", String.valueOf(e.getMessage()), e);
         } catch (final CompletionException e) {
             throw e.getCause() instanceof SimViolation violation
@@ -56,15 +68,31 @@ public final class FaultRun {
         } finally {
             subject.writeHistory(history);
             out.accept("\nfaults            " + faults.counts() + "\nat least          " + subject.counts());
+            if (site.isHard()) {
+                out.accept(calms.summary());
+            }
         }
         out.accept(subject.check());
-        SimViolation.require(isCovered(), "coverage", "something has never happened: %s; run for longer", counts());
+        if (site.isHard()) {
+            calms.check();
+        } else {
+            SimViolation.require(isCovered(), "coverage", "something has never happened: %s; run for longer", counts());
+        }
+    }
+
+    private void requireNoDeathByMemory() throws IOException {
+        for (final Server server : site.servers()) {
+            server.requireNoDeathByMemory();
+        }
     }
 
     private void start() throws IOException {
         show("the servers start");
         for (final Server server : site.servers()) {
             server.start(subject);
+        }
+        if (site.isHard()) {
+            site.servers().get(0).container().gaps().forEach(gap -> show("NOT ENFORCED, " + gap));
         }
         site.servers().forEach(Server::awaitStart);
         subject.begin();
@@ -98,8 +126,30 @@ public final class FaultRun {
         while (share < 1 || (!isCovered() && faults.completedRounds() < MOST_EXTRA_ROUNDS)) {
             faults.strikeNext(share, this::show);
             awaitProgress();
-            share = Math.min(1, (double) (System.nanoTime() - startNs) / time.toNanos());
+            share = shareOf(time, startNs);
         }
+    }
+
+    /** Begins and ends with a calm. */
+    private void disturbBetweenCalms(final Duration time) throws IOException {
+        final long startNs = System.nanoTime();
+        awaitProgress();
+        calms.pass(this::show);
+        loseLeader();
+        for (double share = 0; share < 1; ) {
+            for (int i = 0; i < FAULTS_BETWEEN_CALMS; i++) {
+                awaitProgress();
+                faults.strikeNext(shareOf(time, startNs), this::show);
+            }
+            awaitProgress();
+            calms.pass(this::show);
+            share = shareOf(time, startNs);
+        }
+        calms.close();
+    }
+
+    private static double shareOf(final Duration time, final long startNs) {
+        return Math.min(1, (double) (System.nanoTime() - startNs) / time.toNanos());
     }
 
     private void awaitProgress() {
@@ -113,7 +163,7 @@ public final class FaultRun {
             return subject.hasProgressSince(nowNs) ? "" : "see the logs";
         });
         for (final Server server : site.servers()) {
-            server.requireNoLostEntries();
+            server.checkLog();
         }
     }
 

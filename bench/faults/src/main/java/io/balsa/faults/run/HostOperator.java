@@ -1,9 +1,11 @@
 package io.balsa.faults.run;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
+import io.balsa.faults.hard.Term;
 import io.balsa.simulation.SimViolation;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +62,25 @@ public final class HostOperator {
     public int leaderOf(final int groupId) {
         final List<ReplicaReport> replicas = survey().groups().get(groupId);
         return replicas == null ? 0 : replicas.get(0).leaderId();
+    }
+
+    /** Returns the term of each group. All hosts must answer. */
+    public Map<Integer, Term> terms() {
+        final HostSurvey survey = survey();
+        if (!survey.silentHosts().isEmpty()) {
+            throw new ClientException("hosts do not answer: " + survey.silentHosts());
+        }
+        final Map<Integer, Term> terms = new HashMap<>();
+        survey.groups()
+                .forEach((groupId, replicas) -> terms.put(
+                        groupId,
+                        new Term(
+                                replicas.stream()
+                                        .mapToLong(ReplicaReport::term)
+                                        .max()
+                                        .orElseThrow(),
+                                replicas.stream().anyMatch(ReplicaReport::isLeader))));
+        return terms;
     }
 
     /** Returns an empty text if all hosts answer, and each group is healthy. */

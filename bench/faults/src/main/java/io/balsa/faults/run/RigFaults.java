@@ -131,6 +131,7 @@ public final class RigFaults {
 
     private boolean heal(final long ms) throws IOException {
         Patience.letPass(ms);
+        site.coolDisks();
         return network.heal();
     }
 

@@ -7,14 +7,13 @@ import io.balsa.rig.Clock;
 import io.balsa.rig.Disk;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
+import io.balsa.rig.limits.Container;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
 import io.balsa.tools.ServerProcess;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +22,8 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -35,21 +36,26 @@ public final class Server implements AutoCloseable {
     private final SimRandom random;
     private final Path folder;
     private final Path data;
-    private final Path log;
+    private final ServerLog log;
     private final Properties identity = new Properties();
     private final @Nullable Disk disk;
     private final @Nullable Clock clock;
+    private final @Nullable Container container;
     private @Nullable Child process;
-    private long checkedBytes;
+    /** The last words of a JVM without heap, which it prints on its output. */
+    private volatile String outOfMemory = "";
+
     private boolean wasWiped;
 
-    Server(final int id, final Site site, final boolean isPrivileged) throws IOException {
+    Server(final int id, final Site site, final boolean isPrivileged, final @Nullable Container container)
+            throws IOException {
+        this.container = container;
         this.site = site;
         member = new Member(id, site.network().address(id), Ports.free(), Ports.free());
         random = site.random("settings", id);
         folder = Files.createDirectories(site.folder().resolve("server-" + id));
         data = folder.resolve("disk/data");
-        log = folder.resolve("log.txt");
+        log = new ServerLog(folder.resolve("log.txt"));
         clock = isPrivileged ? new Clock(folder.resolve("clock")) : null;
         disk = isPrivileged ? Disk.ext4(folder.resolve("disk"), DISK_MIB) : null;
         identity.setProperty("cluster.id", Long.toString(Site.CLUSTER_ID));
@@ -110,11 +116,23 @@ public final class Server implements AutoCloseable {
         final JavaProgram program = subject.program(this);
         final List<String> arguments = new ArrayList<>(List.of(program.mainClass()));
         arguments.addAll(program.arguments());
-        final List<String> command = site.commandOf(JavaProgram.of(ServerMain.class, arguments));
-        process = Child.listenTo(
-                site.network().on(id(), clock == null ? command : clock.on(command)),
-                log,
-                line -> subject.takeLine(this, line));
+        final List<String> java = site.commandOf(JavaProgram.of(ServerMain.class, arguments), container);
+        final List<String> command = site.network().on(id(), clock == null ? java : clock.on(java));
+        final Predicate<String> listener = line -> {
+            if (line.contains(ServerLog.OUT_OF_MEMORY)) {
+                outOfMemory = line;
+            }
+            return subject.takeLine(this, line);
+        };
+        if (container == null) {
+            process = Child.listenTo(command, log.file(), listener);
+            return;
+        }
+        site.coolDisks();
+        // After a power cut, the disk may be another device.
+        container.limitDisk(disk().path());
+        process = Child.listenTo(container.on(command), log.file(), listener);
+        container.watch(process.handle());
     }
 
     public void awaitStart() {
@@ -128,7 +146,7 @@ public final class Server implements AutoCloseable {
     /** Shuts the process down, which must succeed, and checks the rest of its log. */
     public void stop() {
         process().terminate().awaitSuccess(Patience.LIMIT);
-        requireNoLostEntries();
+        checkLog();
     }
 
     /** Kills the process, and deletes its data. */
@@ -141,7 +159,7 @@ public final class Server implements AutoCloseable {
 
     /** Reports that all groups have recovered from a {@link #wipe}. From now on, lost entries fail the run again. */
     public void onRecovered() throws IOException {
-        requireNoLostEntries();
+        checkLog();
         wasWiped = false;
     }
 
@@ -167,20 +185,35 @@ public final class Server implements AutoCloseable {
         });
     }
 
-    /** The other replicas repair such a loss, so the clients would not notice that one server has failed to sync. */
-    void requireNoLostEntries() {
-        try (InputStream in = Files.newInputStream(log)) {
-            in.skipNBytes(checkedBytes);
-            final String text = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
-            checkedBytes += text.lastIndexOf('\n') + 1;
-            text.lines()
-                    .forEach(line -> SimViolation.require(
-                            wasWiped || !line.contains("lacks entries that it once acknowledged"),
-                            "durability",
-                            "%s",
-                            line));
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
+    Container container() {
+        return Objects.requireNonNull(container);
+    }
+
+    /** Fails the run if the new lines of the log report lost entries, or a lack of memory. */
+    void checkLog() {
+        log.check(wasWiped);
+    }
+
+    /** Checks the log, and returns the group of each hand-over since the last call. */
+    List<Integer> takeHandOvers() {
+        checkLog();
+        return log.takeHandOvers();
+    }
+
+    /** Fails the run if a process has died for its memory. No fault excuses that. */
+    void requireNoDeathByMemory() throws IOException {
+        if (process != null && !process.isRunning()) {
+            // Waits for the rest of its output.
+            process.close();
+        }
+        SimViolation.require(outOfMemory.isEmpty(), "memory", "server %d has stopped: %s", id(), outOfMemory);
+        SimViolation.require(
+                container == null || container.use().memoryKills() == 0,
+                "memory",
+                "server %d was killed above the limit of its container",
+                id());
+        if (process != null) {
+            checkLog();
         }
     }
 
@@ -189,6 +222,7 @@ public final class Server implements AutoCloseable {
         if (process != null) {
             process.close();
         }
+        CloseHelper.close(container);
         if (disk != null) {
             disk.close();
         }

@@ -1,5 +1,7 @@
 package io.balsa.faults.run;
 
+import io.balsa.faults.hard.GreedyClient;
+import io.balsa.faults.hard.Term;
 import io.balsa.rig.JavaProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +27,16 @@ public interface Subject extends AutoCloseable {
 
     /** Returns the server that is struck in half of the cases; 0 if none is known. */
     int leaderId();
+
+    /**
+     * Returns the term of each group.
+     *
+     * @throws io.balsa.client.ClientException if a server does not answer
+     */
+    Map<Integer, Term> terms();
+
+    /** Opens one of the clients of a run with hard conditions. Their numbers begin at 0. */
+    GreedyClient greedyClient(int number);
 
     /** Returns the faults that only this system has. */
     default List<Fault> ownFaults() {

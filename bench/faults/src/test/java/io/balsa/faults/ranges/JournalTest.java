@@ -3,13 +3,15 @@ package io.balsa.faults.ranges;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.faults.hard.Judge;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JournalTest {
-    private final Journal journal = new Journal();
+    private final Judge judge = new Judge();
+    private final Journal journal = new Journal(judge);
 
     private void report(final String kind, final int caller, final long timeNs, final String text) {
         journal.accept(kind + "\t" + caller + "\t" + timeNs + "\t" + text);
