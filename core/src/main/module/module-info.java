@@ -13,6 +13,7 @@ module io.balsa.core {
     requires jdk.management;
     requires jdk.unsupported;
     requires static org.jspecify;
+    requires static java.logging;
     requires static jdk.jfr;
 
     // Only the command-line tools use the next two modules, so an application does not need them.

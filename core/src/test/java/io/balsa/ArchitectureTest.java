@@ -68,7 +68,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArchitectureTest {
 
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
-            entry("apply", List.of("client", "codec", "disk", "log", "pool", "snapshot", "statemachine")),
+            entry("apply", List.of("client", "codec", "disk", "log", "monitoring", "pool", "snapshot", "statemachine")),
             entry("archive", List.of("codec", "disk", "log", "snapshot")),
             entry(
                     "backup",
@@ -88,7 +88,7 @@ class ArchitectureTest {
             entry("codec", List.of("consensus")),
             entry("consensus", List.of()),
             entry("disk", List.of()),
-            entry("gateway", List.of("client", "codec", "link", "tls")),
+            entry("gateway", List.of("client", "codec", "link", "monitoring", "tls")),
             entry("link", List.of("codec")),
             // The log asks StateMemory for the limit of direct memory.
             entry("log", List.of("codec", "disk", "monitoring", "statemachine")),
@@ -99,7 +99,7 @@ class ArchitectureTest {
             entry("snapshot", List.of("codec", "consensus", "disk")),
             entry("statemachine", List.of("snapshot")),
             entry("tls", List.of("disk", "monitoring")),
-            entry("typed", List.of("client", "snapshot", "statemachine")),
+            entry("typed", List.of("client", "monitoring", "snapshot", "statemachine")),
             entry(
                     "node",
                     List.of(
@@ -145,6 +145,7 @@ class ArchitectureTest {
                             "consensus",
                             "disk",
                             "log",
+                            "monitoring",
                             "node",
                             "snapshot",
                             "statemachine",
@@ -395,6 +396,19 @@ class ArchitectureTest {
                         tree("client"), tree("gateway"), tree("link"), tree("monitoring"), tree("network"), tree("tls"))
                 .should()
                 .dependOnClassesThat(SOCKETS.or(resideInAPackage("java.net.http.."))));
+    }
+
+    /** Any other logger could block a thread that a duty cycle waits for. A {@code RawNode} runs on the threads of its user. */
+    @Test
+    void shouldLogOnlyThroughTheQueue() {
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackages(tree("monitoring"), tree("consensus.raw"))
+                .should()
+                .callMethod(System.class, "getLogger", String.class)
+                .orShould()
+                .dependOnClassesThat()
+                .resideInAPackage("java.util.logging"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.monitoring.Logs;
 import io.balsa.statemachine.StateMachine;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,7 @@ final class HashPace {
     /** Assumed hash time per byte of a loaded snapshot. It is used until the node has measured a hash of that state. */
     private static final long NS_PER_BYTE = 10;
 
-    private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
+    private static final System.Logger LOG = Logs.named("io.balsa.statemachine");
 
     /** Element n is the time when the node last reached a checkpoint whose number is a multiple of 2^n. */
     private long[] passedNs = {};

@@ -8,6 +8,7 @@ import io.balsa.apply.timer.TimerQueue;
 import io.balsa.apply.timer.TimerSet;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.LogCursor;
+import io.balsa.monitoring.Logs;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateMemory;
 import io.balsa.statemachine.TimedStateMachine;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the apply thread.
  */
 final class ReplicatedClock implements Timers {
-    private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
+    private static final System.Logger LOG = Logs.named("io.balsa.statemachine");
     /** Memory that is counted for a timer. This is about twice its usual size. */
     private static final int BYTES_PER_TIMER = 64;
 

@@ -1,11 +1,12 @@
 package io.balsa.client;
 
 import io.balsa.monitoring.Callbacks;
+import io.balsa.monitoring.Logs;
 import org.agrona.DirectBuffer;
 
 /** Keeps the exceptions of an event handler away from the client's thread, which also serves other callers and groups. */
 record GuardedEvents(EventHandler handler, int groupId) implements EventHandler {
-    private static final System.Logger LOGGER = System.getLogger(BalsaClient.class.getName());
+    private static final System.Logger LOGGER = Logs.named(BalsaClient.class.getName());
 
     /** Returns the same settings with a guarded handler. */
     static ClientConfig in(final ClientConfig config) {

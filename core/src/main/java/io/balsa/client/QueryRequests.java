@@ -6,6 +6,7 @@ import io.balsa.client.request.RequestEncoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.link.MemberAddress;
+import io.balsa.monitoring.Logs;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner. Ownership: offered buffers are borrowed and copied.
  */
 final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
-    private static final System.Logger LOGGER = System.getLogger(QueryRequests.class.getName());
+    private static final System.Logger LOGGER = Logs.named(QueryRequests.class.getName());
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final ClientConfig config;

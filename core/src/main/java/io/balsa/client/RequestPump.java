@@ -3,6 +3,7 @@ package io.balsa.client;
 import io.balsa.client.request.RejectionText;
 import io.balsa.client.request.Request;
 import io.balsa.client.request.RequestQueue;
+import io.balsa.monitoring.Logs;
 import java.lang.System.Logger.Level;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayDeque;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #trySubmit} and {@link #close}. Every request is completed, even after the thread has ended.
  */
 final class RequestPump implements Runnable, ReplyHandler {
-    private static final System.Logger LOGGER = System.getLogger(BalsaClient.class.getName());
+    private static final System.Logger LOGGER = Logs.named(BalsaClient.class.getName());
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int KEPT_MAP_SLOTS = 128;
     private static final float MAP_LOAD = 0.6f;

@@ -2,6 +2,7 @@ package io.balsa.gateway;
 
 import io.balsa.client.GatewayCounters;
 import io.balsa.link.SocketLink;
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
@@ -21,7 +22,7 @@ import org.agrona.CloseHelper;
  * <p>Threading: the gateway's thread.
  */
 final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable {
-    private static final System.Logger LOGGER = System.getLogger(ClientGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(ClientGateway.class.getName());
     private static final int BACKLOG = 128;
     /** Maximum number of connections accepted in one call. The thread has other work to do; the remaining clients wait in the backlog. */
     private static final int MAX_ACCEPTED = 32;

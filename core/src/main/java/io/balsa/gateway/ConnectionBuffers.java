@@ -1,5 +1,6 @@
 package io.balsa.gateway;
 
+import io.balsa.monitoring.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Buffers that stayed unused for a whole interval are freed, except for a few. Threading: the gateway's thread.
  */
 final class ConnectionBuffers {
-    private static final Logger LOGGER = System.getLogger(ConnectionBuffers.class.getName());
+    private static final Logger LOGGER = Logs.named(ConnectionBuffers.class.getName());
     /** Number of unused buffers that are never freed. So a node with ordinary load does not have to allocate after each idle period. */
     static final int KEPT_SPARE = 64;
 

@@ -1,5 +1,6 @@
 package io.balsa.gateway;
 
+import io.balsa.monitoring.Logs;
 import java.lang.System.Logger.Level;
 
 /**
@@ -8,7 +9,7 @@ import java.lang.System.Logger.Level;
  * <p>Threading: the gateway's thread.
  */
 final class RefusalLog {
-    private static final System.Logger LOGGER = System.getLogger(ClientGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(ClientGateway.class.getName());
     private static final long INTERVAL_NS = 10_000_000_000L;
 
     private boolean loggedBefore;

@@ -3,6 +3,7 @@ package io.balsa.kv;
 import io.balsa.client.ClientException;
 import io.balsa.client.ReadMode;
 import io.balsa.kv.protocol.KvLockKeys;
+import io.balsa.monitoring.Logs;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -172,7 +173,7 @@ public final class KvLock implements AutoCloseable {
         try {
             renewal.close();
         } catch (final ClientException e) {
-            System.getLogger("io.balsa.kv")
+            Logs.named("io.balsa.kv")
                     .log(System.Logger.Level.DEBUG, "releasing the lock failed; it is freed when its lease ends", e);
         }
     }

@@ -1,6 +1,7 @@
 package io.balsa.kv;
 
 import io.balsa.client.ClientException;
+import io.balsa.monitoring.Logs;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -63,8 +64,7 @@ public final class KvRenewal implements AutoCloseable {
                 isRefused = true;
             }
         } catch (final ClientException | KvException e) {
-            System.getLogger("io.balsa.kv")
-                    .log(System.Logger.Level.DEBUG, "the lease could not be renewed; trying again", e);
+            Logs.named("io.balsa.kv").log(System.Logger.Level.DEBUG, "the lease could not be renewed; trying again", e);
         }
     }
 

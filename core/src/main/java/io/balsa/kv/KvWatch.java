@@ -1,6 +1,7 @@
 package io.balsa.kv;
 
 import io.balsa.monitoring.Callbacks;
+import io.balsa.monitoring.Logs;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class KvWatch implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger("io.balsa.kv");
+    private static final System.Logger LOG = Logs.named("io.balsa.kv");
 
     private final KvWatchHub hub;
     private final KvRange range;

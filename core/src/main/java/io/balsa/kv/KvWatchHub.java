@@ -2,6 +2,7 @@ package io.balsa.kv;
 
 import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.monitoring.Logs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,7 +31,7 @@ import java.util.function.UnaryOperator;
  * <p>Threading: any thread may call the methods. A thread of the hub reads the changes and calls the watchers.
  */
 public final class KvWatchHub implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger("io.balsa.kv");
+    private static final System.Logger LOG = Logs.named("io.balsa.kv");
     private static final long RETRY_NS = 50_000_000;
     private static final long FIRST_PAUSE_NS = 1_000_000;
 

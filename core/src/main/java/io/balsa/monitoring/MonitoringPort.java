@@ -26,7 +26,7 @@ import org.agrona.CloseHelper;
  * <p>Threading: the server has one thread of its own. Any thread may close the server.
  */
 public final class MonitoringPort implements AutoCloseable {
-    private static final System.Logger LOGGER = System.getLogger(MonitoringPort.class.getName());
+    private static final System.Logger LOGGER = Logs.named(MonitoringPort.class.getName());
     private static final int MAX_CONNECTIONS = 32;
     private static final int TRANSFER_BYTES = 16 << 10;
     private static final long CONNECTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);

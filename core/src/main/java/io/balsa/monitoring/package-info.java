@@ -11,6 +11,8 @@
  * {@code io.balsa.node} lists all {@linkplain io.balsa.monitoring.Metric metrics} of a node, with their names and help texts. Each exporter
  * reads this list.
  *
+ * <p>The library logs only through {@link io.balsa.monitoring.Logs}, whose loggers never wait for the output.
+ *
  * <p>The names follow the conventions of Prometheus. They begin with {@code balsa_}, and end with a base unit such as {@code _seconds} or
  * {@code _bytes}. The names of counters end with {@code _total}.
  */

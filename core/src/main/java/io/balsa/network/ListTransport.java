@@ -4,6 +4,7 @@ import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.MessageHeaderEncoder;
 import io.balsa.codec.sbe.peer.MessageListEncoder;
+import io.balsa.monitoring.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the thread of the transport. Allocates memory only when a peer connects for the first time.
  */
 public final class ListTransport implements Transport, FrameHandler {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
 
     /** The rows that wait for one peer. */
     private static final class Peer {

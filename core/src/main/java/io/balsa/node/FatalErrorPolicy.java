@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.disk.StorageException;
+import io.balsa.monitoring.Logs;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +32,10 @@ public interface FatalErrorPolicy {
             final boolean diskFault =
                     reason instanceof StorageException || reason.getCause() instanceof StorageException;
             final @Nullable Throwable trace = diskFault ? null : reason;
-            System.getLogger("io.balsa.node")
+            Logs.named("io.balsa.node")
                     .log(System.Logger.Level.ERROR, "node " + nodeId + " stopped: " + reason.getMessage(), trace);
+            // The caller may halt the process next.
+            Logs.flush();
         };
     }
 }

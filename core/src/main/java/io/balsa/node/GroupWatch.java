@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.monitoring.Callbacks;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.host.HostedGroup;
 import java.util.function.IntConsumer;
 import org.agrona.collections.Int2IntHashMap;
@@ -43,7 +44,7 @@ final class GroupWatch implements IntConsumer {
             call.run();
         } catch (final Throwable e) {
             Callbacks.report(
-                    System.getLogger("io.balsa.node"),
+                    Logs.named("io.balsa.node"),
                     "a group listener",
                     "nodeId=" + host.config().nodeId() + ", groupId=" + groupId,
                     e);

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.monitoring.Logs;
 import io.balsa.network.OwnHost;
 import io.balsa.tls.TlsMode;
 import java.lang.System.Logger;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: stateless. Resolves host names, which may block.
  */
 final class ListenAddress {
-    private static final Logger LOGGER = System.getLogger("io.balsa.node");
+    private static final Logger LOGGER = Logs.named("io.balsa.node");
 
     private ListenAddress() {}
 

@@ -295,7 +295,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * {@link #awaitStop}. A call from inside {@link #doWork} also returns at once; the node closes when {@code doWork} returns.
      *
      * <p>The method waits for the current call of the state machine and the current sync, even if they take long. An interrupt does not end
-     * the wait, and the caller's thread stays interrupted.
+     * the wait, and the caller's thread stays interrupted. But if the state machine has called {@link System#exit}, the method returns and leaves
+     * the node open, so that a shutdown hook can end. After that call on any other thread, the method waits at most 30 seconds.
      */
     @Override
     public void close() {

@@ -43,6 +43,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
     private final UnsafeBuffer chunk;
     private final FrameChecksum checksum = new FrameChecksum();
     private final ChecksumChain chain = new ChecksumChain();
+    private Runnable onProgress = () -> {};
     private int chunkNumber;
     private int position;
     private int limit;
@@ -318,7 +319,17 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         return end;
     }
 
+    /**
+     * Sets an action that runs before each further chunk is read.
+     *
+     * @hidden only the node uses it
+     */
+    public void onProgress(final Runnable action) {
+        onProgress = action;
+    }
+
     private void nextChunk() {
+        onProgress.run();
         chunkNumber++;
         readPart(chunkNumber);
         chain.add(ChunkLayout.checksum(chunk));

@@ -1,5 +1,6 @@
 package io.balsa.tls;
 
+import io.balsa.monitoring.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 final class PemContexts implements Supplier<SSLContext> {
-    private static final Logger LOGGER = System.getLogger("io.balsa.tls");
+    private static final Logger LOGGER = Logs.named("io.balsa.tls");
     private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final PemFiles files;

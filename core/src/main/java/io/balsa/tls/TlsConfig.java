@@ -1,6 +1,7 @@
 package io.balsa.tls;
 
 import io.balsa.disk.PathText;
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -31,7 +32,7 @@ public final class TlsConfig {
     /** Prefix that turns a key into the name of a system property. */
     public static final String SYSTEM_PREFIX = "balsa.";
 
-    private static final Logger LOGGER = System.getLogger("io.balsa.tls");
+    private static final Logger LOGGER = Logs.named("io.balsa.tls");
 
     /** The last result of {@link #ofSystemProperties}. It is kept so that the clients of a process share one SSL context. */
     private static TlsConfig ofSystem = OFF;

@@ -1,6 +1,7 @@
 package io.balsa.tls;
 
 import io.balsa.monitoring.LoggedReasons;
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread creates sockets. A socket and its selector belong to one thread.
  */
 final class TlsSockets extends SelectorProvider {
-    private static final Logger LOGGER = System.getLogger("io.balsa.tls");
+    private static final Logger LOGGER = Logs.named("io.balsa.tls");
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
     private final SelectorProvider sockets;

@@ -1,5 +1,6 @@
 package io.balsa.tls;
 
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -244,7 +245,7 @@ final class TlsStream {
                 shutdownOutput();
             }
         } catch (final IOException e) {
-            System.getLogger("io.balsa.tls").log(System.Logger.Level.DEBUG, "the other side is gone", e);
+            Logs.named("io.balsa.tls").log(System.Logger.Level.DEBUG, "the other side is gone", e);
         }
     }
 

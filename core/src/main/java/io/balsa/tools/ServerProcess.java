@@ -1,5 +1,6 @@
 package io.balsa.tools;
 
+import io.balsa.monitoring.Logs;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import java.io.PrintWriter;
@@ -19,6 +20,9 @@ import picocli.CommandLine;
 public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable Throwable> failure, Runnable close) {
     /** System property: the id of a parent process. The server shuts down when that process ends, even if it was killed. */
     public static final String PARENT_PROPERTY = "balsa.parent.pid";
+
+    /** Longest wait for a blocked stream. */
+    private static final long PRINT_MS = 3_000;
 
     /** Waits until the server has stopped. */
     @FunctionalInterface
@@ -55,8 +59,9 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
         Runtime.getRuntime().addShutdownHook(hook);
         endWithParent();
         final Member self = config.self();
-        command.getOut()
-                .println(servesLine(self)
+        final Thread firstLine = print(
+                command.getOut(),
+                servesLine(self)
                         + ", peers=" + self.host() + ":" + self.peerPort() + ", data="
                         + config.dataDirectory().toAbsolutePath() + ", pid="
                         + ProcessHandle.current().pid());
@@ -68,10 +73,38 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
         Runtime.getRuntime().removeShutdownHook(hook);
         final Throwable fault = failure.get();
         close.run();
-        command.getErr()
-                .println(command.getCommandSpec().qualifiedName() + ": node " + self.nodeId() + " stopped: "
+        final Thread lastLine = print(
+                command.getErr(),
+                command.getCommandSpec().qualifiedName() + ": node " + self.nodeId() + " stopped: "
                         + (fault == null ? "unknown cause" : fault.getMessage()));
+        if (firstLine.isAlive() || lastLine.isAlive()) {
+            // An ordinary exit would wait for the blocked stream.
+            Runtime.getRuntime().halt(CommandLine.ExitCode.SOFTWARE);
+        }
         return CommandLine.ExitCode.SOFTWARE;
+    }
+
+    /** Prints a line after the event log so far. Returns the thread that prints, which is still alive if the stream is blocked. */
+    private static Thread print(final PrintWriter out, final String line) {
+        Logs.flush();
+        final Thread printer = new Thread(
+                () -> {
+                    out.println(line);
+                    out.flush();
+                },
+                "balsa-print");
+        printer.setDaemon(true);
+        try {
+            printer.start();
+            printer.join(PRINT_MS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (final OutOfMemoryError e) {
+            // The operating system cannot create another thread. That may be the fault to report.
+            out.println(line);
+            out.flush();
+        }
+        return printer;
     }
 
     private static void endWithParent() {
@@ -95,9 +128,7 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
     private void closeOnRequest(final AtomicBoolean asked, final PrintWriter out) {
         asked.set(true);
         close.run();
-        // The logger may not work here, because Java closes its handlers during a shutdown.
-        out.println("node " + config.nodeId() + " stopped on request");
-        out.flush();
+        print(out, "node " + config.nodeId() + " stopped on request");
         Runtime.getRuntime().halt(failure.get() == null ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE);
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.tools;
 
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.System.Logger;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  * <p>Threading: stateless.
  */
 public final class SettingsFile {
-    private static final Logger LOGGER = System.getLogger("io.balsa.kv");
+    private static final Logger LOGGER = Logs.named("io.balsa.kv");
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final char ZERO_WIDTH_SPACE = '\u200B';
     /** Character that a decoder returns for bytes that it cannot decode. */

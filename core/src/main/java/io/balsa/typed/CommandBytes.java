@@ -1,6 +1,7 @@
 package io.balsa.typed;
 
 import io.balsa.client.request.RejectionText;
+import io.balsa.monitoring.Logs;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.StateMachine;
@@ -18,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class CommandBytes {
     static final int HEAD_LENGTH = Short.BYTES;
 
-    private static final System.Logger LOG = System.getLogger("io.balsa.typed");
+    private static final System.Logger LOG = Logs.named("io.balsa.typed");
     private static final AtomicLong UNREADABLE = new AtomicLong();
 
     private CommandBytes() {}

@@ -1,5 +1,6 @@
 package io.balsa.typed;
 
+import io.balsa.monitoring.Logs;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
@@ -10,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** A copy of the saved state of a service, which is written to a snapshot while the service continues to apply commands. */
 final class SavedState implements StateSnapshot {
-    private static final System.Logger LOG = System.getLogger("io.balsa.typed");
+    private static final System.Logger LOG = Logs.named("io.balsa.typed");
     /** If saving the state takes longer than this, a warning is logged. The value is a quarter of the shortest default election timeout. */
     private static final long LONG_MS = 100;
 

@@ -2,6 +2,7 @@ package io.balsa.etcd;
 
 import io.balsa.etcd.grpc.GrpcServer;
 import io.balsa.etcd.memory.MessageMemory;
+import io.balsa.monitoring.Logs;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -42,7 +43,7 @@ final class ApiServer implements AutoCloseable {
      */
     private static final int HEAP_PARTS = 6;
 
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
     private static final int CLOSE_TIMEOUT_S = 5;
 
     private final EventLoopGroup workers;

@@ -25,6 +25,7 @@ import io.balsa.kv.KvStatus;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLogins;
+import io.balsa.monitoring.Logs;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The service {@code etcdserverpb.Auth}: users, roles and logins. {@link RightsChanges} has the rules for changes. */
 final class AuthService {
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
     private static final String NAME = "etcdserverpb.Auth/";
     private static final String PATH = "/v3/auth/";
 

@@ -7,6 +7,7 @@ import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeStatus;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread.
  */
 final class AutoCompaction {
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
     private static final int STEPS = 10;
     private static final int LONGEST_STEP_S = 3600;
     private static final int STEP_WITHOUT_AGE_S = 60;

@@ -4,6 +4,7 @@ import io.balsa.codec.PrintableText;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLogins;
+import io.balsa.monitoring.Logs;
 import io.balsa.tls.CertificateUser;
 import io.balsa.tls.TlsFailure;
 import io.netty.channel.Channel;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 final class ClientCertificates {
-    private static final System.Logger LOGGER = System.getLogger("io.balsa.tls");
+    private static final System.Logger LOGGER = Logs.named("io.balsa.tls");
     private static final AttributeKey<Supplier<byte @Nullable []>> TOKEN =
             AttributeKey.valueOf(ClientCertificates.class, "token");
     /** Set for a connection that is too new for retired tokens. */

@@ -16,6 +16,7 @@ import io.balsa.etcd.ClusterMessages.MemberUpdateRequest;
 import io.balsa.etcd.ClusterMessages.MembersResponse;
 import io.balsa.etcd.KvMessages.ResponseHeader;
 import io.balsa.etcd.call.Status;
+import io.balsa.monitoring.Logs;
 import io.balsa.network.Announcement;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * announces its address, it has no name, and the members keep the URLs of the request as its label.
  */
 final class ClusterService {
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
     private static final String NAME = "etcdserverpb.Cluster/";
     private static final String PATH = "/v3/cluster/member/";
     private static final Pattern PEER_URL = Pattern.compile("https?://[!-~&&[^/,]]+:\\d{1,5}");

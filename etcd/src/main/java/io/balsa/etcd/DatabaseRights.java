@@ -13,6 +13,7 @@ import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.MessageType;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvUsers;
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the users and roles in a database of etcd. Threading: stateless; blocks on the disk. */
 final class DatabaseRights {
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
     private static final String STATUS = "auth";
     private static final String USERS = "authUsers";
     private static final String ROLES = "authRoles";

@@ -3,6 +3,7 @@ package io.balsa.etcd;
 import com.fasterxml.jackson.core.json.PackageVersion;
 import io.balsa.kv.KvGateway;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.Library;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -30,7 +31,7 @@ import org.agrona.CloseHelper;
  * <p>Threading: any thread.
  */
 public final class EtcdGateway implements KvGateway {
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
     /** By default, the size limit for commands of the store is this many bytes above the limit for etcd requests. */
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 16;
 

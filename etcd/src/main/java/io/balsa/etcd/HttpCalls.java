@@ -9,6 +9,7 @@ import io.balsa.etcd.memory.Spool;
 import io.balsa.etcd.protobuf.InvalidMessageException;
 import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.etcd.protobuf.JsonWriter;
+import io.balsa.monitoring.Logs;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the event loop of the connection; answers come from any thread.
  */
 final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
 
     /** Maximum number of requests that wait for the answer of an earlier request. */
     private static final int MAX_WAITING = 128;

@@ -14,6 +14,7 @@ import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponses;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.RaftNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: any thread. Futures complete on the thread of the Balsa client. Callbacks must not block that thread.
  */
 final class NodeStoreAccess implements StoreAccess, AutoCloseable {
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
     /** The timeout of a request. etcd has the same value with its default election timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 

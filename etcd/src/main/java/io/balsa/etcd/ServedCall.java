@@ -5,6 +5,7 @@ import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.CallMemory;
 import io.balsa.etcd.memory.MessageMemory;
 import io.balsa.etcd.memory.Spool;
+import io.balsa.monitoring.Logs;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param <A> type of the answers
  */
 abstract class ServedCall<A extends Record> implements ApiCall<A> {
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
 
     /** A unary answer up to this length is never rejected for lack of memory. */
     private static final int SHORT_ANSWER_BYTES = 4 << 10;

@@ -7,6 +7,7 @@ import io.balsa.etcd.bolt.ScratchFile;
 import io.balsa.etcd.call.Status;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
-    private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
+    private static final System.Logger LOGGER = Logs.named(EtcdGateway.class.getName());
     private static final long MAJORITY_TIMEOUT_MS = 3000;
     private static final int BLOB_LENGTH = 32 * 1024;
     /** An export leaves room on the disk for this many segments of the log. */

@@ -2,6 +2,7 @@ package io.balsa.ranges;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.disk.OwnerOnly;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftHost;
 import io.balsa.ranges.client.ConnectedGroups;
@@ -25,7 +26,7 @@ import org.agrona.CloseHelper;
  * <p>Threading: any thread.
  */
 public final class RangeServer implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger("io.balsa.ranges");
+    private static final System.Logger LOG = Logs.named("io.balsa.ranges");
 
     private final SharedDatabase database;
     private final RaftHost host;

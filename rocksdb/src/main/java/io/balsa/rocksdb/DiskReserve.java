@@ -1,12 +1,13 @@
 package io.balsa.rocksdb;
 
+import io.balsa.monitoring.Logs;
 import java.io.File;
 
 /** Keeps space free for flushes and compactions. Otherwise a growing state would pause all replicas at about the same time. */
 final class DiskReserve {
     static final long CHECK_INTERVAL_NS = 100_000_000;
 
-    private static final System.Logger LOG = System.getLogger("io.balsa.rocksdb");
+    private static final System.Logger LOG = Logs.named("io.balsa.rocksdb");
     private static final long MAX_BYTES = 2L << 30;
 
     private final File folder;

@@ -1,5 +1,6 @@
 package io.balsa.rocksdb;
 
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ import org.rocksdb.WriteOptions;
  * <p>Threading: any thread.
  */
 final class Engine {
-    static final System.Logger LOG = System.getLogger("io.balsa.rocksdb");
+    static final System.Logger LOG = Logs.named("io.balsa.rocksdb");
 
     static final long POLL_NS = 1_000_000;
 

@@ -1,5 +1,6 @@
 package io.balsa.typed.codecs;
 
+import io.balsa.monitoring.Logs;
 import io.balsa.typed.Codec;
 import io.balsa.typed.RoundTrip;
 import java.lang.System.Logger.Level;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 final class SpotCheck {
-    private static final System.Logger LOG = System.getLogger("io.balsa.typed");
+    private static final System.Logger LOG = Logs.named("io.balsa.typed");
     /** Number of values that are all checked. After them, one of {@link #INTERVAL} is checked. */
     private static final int FIRST = 64;
 

@@ -3,6 +3,7 @@ package io.balsa.apply.call;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.client.ResponseStatus;
 import io.balsa.disk.StorageException;
+import io.balsa.monitoring.Logs;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the apply thread.
  */
 public final class MachineCalls {
-    private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
+    private static final System.Logger LOG = Logs.named("io.balsa.statemachine");
     /**
      * Maximum number of nested causes to check in an exception. A limit is needed, because the chain of causes can
      * contain a cycle.

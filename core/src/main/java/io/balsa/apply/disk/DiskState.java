@@ -7,6 +7,7 @@ import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.LogCursor;
+import io.balsa.monitoring.Logs;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
@@ -36,7 +37,7 @@ public final class DiskState {
 
     static final String REBUILD = "move the folder away, and the node rebuilds the state from its snapshot and its log";
 
-    private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
+    private static final System.Logger LOG = Logs.named("io.balsa.statemachine");
     /** A batch ends when its record has this length. */
     private static final int FULL_BYTES = 1 << 20;
 

@@ -6,6 +6,7 @@ import io.balsa.client.ReadMode;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
 import io.balsa.monitoring.Callbacks;
+import io.balsa.monitoring.Logs;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Ownership: the request keeps its own copy of the bytes.
  */
 public final class CallbackRequest extends Request {
-    private static final System.Logger LOGGER = System.getLogger(BalsaClient.class.getName());
+    private static final System.Logger LOGGER = Logs.named(BalsaClient.class.getName());
 
     private final RequestPool pool;
     private final UnsafeBuffer bytes;

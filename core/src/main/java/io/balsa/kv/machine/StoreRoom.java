@@ -4,6 +4,7 @@ import io.balsa.codec.CommandFrame;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.page.StorePages;
+import io.balsa.monitoring.Logs;
 import io.balsa.statemachine.StateMemory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -15,7 +16,7 @@ import java.util.function.LongSupplier;
  * the store copies pages before it changes them. Threading: one owner, unless a method says otherwise.
  */
 public final class StoreRoom {
-    private static final System.Logger LOG = System.getLogger("io.balsa.kv");
+    private static final System.Logger LOG = Logs.named("io.balsa.kv");
     /** Maximum bytes of memory that the store needs per byte of a command. The factor is 2 because a page is half empty after a split. */
     private static final int MOST_GROWTH = 2;
 

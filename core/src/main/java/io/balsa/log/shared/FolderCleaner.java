@@ -3,6 +3,7 @@ package io.balsa.log.shared;
 import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.HostLayout;
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -15,7 +16,7 @@ import org.agrona.concurrent.Agent;
 
 /** Deletes the folders of removed groups. Threading: the duty cycle adds and polls, and a thread for disk work runs the agent. */
 final class FolderCleaner implements Agent {
-    private static final Logger LOGGER = System.getLogger("io.balsa.log");
+    private static final Logger LOGGER = Logs.named("io.balsa.log");
     private static final int STEP_GROUPS = 64;
 
     private record Removal(int groupId, Runnable done) {}

@@ -1,5 +1,6 @@
 package io.balsa.network.tcp;
 
+import io.balsa.monitoring.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.channels.SocketChannel;
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Threading: the transport's thread.
  */
 final class ConnectionLog {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
     /** A connection that lasts this long is stable. */
     private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(10);
 

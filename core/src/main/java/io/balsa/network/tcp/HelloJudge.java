@@ -8,6 +8,7 @@ import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.HelloDecoder;
 import io.balsa.codec.sbe.peer.IntroductionDecoder;
 import io.balsa.monitoring.LoggedReasons;
+import io.balsa.monitoring.Logs;
 import io.balsa.network.Announcement;
 import io.balsa.network.Feature;
 import io.balsa.network.FrameHandler;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the transport's thread.
  */
 final class HelloJudge {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
     private static final String CLIENT = "a client has connected to the port for other nodes; give it the client port";
     /** Upper limit for the bytes that a client sends before it waits for an answer. */
     private static final int CLIENT_GREETING_BYTES = 1024;

@@ -1,5 +1,6 @@
 package io.balsa.network.tcp;
 
+import io.balsa.monitoring.Logs;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.TransportException;
 import java.io.IOException;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the transport's thread.
  */
 final class PeerAcceptor implements Consumer<SelectionKey> {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
     private static final int BACKLOG = 64;
     /** A failure that continues is logged again after this time. */
     private static final long REPORT_NS = TimeUnit.MINUTES.toNanos(10);

@@ -4,6 +4,7 @@ import io.balsa.codec.sbe.peer.RefusedDecoder;
 import io.balsa.codec.sbe.peer.WelcomeDecoder;
 import io.balsa.link.MemberAddress;
 import io.balsa.link.MemberLookup;
+import io.balsa.monitoring.Logs;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerAddress;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the transport's thread.
  */
 final class PeerDialer implements Consumer<SelectionKey> {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
     /**
      * Longest wait for the first answer of the peer's machine. The operating system repeats an unanswered connection
      * request after one second, and then at growing intervals. So after a network failure, starting a new attempt is faster than waiting

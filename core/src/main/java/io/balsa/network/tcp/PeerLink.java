@@ -4,6 +4,7 @@ import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.KeepAliveEncoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
+import io.balsa.monitoring.Logs;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * While the connection is open, the link allocates only to enlarge its buffers.
  */
 final class PeerLink implements Consumer<SelectionKey> {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
     private static final ByteBuffer NO_BODY = ByteBuffer.allocateDirect(0);
     private static final int KEEP_ALIVE_LENGTH = PeerMessage.BLOCK_OFFSET + KeepAliveEncoder.BLOCK_LENGTH;
 

@@ -1,5 +1,6 @@
 package io.balsa.network.tcp;
 
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -68,7 +69,7 @@ final class PeerSockets {
         try {
             channel.close();
         } catch (final IOException e) {
-            System.getLogger("io.balsa.network").log(System.Logger.Level.DEBUG, "close failed", e);
+            Logs.named("io.balsa.network").log(System.Logger.Level.DEBUG, "close failed", e);
         }
     }
 }

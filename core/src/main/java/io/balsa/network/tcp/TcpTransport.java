@@ -1,5 +1,6 @@
 package io.balsa.network.tcp;
 
+import io.balsa.monitoring.Logs;
 import io.balsa.network.Announcement;
 import io.balsa.network.Feature;
 import io.balsa.network.FrameHandler;
@@ -40,7 +41,7 @@ public final class TcpTransport implements Transport {
     /** Width of the counter in an attempt number. Each connection attempt is numbered with the node's start time and a counter. */
     private static final int ATTEMPT_BITS = 20;
 
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
     /**
      * Pause after a failed allocation of a new peer's buffers, before the next attempt. Each failed allocation blocks
      * the thread for half a second.

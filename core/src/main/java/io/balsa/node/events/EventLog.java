@@ -1,5 +1,6 @@
 package io.balsa.node.events;
 
+import io.balsa.monitoring.Logs;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class EventLog {
-    private static final System.Logger LOG = System.getLogger("io.balsa.node");
+    private static final System.Logger LOG = Logs.named("io.balsa.node");
 
     private EventLog() {}
 

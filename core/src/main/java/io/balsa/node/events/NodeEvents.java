@@ -410,6 +410,13 @@ public final class NodeEvents {
         log(System.Logger.Level.INFO, "host {0} deletes its replica, because the group was removed everywhere", nodeId);
     }
 
+    public static void leftOpen(final int nodeId) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} is not closed, because it waits for a thread that has called System.exit; its next start recovers as after a crash",
+                nodeId);
+    }
+
     public static void closed(final int nodeId) {
         log(System.Logger.Level.INFO, "node {0} closed", nodeId);
     }

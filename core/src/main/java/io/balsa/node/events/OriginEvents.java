@@ -1,6 +1,7 @@
 package io.balsa.node.events;
 
 import io.balsa.log.state.Origin;
+import io.balsa.monitoring.Logs;
 import java.lang.System.Logger.Level;
 
 /**
@@ -9,7 +10,7 @@ import java.lang.System.Logger.Level;
  * <p>Threading: the consensus duty cycle of the replica.
  */
 public final class OriginEvents {
-    private static final System.Logger NETWORK = System.getLogger("io.balsa.network");
+    private static final System.Logger NETWORK = Logs.named("io.balsa.network");
 
     private OriginEvents() {}
 

@@ -7,6 +7,7 @@ import io.balsa.node.ThreadingMode;
 import io.balsa.node.events.FlightEvents;
 import io.balsa.node.settings.PartSettings;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
@@ -36,7 +37,8 @@ final class CyclePace {
     private LongConsumer lateTick = tickNs -> {};
     private boolean wasIdle;
     private long idleSinceNs;
-    private long cycleStartNs;
+    /** Opaque, because the probes read it, and nothing that it would publish. */
+    private final AtomicLong cycleStartNs = new AtomicLong();
 
     CyclePace(final NodeConfig config, final NanoClock clock, final Arrivals arrivals) {
         nodeId = config.nodeId();
@@ -111,11 +113,17 @@ final class CyclePace {
     /** Returns the start time of this cycle in nanoseconds. If the previous cycle took too long, reports a stall to the Flight Recorder. */
     long beginCycle() {
         final long nowNs = clock.nanoTime();
-        if (!wasIdle && nowNs - cycleStartNs >= FlightEvents.STALL_NS && cycleStartNs != 0) {
-            FlightEvents.stalled(nodeId, "cycle", nowNs - cycleStartNs);
+        final long lastNs = cycleStartNs.getPlain();
+        if (!wasIdle && nowNs - lastNs >= FlightEvents.STALL_NS && lastNs != 0) {
+            FlightEvents.stalled(nodeId, "cycle", nowNs - lastNs);
         }
-        cycleStartNs = nowNs;
+        cycleStartNs.setOpaque(nowNs);
         return nowNs;
+    }
+
+    /** Returns when the last cycle began, 0 before the first one. Any thread may call this. */
+    long cycleStartNs() {
+        return cycleStartNs.getOpaque();
     }
 
     void endCycle(final int workCount) {

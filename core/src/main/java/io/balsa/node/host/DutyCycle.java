@@ -140,6 +140,11 @@ public final class DutyCycle implements Agent {
         return stopReason;
     }
 
+    /** See {@link CyclePace#cycleStartNs}. */
+    long cycleStartNs() {
+        return pace.cycleStartNs();
+    }
+
     /**
      * Lets a node without threads sleep after a cycle that had no work. Returns the nanoseconds until the next cycle is due, unless an input
      * arrives earlier.

@@ -4,6 +4,7 @@ import io.balsa.client.ClientPort;
 import io.balsa.client.hosts.HostDesk;
 import io.balsa.log.directory.HostDirectory;
 import io.balsa.log.segment.ParkUntil;
+import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
 import io.balsa.network.Feature;
 import io.balsa.node.Environment;
@@ -95,7 +96,8 @@ public final class GroupHost {
             host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);
             NodeMetrics.addTo(metrics, PlacementSurroundings.connect(host, loops.get(0), tasks, desk, calls));
-            resources.add(environment.openMonitoringPort(config, new GroupPages(host, groups, metrics).all()));
+            resources.add(environment.openMonitoringPort(
+                    config, new Stalls(host).addTo(new GroupPages(host, groups, metrics).all())));
         } catch (final Throwable e) {
             resources.abandon();
             throw e;
@@ -119,7 +121,7 @@ public final class GroupHost {
                     config,
                     "leader.preferred",
                     "it undoes the moves of placement=1");
-            System.getLogger("io.balsa.node")
+            Logs.named("io.balsa.node")
                     .log(
                             System.Logger.Level.WARNING,
                             "leader.preferred applies to all groups of this host, and undoes the balancing of leaders: node="

@@ -21,6 +21,8 @@ import java.util.function.Supplier;
  *   /readyz    status 200 if also no loop or listener is blocked, and at least half of the groups run and know a leader
  * </pre>
  *
+ * <p>{@link Stalls} adds the check that each loop makes progress.
+ *
  * <p>Threading: the thread of the port.
  */
 record GroupPages(Host host, Groups groups, List<Metric> metrics) {

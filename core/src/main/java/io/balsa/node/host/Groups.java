@@ -9,6 +9,7 @@ import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import io.balsa.monitoring.Callbacks;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.replica.GroupAdmin;
@@ -550,8 +551,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     }
 
     private void report(final String callback, final int groupId, final Throwable error) {
-        Callbacks.report(
-                System.getLogger("io.balsa.node"), callback, "nodeId=" + nodeId + ", groupId=" + groupId, error);
+        Callbacks.report(Logs.named("io.balsa.node"), callback, "nodeId=" + nodeId + ", groupId=" + groupId, error);
     }
 
     /** Stops a replica after an error. Its state machine stays open, because a later removal must delete its state. */

@@ -3,6 +3,8 @@ package io.balsa.node.host;
 import io.balsa.apply.ApplyThread;
 import io.balsa.log.SyncPolicy;
 import io.balsa.monitoring.Callbacks;
+import io.balsa.monitoring.JvmExit;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.FatalErrorPolicy;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.ThreadingMode;
@@ -35,6 +37,10 @@ public final class HostRunner implements AutoCloseable {
     private static final int GRACEFUL_STOP_TIMEOUT_MS = 5_000;
     /** Maximum time to finish writing or loading a snapshot when the node is closed. After that, the snapshot thread is interrupted. */
     private static final int SNAPSHOT_TIMEOUT_MS = 5_000;
+    /** Longest wait for the close after a call of {@link System#exit}. It covers the last snapshots and the two timeouts above. */
+    private static final int EXIT_SECONDS = 25;
+    /** The same for the node's own client, one of whose callbacks may have made that call. */
+    private static final int CLIENT_EXIT_SECONDS = 2;
     /** Pause between two attempts to start a thread. */
     private static final long RETRY_NS = 100_000_000L;
     /** With this timeout, closing never interrupts a thread. An interrupt would close the file that the thread writes or syncs. */
@@ -67,6 +73,8 @@ public final class HostRunner implements AutoCloseable {
     private volatile boolean closing;
 
     private volatile boolean closed;
+    /** The thread that closes the state machines. */
+    private volatile @Nullable Thread closingThread;
 
     /**
      * @param closeClient closes the node's own client, which must end before the host
@@ -166,7 +174,7 @@ public final class HostRunner implements AutoCloseable {
             return;
         }
         closing = true;
-        if (invokedAgents != null) {
+        if (invokedAgents != null && (!JvmExit.hasBegun() || invokedAgents.isInCycle(Thread.currentThread()))) {
             invokedAgents.runOutsideCycle(this::closeOnThisThread);
             return;
         }
@@ -180,22 +188,43 @@ public final class HostRunner implements AutoCloseable {
         }
         // Close the client here and not on the closer thread. The caller may be a callback on the client's own thread,
         // and the closer would then wait forever for that thread to end.
-        closeClient.run();
+        // After a call of System.exit, that wait is limited, and the thread of the client may never end.
+        if (JvmExit.callers().isEmpty()) {
+            closeClient.run();
+        } else {
+            runOnCloser(closeClient, CLIENT_EXIT_SECONDS);
+        }
+        if (!runOnCloser(this::closeAndTell, EXIT_SECONDS)) {
+            NodeEvents.leftOpen(config.nodeId());
+            Logs.flush();
+            stopped.countDown();
+        }
+    }
+
+    /** Returns false if the work has not ended, and the JVM must exit without it; see {@link ExitWait}. */
+    private boolean runOnCloser(final Runnable work, final int exitSeconds) {
         final AtomicReference<@Nullable Throwable> error = new AtomicReference<>();
-        final Thread closer = newCloser(this::closeAndTell);
+        final Thread closer = newCloser(work);
         closer.setUncaughtExceptionHandler((thread, thrown) -> error.set(thrown));
         try {
             closer.start();
         } catch (final OutOfMemoryError e) {
             // The operating system cannot create another thread.
-            closeOnThisThread();
-            return;
+            HostThreads.runUninterrupted(work);
+            return true;
         }
-        HostThreads.join(closer);
+        HostThreads.join(closer, new ExitWait(this::isAwaitedByClose, exitSeconds));
         final Throwable thrown = error.get();
         if (thrown != null) {
             LangUtil.rethrowUnchecked(thrown);
         }
+        return !closer.isAlive();
+    }
+
+    private boolean isAwaitedByClose(final Thread thread) {
+        return threads.isAgentThread(thread)
+                || thread.equals(closingThread)
+                || (invokedAgents != null && invokedAgents.isInCycle(thread));
     }
 
     private void closeOnThisThread() {
@@ -215,6 +244,7 @@ public final class HostRunner implements AutoCloseable {
                 closeOnce();
             }
         } finally {
+            Logs.flush();
             stopped.countDown();
         }
     }
@@ -224,6 +254,7 @@ public final class HostRunner implements AutoCloseable {
             return;
         }
         closed = true;
+        closingThread = Thread.currentThread();
         if (dutyCycle != null && failure.get() == null) {
             host.loops().get(0).services().snapshots().lastSnapshots().take();
             depart();
@@ -247,6 +278,7 @@ public final class HostRunner implements AutoCloseable {
             closeOnThisThread();
             throw e;
         }
+        Logs.onNodeStarted();
     }
 
     private void startAgents() {
@@ -341,6 +373,8 @@ public final class HostRunner implements AutoCloseable {
     private void tellFailure() {
         final Throwable reason = failure.get();
         if (reason != null) {
+            // The policy may halt the process.
+            Logs.flush();
             try {
                 fatalErrors.onFatalError(config.nodeId(), reason);
             } catch (final Throwable e) {
@@ -348,8 +382,7 @@ public final class HostRunner implements AutoCloseable {
                 if (invokedAgents != null) {
                     throw e;
                 }
-                Callbacks.report(
-                        System.getLogger("io.balsa.node"), "the fatal error policy", "nodeId=" + config.nodeId(), e);
+                Callbacks.report(Logs.named("io.balsa.node"), "the fatal error policy", "nodeId=" + config.nodeId(), e);
             } finally {
                 if (!closing) {
                     stopped.countDown();

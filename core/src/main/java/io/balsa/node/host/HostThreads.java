@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import java.util.Arrays;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.AgentRunner;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 public final class HostThreads {
+    private static final long LOOK_MS = 200;
+
     private final ThreadFactory factory;
     private final int nodeId;
     private volatile long[] agentIds = new long[0];
@@ -52,12 +55,12 @@ public final class HostThreads {
         }
     }
 
-    /** Waits until a thread has ended. If the caller is interrupted, it still waits, and stays interrupted. */
-    static void join(final Thread thread) {
+    /** Waits until a thread has ended, or the wait is in vain. If the caller is interrupted, it still waits, and stays interrupted. */
+    static void join(final Thread thread, final BooleanSupplier isInVain) {
         boolean interrupted = false;
-        while (thread.isAlive()) {
+        while (thread.isAlive() && !isInVain.getAsBoolean()) {
             try {
-                thread.join();
+                thread.join(LOOK_MS);
             } catch (final InterruptedException e) {
                 interrupted = true;
             }

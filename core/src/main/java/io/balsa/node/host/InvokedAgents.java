@@ -26,8 +26,8 @@ public final class InvokedAgents implements AutoCloseable {
     private final AgentInvoker disk;
     private final @Nullable AgentInvoker apply;
     private final Queue<Runnable> afterCycle = new ConcurrentLinkedQueue<>();
-    /** Guarded by the lock of this object. */
-    private boolean isInCycle;
+    /** The thread that is inside a cycle. Changed under the lock of this object. */
+    private @Nullable Thread cycleThread;
 
     InvokedAgents(final Host host, final ErrorHandler onError, final ErrorHandler onDiskError) {
         consensus = new AgentInvoker(onError, null, all(host.loops().stream().map(Loop::dutyCycle)));
@@ -68,11 +68,11 @@ public final class InvokedAgents implements AutoCloseable {
     }
 
     private synchronized int cycle() {
-        isInCycle = true;
+        cycleThread = Thread.currentThread();
         try {
             return consensus.invoke() + invokeApply() + sync.invoke() + disk.invoke();
         } finally {
-            isInCycle = false;
+            cycleThread = null;
         }
     }
 
@@ -81,11 +81,16 @@ public final class InvokedAgents implements AutoCloseable {
      * earlier, the rest of the cycle would use a closed log and a closed state machine.
      */
     void runOutsideCycle(final Runnable work) {
-        if (Thread.holdsLock(this) && isInCycle) {
+        if (isInCycle(Thread.currentThread())) {
             afterCycle.add(work);
         } else {
             work.run();
         }
+    }
+
+    /** Returns whether a thread is inside {@link #invoke}. It must be the current thread, or one that waits for the shutdown hooks. */
+    boolean isInCycle(final Thread thread) {
+        return thread.equals(cycleThread);
     }
 
     /** Does the work of the apply thread, if the node has one. Returns the amount of work. */

@@ -6,6 +6,7 @@ import io.balsa.apply.call.ServiceCall;
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.Impairment;
 import io.balsa.consensus.Role;
+import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.TimeHistogram;
 import io.balsa.network.NetworkCounter;
@@ -392,6 +393,10 @@ public final class NodeMetrics {
                 "balsa_cpu_seconds_total",
                 "Processor time that the whole process has used.",
                 () -> status.cpuNs() / NS_PER_SECOND);
+        counter(
+                "balsa_log_lines_dropped_total",
+                "Lines of the event log that the process has dropped, because its output was blocked, too slow or failing.",
+                Logs::droppedCount);
         counter("balsa_gc_total", "Garbage collections in the process.", status::gcCount);
         counter(
                 "balsa_allocated_bytes_total",

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *   /readyz    status 200 while the node can serve clients: it is not blocked, it knows a leader, and its state is up to date
  * </pre>
  *
+ * <p>{@link Stalls} adds the check that the loop makes progress.
+ *
  * <p>Threading: the thread of the port.
  */
 public final class NodePages {
@@ -84,6 +86,11 @@ public final class NodePages {
         return blockedNs > Math.max(hangingNs, longestElectionNs(config))
                 ? blockedPage(blocked, blockedNs)
                 : HttpPage.plain(OK, "ok");
+    }
+
+    /** Returns after which time a duty cycle counts as hanging. */
+    static long hangingNs(final NodeConfig config) {
+        return Math.max(HANGING_NS, longestElectionNs(config));
     }
 
     static HttpPage blockedPage(final BlockedCalls blocked, final long blockedNs) {

@@ -10,6 +10,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.restore.ReplicaReplay;
 import io.balsa.node.restore.RestoreFiles;
@@ -204,7 +205,7 @@ final class RestoreDesk implements AutoCloseable {
         try {
             Folders.delete(disk, path);
         } catch (final IOException e) {
-            System.getLogger("io.balsa.node")
+            Logs.named("io.balsa.node")
                     .log(System.Logger.Level.WARNING, "the files of a restore cannot be deleted: folder=" + path, e);
         }
     }

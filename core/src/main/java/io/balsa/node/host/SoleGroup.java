@@ -107,7 +107,7 @@ public final class SoleGroup {
             metrics = NodeMetrics.ofNode(host, status, replica, archive);
             final NodePages pages = new NodePages(
                     config, published, blocked, apply::unansweredTicks, loop.dutyCycle()::stopReason, metrics);
-            resources.add(environment.openMonitoringPort(config, pages.all()));
+            resources.add(environment.openMonitoringPort(config, new Stalls(host).addTo(pages.all())));
         } catch (final Throwable e) {
             resources.abandon();
             throw e;

@@ -5,6 +5,7 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
 import io.balsa.client.hosts.PlacementMarks;
+import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the first loop.
  */
 public final class Placement {
-    static final System.Logger LOGGER = System.getLogger("io.balsa.node");
+    static final System.Logger LOGGER = Logs.named("io.balsa.node");
 
     /** A <em>look</em> is the tick of placement. */
     static final int LOOKS_PER_ELECTION = 4;

@@ -273,7 +273,7 @@ final class SnapshotJobs {
             }
             return 0;
         }
-        final int work = transfer() + loader.doWork() + freeSpace() + write() + read();
+        final int work = transfer() + load() + freeSpace() + write() + read();
         if (work > 0) {
             workedNs = thread.clock.nanoTime();
             thread.budget.reserveAfter(replica.store().latest());
@@ -282,10 +282,32 @@ final class SnapshotJobs {
         return work;
     }
 
+    private int load() {
+        final SnapshotReader snapshot = loader.next();
+        if (snapshot == null) {
+            return 0;
+        }
+        snapshot.onProgress(thread.viewCalls()::onProgress);
+        thread.viewCalls().begin(!snapshot.head().hasFiles());
+        try {
+            return loader.doWork();
+        } finally {
+            thread.viewCalls().end();
+        }
+    }
+
     private int write() {
-        return thread.lastSnapshots().isAsked()
-                ? writer.doWork()
-                : thread.budget.write(writer, thread.clock.nanoTime());
+        if (!writer.hasSnapshot()) {
+            return 0;
+        }
+        thread.viewCalls().begin(replica.apply().diskState() == null);
+        try {
+            return thread.lastSnapshots().isAsked()
+                    ? writer.doWork()
+                    : thread.budget.write(writer, thread.clock.nanoTime());
+        } finally {
+            thread.viewCalls().end();
+        }
     }
 
     private int transfer() {

@@ -40,6 +40,13 @@ final class SnapshotLoader implements Agent {
         offered.setRelease(load);
     }
 
+    /** Returns the snapshot that {@link #doWork} will load, or null. */
+    @Nullable
+    SnapshotReader next() {
+        final Load load = offered.get();
+        return load == null ? null : load.snapshot;
+    }
+
     @Override
     public int doWork() {
         final Load load = offered.getAndSet(null);

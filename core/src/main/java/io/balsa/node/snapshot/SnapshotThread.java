@@ -38,6 +38,7 @@ public final class SnapshotThread implements Agent {
     final boolean hasGroups;
     final AtomicLong receivedParts = new AtomicLong();
 
+    private final ViewCalls viewCalls;
     private final Queue<SnapshotJobs> woken = new ConcurrentLinkedQueue<>();
     private final Queue<SnapshotJobs> active = new ArrayDeque<>();
     private final Queue<SnapshotJobs> served = new ArrayDeque<>();
@@ -61,6 +62,7 @@ public final class SnapshotThread implements Agent {
         splitThreads = Stream.generate(SplitThread::new)
                 .limit(hasGroups ? SplitThread.COUNT : 0)
                 .toList();
+        viewCalls = new ViewCalls(clock);
         watchedNs = clock.nanoTime();
         budget = new SnapshotBudget(policy.writeBytesPerSecond(), sendBytesPerSecond, watchedNs);
         idleStrategy = new ParkUntil(() -> !woken.isEmpty(), () -> waitsForTime ? TIMER_NS : ParkUntil.USUAL_NS);
@@ -74,6 +76,10 @@ public final class SnapshotThread implements Agent {
     /** Returns the agents that must run beside this one, and end before it. */
     public List<SplitThread> splitThreads() {
         return splitThreads;
+    }
+
+    public ViewCalls viewCalls() {
+        return viewCalls;
     }
 
     public LastSnapshots lastSnapshots() {

@@ -1,6 +1,7 @@
 package io.balsa.etcd.grpc;
 
 import io.balsa.etcd.call.Status;
+import io.balsa.monitoring.Logs;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -48,7 +49,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
      */
     private static final long LINGER_MS = 500;
 
-    private static final System.Logger LOGGER = System.getLogger(GrpcServer.class.getName());
+    private static final System.Logger LOGGER = Logs.named(GrpcServer.class.getName());
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
     private static final int FEW_CALLS = 8;
     private static final int MAX_HEADER_BYTES = 8 << 10;

@@ -4,6 +4,7 @@ import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.MessageMemory;
 import io.balsa.etcd.memory.MessageRoom;
 import io.balsa.etcd.memory.Spool;
+import io.balsa.monitoring.Logs;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2Error;
@@ -38,7 +39,7 @@ public final class GrpcStream {
     private static final long NO_TIMEOUT = -1;
     private static final Status EXPIRED = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
     private static final Status STOPPED = Status.UNAVAILABLE.withDescription("etcdserver: server stopped");
-    private static final System.Logger LOGGER = System.getLogger(GrpcServer.class.getName());
+    private static final System.Logger LOGGER = Logs.named(GrpcServer.class.getName());
 
     private static final Listener NO_LISTENER = new Listener() {
         @Override

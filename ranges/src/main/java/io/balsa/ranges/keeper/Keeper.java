@@ -2,6 +2,7 @@ package io.balsa.ranges.keeper;
 
 import io.balsa.client.ClientException;
 import io.balsa.client.RequestRejectedException;
+import io.balsa.monitoring.Logs;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.protocol.Change;
@@ -46,7 +47,7 @@ public final class Keeper {
 
     private static final int MAX_IDENTIFIED = 256;
 
-    private static final System.Logger LOG = System.getLogger("io.balsa.ranges");
+    private static final System.Logger LOG = Logs.named("io.balsa.ranges");
 
     /** What a keeper needs from its host. */
     public interface Host {

@@ -6,6 +6,7 @@ import io.balsa.client.HostStatus;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftGroup;
 import io.balsa.node.RaftHost;
@@ -27,7 +28,7 @@ import java.util.stream.IntStream;
 public final class Copies implements Runnable {
     static final int WANTED = 3;
 
-    private static final System.Logger LOG = System.getLogger("io.balsa.ranges");
+    private static final System.Logger LOG = Logs.named("io.balsa.ranges");
     private static final long PAUSE_MS = 2_000;
     private static final long LONGEST_PAUSE_MS = 60_000;
     private static final long INVITATION_MS = 250;

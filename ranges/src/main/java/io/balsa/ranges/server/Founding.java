@@ -3,6 +3,7 @@ package io.balsa.ranges.server;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.RaftHost;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.protocol.Route;
@@ -18,7 +19,7 @@ import java.util.stream.IntStream;
  * that group. Otherwise the group exists, and invites its members.
  */
 public final class Founding {
-    private static final System.Logger LOG = System.getLogger("io.balsa.ranges");
+    private static final System.Logger LOG = Logs.named("io.balsa.ranges");
 
     private final RaftHost host;
     private final int[] founders;

@@ -5,6 +5,7 @@ import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.consensus.Raft;
 import io.balsa.monitoring.Callbacks;
+import io.balsa.monitoring.Logs;
 import io.balsa.network.Feature;
 import io.balsa.node.LeadershipListener;
 import io.balsa.node.NodeConfig;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * <p>Threading: any thread may add listeners. The consensus duty cycle calls all other methods.
  */
 public final class LeadershipNotice implements Part {
-    private static final System.Logger LOGGER = System.getLogger("io.balsa.node.RaftNode");
+    private static final System.Logger LOGGER = Logs.named("io.balsa.node.RaftNode");
     /** Ticks by which a lease must outlast the heartbeat interval, because ticks and heartbeats may be late. */
     private static final int SPARE_TICKS = 2;
 

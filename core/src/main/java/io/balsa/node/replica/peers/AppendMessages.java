@@ -8,6 +8,7 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogStore;
+import io.balsa.monitoring.Logs;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerMessage;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * nothing.
  */
 final class AppendMessages {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
 
     private final Raft raft;
     private final OriginHandler origins;

@@ -34,6 +34,7 @@ import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.WakeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
+import io.balsa.monitoring.Logs;
 import io.balsa.network.Feature;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
@@ -51,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the loop. Allocates memory only when a peer connects for the first time, or a message is invalid.
  */
 final class MessageCheck {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
     private static final int UNKNOWN_TEMPLATE = -1;
 
     /** Each peer has its own instance, because a checksum calculator allocates memory when its buffer changes. */

@@ -8,6 +8,7 @@ import io.balsa.consensus.Stamps;
 import io.balsa.disk.StorageException;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogStore;
+import io.balsa.monitoring.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import org.agrona.DirectBuffer;
@@ -23,7 +24,7 @@ import org.agrona.MutableDirectBuffer;
  * <p>Threading: the consensus duty cycle. Reads the log only at the start of a term.
  */
 public final class TermStamps implements Stamps {
-    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final Logger LOGGER = Logs.named("io.balsa.network");
 
     private final Raft raft;
     private final RaftStatus status;

@@ -1,0 +1,79 @@
+package io.balsa.monitoring;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes log lines to their loggers, also while the JVM exits. A shutdown hook waits for the lines that are left.
+ *
+ * <p>Threading: any thread.
+ */
+final class ExitOutput implements LogQueue.Output {
+    /** Time for which the other shutdown hooks may run before a blocked output halts the JVM. */
+    private static final long HALT_AFTER_NS = TimeUnit.SECONDS.toNanos(15);
+
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Null with another back end, which decides by itself when it stops. */
+    private final @Nullable JdkLogging jdk;
+
+    private ExitOutput(final @Nullable JdkLogging jdk) {
+        this.jdk = jdk;
+    }
+
+    static ExitOutput forProcess() {
+        final Module backEnd = System.LoggerFinder.getLoggerFinder().getClass().getModule();
+        return new ExitOutput("java.logging".equals(backEnd.getName()) ? new JdkLogging() : null);
+    }
+
+    void rememberLevel() {
+        if (jdk != null) {
+            jdk.rememberLevel();
+        }
+    }
+
+    @Override
+    public void write(final LogLine line) {
+        if (jdk == null) {
+            line.write();
+        } else {
+            jdk.write(line);
+        }
+    }
+
+    @Override
+    public Runnable open(final LogQueue queue) {
+        final Thread hook = new Thread(() -> onExit(queue), "balsa-log-exit");
+        try {
+            Runtime.getRuntime().addShutdownHook(hook);
+        } catch (final IllegalStateException e) {
+            // The exit has begun. A node that closes now waits for its own lines, but the output may still block the
+            // exit.
+            new Thread(() -> haltIfBlocked(queue), "balsa-log-exit").start();
+        }
+        return () -> {
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (final IllegalStateException e) {
+                // The hook is running.
+            }
+        };
+    }
+
+    private void onExit(final LogQueue queue) {
+        Logs.flush();
+        haltIfBlocked(queue);
+    }
+
+    /** The hook of {@code java.util.logging} needs the lock of the handler in which the queue's thread is blocked, and waits forever. */
+    private void haltIfBlocked(final LogQueue queue) {
+        final long startNs = System.nanoTime();
+        while (jdk != null && jdk.isClosingHandlers()) {
+            if (Math.min(queue.blockedNs(), System.nanoTime() - startNs) > HALT_AFTER_NS) {
+                Runtime.getRuntime().halt(1);
+            }
+            LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+}
