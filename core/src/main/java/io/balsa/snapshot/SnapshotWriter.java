@@ -81,11 +81,6 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
         }
     }
 
-    /** Returns the head of the snapshot. */
-    public SnapshotHead head() {
-        return head;
-    }
-
     /** Writes the list of a checkpoint's files, which must be the first content of a snapshot with files. */
     public void list(final CheckpointScan checkpoint) throws IOException {
         listed = checkpoint.result();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunDirectoryTest {
-    private static final Path OLD_RUN = Path.of("..", "results", "baselines", "20261125T020717Z-quick-b86baaa");
+    private static final Path OLD_RUN = Path.of("src/test/resources/old-run");
 
     @TempDir
     private Path runs;

@@ -55,15 +55,10 @@ public final class BenchmarkChoice {
     }
 
     /**
-     * Removes the plans whose short name or parameters match one of the texts.
+     * Removes the plans whose name, package or parameters match one of the texts.
      *
      * @throws IllegalArgumentException if a text is not a regular expression, or if no plan remains
      */
-    public static List<ForkPlan> without(final List<ForkPlan> plans, final List<String> unwanted) {
-        return new BenchmarkChoice(List.of()).exclude(plans, unwanted);
-    }
-
-    /** Works as {@link #without}, but also matches the packages of the benchmarks. */
     public List<ForkPlan> exclude(final List<ForkPlan> plans, final List<String> unwanted) {
         final List<ForkPlan> rest = plans.stream()
                 .filter(plan -> unwanted.stream().noneMatch(text -> covers(text, plan)))

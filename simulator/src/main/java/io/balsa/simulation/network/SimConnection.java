@@ -33,10 +33,6 @@ public final class SimConnection {
         return high;
     }
 
-    int other(final int nodeId) {
-        return nodeId == low ? high : low;
-    }
-
     int session() {
         return session;
     }

@@ -73,11 +73,6 @@ public final class RecordedTrace implements RunTrace {
         row(notes, timeNs).add(text);
     }
 
-    /** Returns the number of messages sent. */
-    int messageCount() {
-        return messages.size();
-    }
-
     /** Returns the whole trace in the format of the class comment. */
     public ObjectNode toJson() {
         final ObjectNode json = MAPPER.createObjectNode();
