@@ -85,6 +85,7 @@ class HostsTest {
             assertThat(raw.getMinValue()).as("no commit bypasses the relays").isGreaterThan(4_000_000);
             assertThat(load.numbers().compilerShare()).isBetween(0.0, 1.0);
             assertThat(load.numbers().limitMultipleP50()).isNull();
+            assertThat(load.numbers().refusedShare()).isNull();
         });
         assertThat(run.loads().get(1).numbers().commandsPerSecond()).isCloseTo(401, within(10.0));
         assertThat(files.path().resolve("stages.json")).content().contains("open-401");
@@ -119,6 +120,7 @@ class HostsTest {
                 .allSatisfy(trial -> {
                     assertThat(trial.loads().get(0).commandsPerSecond()).isPositive();
                     assertThat(trial.loads().get(0).nodeMicrosPerCommand()).isPositive();
+                    assertThat(trial.loads().get(0).refusedShare()).isNull();
                 })
                 .extracting(PeerTrial::system)
                 .containsExactlyInAnyOrderElementsOf(systems);

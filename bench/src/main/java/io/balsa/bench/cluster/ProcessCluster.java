@@ -2,140 +2,130 @@ package io.balsa.bench.cluster;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.StatusReport;
+import io.balsa.disk.FileDisk;
+import io.balsa.kv.KvServer;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
 import io.balsa.node.StageFile;
+import io.balsa.node.StageSample;
 import io.balsa.rig.JavaProgram;
-import io.balsa.rig.machine.LocalMachine;
 import io.balsa.rig.machine.Machine;
 import io.balsa.rig.machine.ProcessUse;
-import io.balsa.rig.machine.RemoteMachine;
 import io.balsa.tools.ClusterException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.StringJoiner;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 
 /**
- * Nodes in separate processes, with their data in temporary directories. Several such clusters can run side by side.
- *
- * <p>No node survives the run. {@link #close}, which also runs after Ctrl-C, kills the nodes and deletes their data. If this process dies,
- * each node exits by itself.
+ * Nodes of Balsa as {@link NodeProcesses}, with their data in temporary directories. Several such clusters can run side by side. If this
+ * process dies, each node exits by itself.
  */
 public final class ProcessCluster implements BenchCluster {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final ClusterSpec spec;
     private final Path logs;
-    private final LocalMachine local;
+    private final NodeProcesses processes;
     private final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-    private final List<ClusterNode> nodes = new CopyOnWriteArrayList<>();
-    private final Map<String, RemoteMachine> hosts = new ConcurrentHashMap<>();
-    private final Thread hook = new Thread(this::stop, "bench-cluster-shutdown");
+    private final List<Member> members = new CopyOnWriteArrayList<>();
+    private final List<List<String>> commands = new ArrayList<>();
     private ClusterKeys keys = new ClusterKeys(clusterId, null);
-    private boolean closed;
 
-    private ProcessCluster(final ClusterSpec spec, final Path logs, final LocalMachine local) {
+    private interface Step<T> {
+        T run() throws IOException;
+    }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    private ProcessCluster(final Path place, final Path logs, final ClusterSpec spec) throws IOException {
         this.spec = spec;
         this.logs = logs;
-        this.local = local;
+        processes = new NodeProcesses(place, node -> logs.resolve("node-" + (node + 1) + ".log"));
     }
 
     /**
      * Prepares a cluster; {@link #start} starts it.
      *
      * @param place parent of the temporary data directory; it must be on the disk that you want to measure
-     * @param logs directory for the nodes' output, written when the cluster is closed
+     * @param logs directory for the nodes' output
      * @throws IOException if the directory cannot be created
      */
     public static ProcessCluster create(final Path place, final Path logs, final ClusterSpec spec) throws IOException {
-        final ProcessCluster cluster = new ProcessCluster(spec, logs, new LocalMachine(place));
-        Runtime.getRuntime().addShutdownHook(cluster.hook);
-        return cluster;
+        return new ProcessCluster(place, logs, spec);
     }
 
     @Override
     public void start() {
-        try {
+        final Topology topology = spec.topology();
+        perform(() -> {
+            processes.connect(topology.hosts(), topology.loadHosts(), spec.ssh());
             if (spec.hasTls()) {
-                keys = new ClusterKeys(clusterId, Path.of(local.folder(), "tls"));
+                keys = new ClusterKeys(clusterId, Path.of(processes.local().folder(), "tls"));
             }
-            connect();
-            final List<Machine> machines = machines(spec.topology().hosts());
-            for (int i = 0; i < spec.topology().nodes(); i++) {
-                nodes.add(new ClusterNode(i + 1, machines.get(i % machines.size())));
+            for (int nodeId = 1; nodeId <= topology.nodes(); nodeId++) {
+                final Machine machine = machine(nodeId);
+                members.add(new Member(nodeId, machine.address(), machine.freePort(), machine.freePort()));
             }
-            for (final ClusterNode node : nodes) {
-                node.configure(spec, settingsOf(node));
+            for (final Member member : members) {
+                commands.add(configure(member.nodeId()));
             }
-            for (final ClusterNode node : nodes) {
-                node.start();
+            for (int node = 0; node < commands.size(); node++) {
+                processes.start(node, commands.get(node));
             }
-        } catch (final IOException e) {
-            throw failure(e);
-        }
+        });
         awaitLeader();
     }
 
-    private void connect() throws IOException {
-        final Topology topology = spec.topology();
-        for (final String host : Stream.concat(topology.hosts().stream(), topology.loadHosts().stream())
-                .distinct()
-                .toList()) {
-            final RemoteMachine machine = new RemoteMachine(host, spec.ssh());
-            hosts.put(host, machine);
-            if (topology.hosts().contains(host)) {
-                machine.checkReachable();
-            }
-        }
-        for (final Machine machine : machines(topology.hosts())) {
-            if (isLoopback(machine) && !hosts.values().stream().allMatch(ProcessCluster::isLoopback)) {
-                throw new IOException("other hosts cannot reach a node on loopback: address=" + machine.address()
-                        + "; write HOST=ADDRESS");
-            }
-        }
+    /** Copies the settings and the program of a node to its machine, and returns its command. */
+    private List<String> configure(final int nodeId) throws IOException {
+        final Machine machine = machine(nodeId);
+        final ByteArrayOutputStream text = new ByteArrayOutputStream();
+        settingsOf(nodeId).store(text, null);
+        machine.write(folderOf(nodeId) + ".properties", text.toByteArray());
+        final List<String> flags = new ArrayList<>(spec.nodes().jvmArguments());
+        flags.add("-D" + KvServer.PARENT_PROPERTY + "=" + machine.parentPid());
+        final List<String> command = new ArrayList<>(machine.command(spec.program(), flags));
+        command.addAll(List.of("--config", folderOf(nodeId) + ".properties"));
+        return command;
     }
 
-    private static boolean isLoopback(final Machine machine) {
-        return machine.address().startsWith("127.") || machine.address().equals("[::1]");
-    }
-
-    private List<Machine> machines(final List<String> names) {
-        return names.isEmpty()
-                ? List.of(local)
-                : names.stream()
-                        .<Machine>map(name -> Objects.requireNonNull(hosts.get(name)))
-                        .toList();
+    private String folderOf(final int nodeId) {
+        return machine(nodeId).folder() + "/node-" + nodeId;
     }
 
     /**
      * Each node gets its own list of members, which leads through the relays of its links. No node sets {@code advertise}: an announced
      * address would replace the entries of these lists, and bypass the relays.
      */
-    private Properties settingsOf(final ClusterNode node) throws IOException {
+    private Properties settingsOf(final int nodeId) throws IOException {
         final Topology topology = spec.topology();
-        final int nodeId = node.member().nodeId();
         final Properties settings = topology.applyTo(spec.nodes()).nodeProperties();
-        final StringJoiner members = new StringJoiner(",");
-        for (final ClusterNode other : nodes) {
-            members.add(other.behind(topology.delayNs(nodeId, other.member().nodeId()))
-                    .toString());
+        final StringJoiner list = new StringJoiner(",");
+        for (final Member other : members) {
+            final long delayNs = topology.delayNs(nodeId, other.nodeId());
+            final int port =
+                    delayNs == 0 ? other.peerPort() : machine(other.nodeId()).relay(other.peerPort(), delayNs);
+            list.add(new Member(other.nodeId(), other.host(), port, other.clientPort()).toString());
         }
-        settings.setProperty("members", members.toString());
+        settings.setProperty("members", list.toString());
         settings.setProperty("cluster.id", Long.toString(clusterId));
-        settings.putAll(keys.ofNode(nodeId, node.machine()));
+        settings.setProperty("node.id", Integer.toString(nodeId));
+        settings.setProperty("data.dir", NodeConfig.settingOf(Path.of(folderOf(nodeId))));
+        settings.putAll(keys.ofNode(nodeId, machine(nodeId)));
         if (nodeId == topology.slowNodeId()) {
             // A leader follows only its own list. So this node hands over if it wins an election, and no other leader
             // does.
@@ -153,7 +143,7 @@ public final class ProcessCluster implements BenchCluster {
 
     /** Returns the client addresses of a started cluster, separated by commas. */
     public String clientAddresses() {
-        return nodes.stream().map(node -> node.member().clientAddress()).collect(Collectors.joining(","));
+        return members.stream().map(Member::clientAddress).collect(Collectors.joining(","));
     }
 
     @Override
@@ -166,7 +156,7 @@ public final class ProcessCluster implements BenchCluster {
 
     /** Returns the machines that send the load to a started cluster, at least one. */
     public List<Machine> loadMachines() {
-        return machines(spec.topology().loadHosts());
+        return processes.loadMachines();
     }
 
     /** Returns the command that runs a client program on a machine, with the cluster's TLS settings. */
@@ -181,9 +171,9 @@ public final class ProcessCluster implements BenchCluster {
     @Override
     public ClusterWatch watch() {
         return new ClusterWatch(
-                nodes.stream()
-                        .filter(node -> node.pid() != 0)
-                        .map(node -> node.member().clientAddress())
+                members.stream()
+                        .filter(member -> pid(member.nodeId()) != 0)
+                        .map(Member::clientAddress)
                         .toList(),
                 false,
                 keys::probe);
@@ -191,47 +181,50 @@ public final class ProcessCluster implements BenchCluster {
 
     @Override
     public Optional<StageFile> stageTimes(final int nodeId) {
-        try {
-            return node(nodeId).stageTimes(Path.of(local.folder(), StageFile.NAME));
-        } catch (final IOException e) {
-            throw failure(e);
-        }
+        final Machine machine = machine(nodeId);
+        final Path copy = Path.of(processes.local().folder(), StageFile.NAME);
+        return call(() -> {
+            if (!machine.fetch(folderOf(nodeId) + "/" + StageFile.NAME, copy)) {
+                return Optional.empty();
+            }
+            final StageFile times = StageFile.read(new FileDisk(), copy);
+            // Delete the copy before the kernel writes it back, which would disturb the next load.
+            Files.delete(copy);
+            final long aheadNs = machine.clockAheadNs();
+            return Optional.of(new StageFile(
+                    times.nodeId(),
+                    times.every(),
+                    times.samples().stream()
+                            .map(sample -> earlier(sample, aheadNs))
+                            .toList()));
+        });
+    }
+
+    private static StageSample earlier(final StageSample sample, final long byNs) {
+        return new StageSample(
+                sample.index(),
+                sample.receivedNs() - byNs,
+                sample.appendedNs() - byNs,
+                sample.sentNs() == StageSample.NEVER ? StageSample.NEVER : sample.sentNs() - byNs,
+                sample.durableNs() - byNs,
+                sample.committedNs() - byNs,
+                sample.appliedNs() - byNs,
+                sample.answeredNs() - byNs);
     }
 
     @Override
     public ProcessUse use() {
-        try {
-            ProcessUse use = local.use();
-            for (final Machine host : hosts.values()) {
-                use = use.plus(host.use());
-            }
-            return use;
-        } catch (final IOException e) {
-            throw failure(e);
-        }
+        return call(processes::use);
     }
 
     /** Stops (SIGSTOP) or continues the nodes and the spawned clients. */
     public void pause(final boolean isPaused) throws IOException {
-        local.pause(isPaused);
-        for (final Machine host : hosts.values()) {
-            host.pause(isPaused);
-        }
+        processes.pause(isPaused);
     }
 
     @Override
     public void check() {
-        try {
-            for (final ClusterNode node : nodes) {
-                node.check(logs);
-            }
-            for (final Machine host : hosts.values()) {
-                // Any call shows whether a host without nodes still answers.
-                host.parentPid();
-            }
-        } catch (final IOException e) {
-            throw failure(e);
-        }
+        perform(processes::check);
     }
 
     /** Waits until all running nodes follow one leader, and returns the leader. It is never the slow follower. */
@@ -259,7 +252,7 @@ public final class ProcessCluster implements BenchCluster {
 
     /** Returns the machine of a node. */
     public Machine machine(final int nodeId) {
-        return node(nodeId).machine();
+        return processes.machine(nodeId - 1);
     }
 
     /** Returns the topology. */
@@ -269,63 +262,40 @@ public final class ProcessCluster implements BenchCluster {
 
     /** Returns the process id of a node on its machine; 0 if the node was killed. */
     public long pid(final int nodeId) {
-        return node(nodeId).pid();
+        return processes.pid(nodeId - 1);
     }
 
     /** Kills a node with SIGKILL and waits until its process has ended. */
     public void kill(final int nodeId) {
-        try {
-            node(nodeId).kill();
-        } catch (final IOException e) {
-            throw failure(e);
-        }
+        perform(() -> processes.kill(nodeId - 1));
     }
 
     /** Starts a killed node again and waits until it follows the leader. */
     public void restart(final int nodeId) {
-        try {
-            node(nodeId).start();
-        } catch (final IOException e) {
-            throw failure(e);
-        }
+        perform(() -> processes.start(nodeId - 1, commands.get(nodeId - 1)));
         awaitLeader();
     }
 
-    private ClusterNode node(final int nodeId) {
-        return nodes.get(nodeId - 1);
+    private static void perform(final Action action) {
+        call(() -> {
+            action.run();
+            return action;
+        });
     }
 
     /** The message of a {@link FileSystemException} is only a path, so its type is added. */
-    private static ClusterException failure(final IOException e) {
-        return new ClusterException(
-                e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), e);
+    private static <T> T call(final Step<T> step) {
+        try {
+            return step.run();
+        } catch (final IOException e) {
+            throw new ClusterException(
+                    e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Saves the output of all nodes, kills them and deletes their data. */
     @Override
     public void close() {
-        stop();
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (final IllegalStateException e) {
-            // The JVM is shutting down.
-            return;
-        }
-    }
-
-    /** After Ctrl-C, two threads may call this method at the same time. The second thread waits for the first. */
-    private synchronized void stop() {
-        if (closed) {
-            return;
-        }
-        closed = true;
-        // A log that cannot be saved, for example from a failed host, must not keep the other nodes running.
-        nodes.forEach(node -> CloseHelper.quietClose(() -> node.saveLog(logs)));
-        hosts.values().forEach(RemoteMachine::close);
-        try {
-            local.close();
-        } catch (final IOException e) {
-            throw new ClusterException("cannot delete the nodes' data: folder=" + local.folder() + ", cause=" + e, e);
-        }
+        perform(processes::close);
     }
 }

@@ -152,7 +152,8 @@ public final class Worker {
             service.run(caller);
         } catch (final Exception | Error e) {
             e.printStackTrace(System.err);
-            final boolean isPlain = e instanceof IllegalStateException && e.getMessage() != null;
+            final boolean isPlain =
+                    (e instanceof IllegalStateException || e.getClass() == IOException.class) && e.getMessage() != null;
             caller.out.println(
                     FAILURE + String.valueOf(isPlain ? e.getMessage() : e).replaceAll("\\R", " "));
         } finally {

@@ -1,6 +1,7 @@
 package io.balsa.bench.compare;
 
 import io.balsa.bench.load.Outcomes;
+import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.turns.StartedArm;
@@ -115,6 +116,7 @@ final class StartTurns {
 
     /** A turn in which the cluster stalled counts as one command per second. */
     private static ForkRecord.Iteration iteration(final Turn turn) {
+        final Disturbance disturbance = turn.disturbance();
         return new ForkRecord.Iteration(
                 1e9 / Math.max(1, turn.sent().commandsPerSecond()),
                 turn.perCommand(Math.max(1, turn.cpuNs() - turn.compilerNs())),
@@ -122,7 +124,8 @@ final class StartTurns {
                 (int) turn.nodes().collections(),
                 null,
                 null,
-                turn.disturbance().refusedShare(),
+                disturbance == null ? null : disturbance.refusedShare(),
+                null,
                 null);
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.bench.load;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,21 @@ public interface CommandPort {
      * @param maxWaitNs longest wait in nanoseconds, 0 for none; the wait may end earlier
      */
     void poll(AnswerHandler handler, long maxWaitNs);
+
+    /** Returns the names of the workload's kinds of operation. */
+    default List<String> kinds() {
+        return List.of();
+    }
+
+    /** Returns how many operations of this load have ended with a rejection that the workload allows. */
+    default long rejected() {
+        return 0;
+    }
+
+    /** Returns the mean length of the requests of this load; 0 if it is unknown. */
+    default int meanRequestBytes() {
+        return 0;
+    }
 
     /** Returns the kind of the operation whose answer is being delivered, as an index into the kinds of the workload. */
     default int answeredKind() {

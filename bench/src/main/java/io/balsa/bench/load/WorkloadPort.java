@@ -94,8 +94,9 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         awaited = clients[0];
     }
 
-    /** Starts another load on the same sessions. Its tags start at 0 again. */
+    /** Waits for the sessions, and starts another load on them. Its tags start at 0 again. */
     public void begin() {
+        awaitConnected(CONNECT_TIMEOUT);
         load++;
         requests = 0;
         requestBytes = 0;
@@ -229,7 +230,7 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         awaited.session.wakeup();
     }
 
-    /** Returns the names of the workload's kinds of operation. */
+    @Override
     public List<String> kinds() {
         return kinds;
     }
@@ -239,12 +240,12 @@ public final class WorkloadPort implements CommandPort, AutoCloseable {
         return answeredKind;
     }
 
-    /** Returns how many operations since {@link #begin} have ended with a rejection that the workload allows. */
+    @Override
     public long rejected() {
         return rejected;
     }
 
-    /** Returns the mean length of the requests since {@link #begin}. */
+    @Override
     public int meanRequestBytes() {
         return (int) (requestBytes / Math.max(1, requests));
     }

@@ -1,15 +1,20 @@
 package io.balsa.bench.run;
 
+import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.cluster.Worker;
 import io.balsa.bench.load.WorkloadPort;
+import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.client.ClientConfig;
 import io.balsa.compare.environment.Environment;
+import io.balsa.rig.JavaProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +26,47 @@ public final class LoadMain {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final double PREPARATION_SECONDS = 3_600;
+
     private LoadMain() {}
+
+    /** Connected generators, and the JVM of the first. */
+    public record Started(LoadProcesses sender, Environment.Jvm jvm) {}
 
     record Setup(String addresses, long clusterId, Map<String, String> settings, boolean prepares) {}
 
     record Order(LoadSpec load, @Nullable String hlog) {}
+
+    /**
+     * Starts and connects a generator on each load machine of a cluster. The first one builds the initial state of the workload.
+     *
+     * @param program this class, with any JDK and build
+     * @param logs directory for the error output of the generators
+     * @param tick called while a method waits, to show progress
+     */
+    public static Started start(
+            final ProcessCluster cluster,
+            final JavaProgram program,
+            final List<String> jvmFlags,
+            final BenchSettings settings,
+            final Path logs,
+            final Runnable tick)
+            throws IOException, InterruptedException {
+        final LoadProcesses sender = new LoadProcesses(
+                cluster.loadMachines(),
+                machine -> cluster.clientCommand(machine, program, jvmFlags),
+                i -> logs.resolve(i == 0 ? "client.log" : "client-" + (i + 1) + ".log"),
+                () -> {
+                    tick.run();
+                    cluster.check();
+                });
+        final IntFunction<Object> setups = i -> {
+            final String seed = Integer.toString(settings.integer(BenchSetting.WORKLOAD_SEED) ^ i);
+            final BenchSettings own = settings.with(BenchSetting.WORKLOAD_SEED, seed);
+            return new Setup(cluster.clientAddresses(), cluster.clusterId(), own.values(), i == 0);
+        };
+        return new Started(sender, sender.connect(setups, Environment.Jvm.class, PREPARATION_SECONDS));
+    }
 
     /** Runs loads until the input ends. */
     public static void main(final String[] arguments) {
@@ -50,7 +91,12 @@ public final class LoadMain {
                 System.getProperty("java.vm.name"),
                 System.getProperty("java.vm.vendor"),
                 Runtime.version().toString()));
-        final LocalSender loads = new LocalSender(port, settings);
+        sendLoads(caller, new LocalSender(port, settings));
+    }
+
+    /** Serves the requests of {@link LoadProcesses#send}. */
+    public static void sendLoads(final Worker.Caller caller, final LoadSender loads)
+            throws IOException, InterruptedException {
         while (true) {
             final Order order = caller.take(Order.class);
             final String hlog = order.hlog();

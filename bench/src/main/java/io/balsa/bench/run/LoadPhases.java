@@ -1,14 +1,13 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.BenchCluster;
+import io.balsa.bench.cluster.ClusterEvent;
 import io.balsa.bench.cluster.ClusterEvents;
 import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.LoadWindow;
-import io.balsa.bench.probe.Disturbance;
-import io.balsa.bench.probe.ProcessorTime;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
@@ -20,24 +19,18 @@ import io.balsa.client.StatusReport;
 import io.balsa.compare.platform.Progress;
 import io.balsa.disk.StorageException;
 import io.balsa.node.StageFile;
-import io.balsa.rig.machine.ProcessUse;
 import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs workloads (loads) on one cluster, one after the other.
  *
- * <p>The load runs on its own thread, so that queries to the nodes never delay a command. The calling thread asks the nodes for their
- * resource usage at the start and the end of the measured part. During the measured part, it asks the nodes for events.
+ * <p>It asks the nodes for their resource usage at the start and the end of the measured part, and for events in between.
  * Threading: one thread.
  */
 public final class LoadPhases implements AutoCloseable {
@@ -61,7 +54,10 @@ public final class LoadPhases implements AutoCloseable {
     private final Progress progress;
     private final LoadSender sender;
     private final WarmLoads warm;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final LoadMeter meter;
+
+    /** What the nodes have reported during a load. */
+    private record Reported(ClusterUsage used, List<ClusterEvent> events) {}
 
     /**
      * Opens a session with a cluster.
@@ -83,6 +79,8 @@ public final class LoadPhases implements AutoCloseable {
         sender = LoadSender.open(cluster, settings, directory.nodes(), progress::tick);
         watch = cluster.watch();
         warm = WarmLoads.of(cluster, watch, sender, progress);
+        meter = new LoadMeter(
+                () -> sender.useWith(cluster), Topology.of(settings).hosts().isEmpty(), progress::tick);
     }
 
     WarmupRecord warmUp() throws IOException, InterruptedException {
@@ -119,36 +117,38 @@ public final class LoadPhases implements AutoCloseable {
     private MeasuredLoad measure(final LoadSpec spec) throws IOException, InterruptedException {
         final double startSeconds = progress.elapsedSeconds() + spec.warmupSeconds();
         final String hlog = RunDirectory.hlog(spec.name());
-        final Future<SentLoad> load =
-                thread.submit(() -> sender.send(spec, directory.path().resolve(hlog)));
-        final LoadWindow window = spec.startingAt(System.nanoTime());
-        await(window.measureFromNs(), load);
-        final Optional<ProcessorTime> busyBefore = ProcessorTime.read();
-        final long ownBefore = LocalSender.cpuNs();
-        final List<StatusReport> before = watch.ask();
-        final ClusterEvents events = new ClusterEvents(window.measureFromNs(), watch.isOneProcess());
-        events.onLook(System.nanoTime(), before);
-        final ProcessUse useBefore = sender.useWith(cluster);
-        awaitLooking(window.endNs(), load, events);
-        final List<StatusReport> after = watch.ask();
-        final long ownNs = LocalSender.cpuNs() - ownBefore;
-        final Optional<ProcessorTime> busyAfter =
-                ProcessorTime.read().filter(now -> Topology.of(settings).hosts().isEmpty());
-        events.onLook(System.nanoTime(), after);
-        final ProcessUse processes = sender.useWith(cluster).since(useBefore);
-        final ClusterUsage used = usage(after).since(usage(before));
-        // If the nodes run in this JVM, ownNs already includes their processor time.
-        final long measuredNs = watch.isOneProcess() ? ownNs : ownNs + used.cpuNs();
+        final LoadMeter.Measured<Reported> load =
+                meter.measure(sender, spec, directory.path().resolve(hlog), this::observe);
+        final ClusterUsage used = load.seen().used();
         return new MeasuredLoad(
                 spec,
                 startSeconds,
-                resultOf(spec, load),
-                busyBefore.flatMap(earlier -> busyAfter.map(now -> Disturbance.between(earlier, now, measuredNs))),
+                load.sent(),
+                Optional.ofNullable(load.disturbance()),
                 used,
-                processes,
-                events.events(),
+                load.use(),
+                load.seen().events(),
                 hlog,
-                stagesOf(spec, window, used.leaderId()));
+                stagesOf(spec, load.window(), used.leaderId()));
+    }
+
+    /** Queries the nodes until the measured part ends, at most once per histogram interval. */
+    private Reported observe(final LoadMeter.Sending load) throws InterruptedException {
+        final LoadWindow window = load.window();
+        final List<StatusReport> before = watch.ask();
+        final ClusterEvents events = new ClusterEvents(window.measureFromNs(), watch.isOneProcess());
+        events.onLook(System.nanoTime(), before);
+        final long lookNs = Math.max(MIN_LOOK_NS, intervalNs());
+        for (long nextNs = System.nanoTime() + lookNs;
+                nextNs < window.endNs() && load.await(nextNs);
+                nextNs += lookNs) {
+            cluster.check();
+            look(events);
+        }
+        load.await(window.endNs());
+        final List<StatusReport> after = watch.ask();
+        events.onLook(System.nanoTime(), after);
+        return new Reported(usage(after).since(usage(before)), events.events());
     }
 
     private ClusterUsage usage(final List<StatusReport> reports) {
@@ -181,14 +181,6 @@ public final class LoadPhases implements AutoCloseable {
         return breakdown.toRecord(spec.name(), hlog);
     }
 
-    private static SentLoad resultOf(final LoadSpec spec, final Future<SentLoad> load) throws InterruptedException {
-        try {
-            return load.get();
-        } catch (final ExecutionException e) {
-            throw new IllegalStateException("the load failed: load=" + spec.name() + ", cause=" + e.getCause(), e);
-        }
-    }
-
     private LatencyTrack track(final String tag, final LoadWindow window) {
         return LatencyTrack.from(
                 tag,
@@ -201,20 +193,6 @@ public final class LoadPhases implements AutoCloseable {
         return TimeUnit.MILLISECONDS.toNanos(settings.integer(BenchSetting.INTERVAL_MS));
     }
 
-    /** Waits until a given time. While it waits, it queries the nodes, at most once per histogram interval. */
-    private void awaitLooking(final long untilNs, final Future<?> load, final ClusterEvents events)
-            throws InterruptedException {
-        final long lookNs = Math.max(MIN_LOOK_NS, intervalNs());
-        long nextNs = System.nanoTime() + lookNs;
-        while (nextNs < untilNs && !load.isDone()) {
-            await(nextNs, load);
-            cluster.check();
-            look(events);
-            nextNs += lookNs;
-        }
-        await(untilNs, load);
-    }
-
     private void look(final ClusterEvents events) {
         try {
             events.onLook(System.nanoTime(), watch.ask());
@@ -225,26 +203,8 @@ public final class LoadPhases implements AutoCloseable {
         }
     }
 
-    /** Waits until a given time, or until the task that sends the commands has ended. */
-    private void await(final long untilNs, final Future<?> load) throws InterruptedException {
-        for (long leftNs = untilNs - System.nanoTime(); leftNs > 0; leftNs = untilNs - System.nanoTime()) {
-            if (load.isDone()) {
-                return;
-            }
-            TimeUnit.NANOSECONDS.sleep(Math.min(leftNs, TimeUnit.MILLISECONDS.toNanos(500)));
-            progress.tick();
-        }
-    }
-
     @Override
     public void close() {
-        thread.shutdownNow();
-        try {
-            // After a failure, a load may still use the sender.
-            thread.awaitTermination(5, TimeUnit.SECONDS);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
         sender.close();
         watch.close();
     }

@@ -1,12 +1,7 @@
 package io.balsa.bench.run;
 
-import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.cluster.Worker;
-import io.balsa.bench.profile.BenchSetting;
-import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.stats.HistogramLog;
-import io.balsa.compare.environment.Environment;
-import io.balsa.rig.JavaProgram;
 import io.balsa.rig.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,66 +9,66 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** One {@link LoadMain} on each load machine of a cluster. They send equal parts of each load, and their results are added up. */
+/** Processes that send equal parts of each load; see {@link LoadMain#sendLoads}. Their results are added up. */
 public final class LoadProcesses implements LoadSender {
     /** Time for connecting before a load, and for the last answers after it. */
     private static final double GRACE_SECONDS = 60;
 
-    private static final double PREPARATION_SECONDS = 3_600;
-
-    private final List<Machine> machines;
+    private final List<? extends Machine> machines;
     private final List<Worker> generators = new ArrayList<>();
-    private final Environment.Jvm jvm;
+
+    /** The program of the generators. */
+    @FunctionalInterface
+    public interface Program {
+        /** Returns the command that starts a generator. */
+        List<String> commandOn(Machine machine) throws IOException;
+    }
 
     /**
-     * Starts and connects the generators. The first one builds the initial state of the workload.
+     * Starts a generator on each entry of the list. The generators are numbered from 0.
      *
-     * @param program {@link LoadMain}, with any JDK and build
-     * @param logs directory for the error output of the generators
+     * @param logs the file for the error output of each generator
      * @param tick called while a method waits, to show progress
      */
     public LoadProcesses(
-            final ProcessCluster cluster,
-            final JavaProgram program,
-            final List<String> jvmFlags,
-            final BenchSettings settings,
-            final Path logs,
+            final List<? extends Machine> machines,
+            final Program program,
+            final IntFunction<Path> logs,
             final Runnable tick)
-            throws IOException, InterruptedException {
-        machines = cluster.loadMachines();
-        for (int i = 0; i < machines.size(); i++) {
-            final Path log = logs.resolve(i == 0 ? "client.log" : "client-" + (i + 1) + ".log");
-            final List<String> command = cluster.clientCommand(machines.get(i), program, jvmFlags);
-            generators.add(new Worker("the load generator", machines.get(i), command, log, () -> {
-                tick.run();
-                cluster.check();
-            }));
-        }
-        jvm = connect(generators.get(0), cluster, settings, true);
-        for (int i = 1; i < machines.size(); i++) {
-            final String seed = Integer.toString(settings.integer(BenchSetting.WORKLOAD_SEED) ^ i);
-            connect(generators.get(i), cluster, settings.with(BenchSetting.WORKLOAD_SEED, seed), false);
+            throws IOException {
+        this.machines = machines;
+        for (final Machine machine : machines) {
+            generators.add(new Worker(
+                    "the load generator", machine, program.commandOn(machine), logs.apply(generators.size()), tick));
         }
     }
 
-    private static Environment.Jvm connect(
-            final Worker generator, final ProcessCluster cluster, final BenchSettings settings, final boolean prepares)
+    /** Sends each generator its first request, and returns the answer of the first. The others wait for it, because it may prepare the state. */
+    public <T> T connect(final IntFunction<Object> setups, final Class<T> answer, final double seconds)
             throws IOException, InterruptedException {
-        return generator
-                .tell(new LoadMain.Setup(cluster.clientAddresses(), cluster.clusterId(), settings.values(), prepares))
-                .await(Environment.Jvm.class, prepares ? PREPARATION_SECONDS : GRACE_SECONDS);
-    }
-
-    /** Returns the JVM of the first generator. */
-    public Environment.Jvm jvm() {
-        return jvm;
+        final T first = generators.get(0).tell(setups.apply(0)).await(answer, seconds);
+        for (int i = 1; i < generators.size(); i++) {
+            generators.get(i).tell(setups.apply(i));
+        }
+        for (final Worker generator : generators.subList(1, generators.size())) {
+            generator.await(answer, seconds);
+        }
+        return first;
     }
 
     @Override
-    public SentLoad send(final LoadSpec load, final @Nullable Path hlog) throws IOException, InterruptedException {
+    public void close() {
+        generators.forEach(generator -> generator.child().close());
+    }
+
+    @Override
+    public SentLoad send(final LoadSpec load, final @Nullable Path hlog, final CompletableFuture<?> end)
+            throws IOException, InterruptedException {
         final List<LoadSpec> parts = load.split(generators.size());
         for (int i = 0; i < parts.size(); i++) {
             generators.get(i).tell(new LoadMain.Order(parts.get(i), hlog == null ? null : hlogOf(i)));
@@ -103,6 +98,10 @@ public final class LoadProcesses implements LoadSender {
         final List<Histogram> all = new ArrayList<>();
         for (final String tag : tags) {
             final List<Histogram> own = HistogramLog.read(sum, tag);
+            if (own.isEmpty()) {
+                // A generator need not log each kind of latency that it reports.
+                continue;
+            }
             final List<Histogram> others = HistogramLog.read(part, tag);
             final long aheadMs = others.get(0).getStartTimeStamp() - own.get(0).getStartTimeStamp();
             int index = 0;

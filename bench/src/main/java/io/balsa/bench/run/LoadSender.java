@@ -8,6 +8,7 @@ import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Sends loads to one cluster, from this JVM or from others. Threading: one thread at a time. */
@@ -25,11 +26,12 @@ public interface LoadSender extends AutoCloseable {
         if (cluster instanceof ProcessCluster processes
                 && !processes.topology().loadHosts().isEmpty()) {
             final Thread caller = Thread.currentThread();
-            return new LoadProcesses(processes, JavaProgram.of(LoadMain.class), List.of(), settings, logs, () -> {
-                if (Thread.currentThread().equals(caller)) {
-                    tick.run();
-                }
-            });
+            return LoadMain.start(processes, JavaProgram.of(LoadMain.class), List.of(), settings, logs, () -> {
+                        if (Thread.currentThread().equals(caller)) {
+                            tick.run();
+                        }
+                    })
+                    .sender();
         }
         return LocalSender.open(cluster.clientConfig(), settings, tick);
     }
@@ -38,15 +40,22 @@ public interface LoadSender extends AutoCloseable {
      * Runs a load to its end.
      *
      * @param hlog file on this machine for the raw latencies; null for none
+     * @param end when it completes, a sender in this JVM ends the measured part early
      */
-    SentLoad send(LoadSpec load, @Nullable Path hlog) throws IOException, InterruptedException;
+    SentLoad send(LoadSpec load, @Nullable Path hlog, CompletableFuture<?> end)
+            throws IOException, InterruptedException;
+
+    /** Runs a load for its planned time. */
+    default SentLoad send(final LoadSpec load, final @Nullable Path hlog) throws IOException, InterruptedException {
+        return send(load, hlog, new CompletableFuture<>());
+    }
 
     /** Returns the processor time that a cluster and this sender have used so far. */
     default ProcessUse useWith(final BenchCluster cluster) {
         return cluster.use();
     }
 
-    /** Disconnects the clients in this JVM. Other JVMs end with their cluster. */
+    /** Disconnects the clients. */
     @Override
     default void close() {}
 }

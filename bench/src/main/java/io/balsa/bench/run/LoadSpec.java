@@ -88,7 +88,8 @@ public record LoadSpec(
         return arrivals == null ? 0 : arrivals.ratePerSecond();
     }
 
-    LoadWindow startingAt(final long startNs) {
+    /** Returns the times of this load. */
+    public LoadWindow startingAt(final long startNs) {
         return LoadWindow.of(startNs, Math.round(warmupSeconds * 1e9), Math.round(seconds * 1e9), DRAIN_NS);
     }
 

@@ -1,12 +1,12 @@
 package io.balsa.bench.run;
 
 import io.balsa.bench.cluster.BenchCluster;
-import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.CommandPort;
 import io.balsa.bench.load.LoadGenerator;
 import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.load.Outcomes;
+import io.balsa.bench.load.RunningLoad;
 import io.balsa.bench.load.WorkloadPort;
 import io.balsa.bench.probe.HiccupWatch;
 import io.balsa.bench.profile.BenchSetting;
@@ -21,14 +21,16 @@ import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Sends loads on the calling thread. {@link LoadMain} uses this class, so it may use only the library's released API. */
+/** Sends loads from this JVM. {@link LoadMain} uses this class, so it may use only the library's released API. */
 public final class LocalSender implements LoadSender {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
     private static final long GROUP_MS = 100;
@@ -61,18 +63,20 @@ public final class LocalSender implements LoadSender {
     }
 
     @Override
-    public SentLoad send(final LoadSpec load, final @Nullable Path hlog) throws IOException, InterruptedException {
+    public SentLoad send(final LoadSpec load, final @Nullable Path hlog, final CompletableFuture<?> end)
+            throws IOException, InterruptedException {
+        port.begin();
+        final LoadWindow window = load.startingAt(System.nanoTime());
         if (hlog == null) {
-            return sendThrough(port, load);
+            return run(List.of(port), load, window, end, totalsOf(window));
         }
-        final LoadWindow window = begin(load);
         try (LatencyLog log = new LatencyLog(hlog, window.measureFromNs(), window.measuredNs(), intervalNs)) {
             final String tag = LoadRecord.hiccupTag(load.name());
             final LatencyTrack hiccups = log.track(tag, List.of());
             final HiccupWatch watch = new HiccupWatch(window.measureFromNs(), window.endNs(), hiccups);
             final SentLoad sent;
             try {
-                sent = run(port, load, window, log::track);
+                sent = run(List.of(port), load, window, end, log::track);
             } finally {
                 watch.stop();
             }
@@ -82,34 +86,59 @@ public final class LocalSender implements LoadSender {
     }
 
     /** Runs a load through a wrapper of {@link #port}, without writing raw latencies. */
-    public SentLoad sendThrough(final CommandPort through, final LoadSpec load) {
-        final LoadWindow window = begin(load);
-        final long lengthNs = window.measuredNs();
-        return run(through, load, window, (tag, kinds) -> new LatencyTrack(
-                        tag, window.measureFromNs(), lengthNs, lengthNs, 0)
-                .splitBy(kinds));
-    }
-
-    private LoadWindow begin(final LoadSpec load) {
-        port.awaitConnected(CONNECT_TIMEOUT);
+    public SentLoad sendThrough(final CommandPort through, final LoadSpec load) throws InterruptedException {
         port.begin();
-        return load.startingAt(System.nanoTime());
+        final LoadWindow window = load.startingAt(System.nanoTime());
+        return run(List.of(through), load, window, new CompletableFuture<>(), totalsOf(window));
     }
 
-    private SentLoad run(
-            final CommandPort through,
+    private static BiFunction<String, List<String>, LatencyTrack> totalsOf(final LoadWindow window) {
+        final long lengthNs = window.measuredNs();
+        return (tag, kinds) -> new LatencyTrack(tag, window.measureFromNs(), lengthNs, lengthNs, 0).splitBy(kinds);
+    }
+
+    /**
+     * Divides a load among ports, and runs each part on a thread of its own. A small load leaves some ports unused.
+     *
+     * @param tracks creates a track for a tag and the kinds of operation. The first track of a tag ends with the latencies of all parts
+     */
+    public static SentLoad run(
+            final List<? extends CommandPort> ports,
             final LoadSpec load,
             final LoadWindow window,
-            final BiFunction<String, List<String>, LatencyTrack> tracks) {
-        final LatencyTrack response = tracks.apply(load.name(), port.kinds());
-        final Arrivals arrivals = load.arrivals();
-        final LatencyTrack service =
-                arrivals == null ? null : tracks.apply(LoadRecord.serviceTag(load.name()), List.of());
-        final LoadGenerator generator =
-                LoadGenerator.of(through, load.outstanding(), arrivals, window, response, service);
-        final long beforeNs = cpuNs();
-        final LoadResult result = generator.run();
-        final long usedNs = cpuNs() - beforeNs;
+            final CompletableFuture<?> end,
+            final BiFunction<String, List<String>, LatencyTrack> tracks)
+            throws InterruptedException {
+        final List<LoadGenerator> parts = new ArrayList<>();
+        for (final LoadSpec part : load.split(ports.size())) {
+            final CommandPort port = ports.get(parts.size());
+            final LatencyTrack response = tracks.apply(load.name(), port.kinds());
+            final LatencyTrack service =
+                    part.arrivals() == null ? null : tracks.apply(LoadRecord.serviceTag(load.name()), List.of());
+            parts.add(LoadGenerator.of(port, part.outstanding(), part.arrivals(), window, response, service));
+        }
+        final long beforeNs = ProcessMeter.processorNs(ProcessHandle.current());
+        try (RunningLoad running = new RunningLoad(parts)) {
+            final var unused = end.thenRun(running::finish);
+            final LoadResult result = running.result();
+            final long usedNs = ProcessMeter.processorNs(ProcessHandle.current()) - beforeNs;
+            final long failed = result.refused() + result.unanswered();
+            return new SentLoad(
+                    result.answeredPerSecond(),
+                    running.completed(),
+                    new Outcomes(
+                            running.completed() + result.unanswered(),
+                            ports.stream().mapToLong(CommandPort::rejected).sum(),
+                            failed),
+                    usedNs,
+                    ports.get(0).meanRequestBytes(),
+                    histogramsOf(load, result),
+                    failed > 0 ? result.failure(0) : null,
+                    result.failure(load.ratePerSecond()));
+        }
+    }
+
+    private static Map<String, String> histogramsOf(final LoadSpec load, final LoadResult result) {
         final Map<String, String> histograms = new LinkedHashMap<>();
         histograms.put(load.name(), LatencyHistogram.encode(result.response().total()));
         result.response()
@@ -121,23 +150,7 @@ public final class LocalSender implements LoadSender {
                     LoadRecord.serviceTag(load.name()),
                     LatencyHistogram.encode(result.service().total()));
         }
-        return new SentLoad(
-                result.answeredPerSecond(),
-                generator.completed(),
-                new Outcomes(
-                        generator.completed() + result.unanswered(),
-                        port.rejected(),
-                        result.refused() + result.unanswered()),
-                usedNs,
-                port.meanRequestBytes(),
-                histograms,
-                result.refused() + result.unanswered() > 0 ? result.failure(0) : null,
-                result.failure(load.ratePerSecond()));
-    }
-
-    /** Returns the processor time of this JVM. */
-    static long cpuNs() {
-        return ProcessMeter.processorNs(ProcessHandle.current());
+        return histograms;
     }
 
     @Override

@@ -5,6 +5,7 @@
  *   {@link io.balsa.bench.run.BenchRun}
  *     MachineLooks     probes, several times
  *     LoadPhases       warm-up, closed loops, open loops
+ *       LoadMeter      measures one; also for the turns of a comparison, and for other systems
  *       LoadSender     sends them: LocalSender in this JVM, or LoadProcesses in others
  *     KneeSweep        open loops at increasing rates, until an objective is missed
  *     failover/        kills the leader

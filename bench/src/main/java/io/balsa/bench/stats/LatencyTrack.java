@@ -150,14 +150,6 @@ public final class LatencyTrack {
         }
     }
 
-    /** Adds the {@link #intervals} of another track of the same phase. */
-    public void addIntervals(final List<Histogram> intervals) {
-        for (int i = 0; i < ring.length; i++) {
-            ring[i].add(intervals.get(i));
-            total.add(intervals.get(i));
-        }
-    }
-
     /** Returns all latencies of the phase. */
     public Histogram total() {
         return total;

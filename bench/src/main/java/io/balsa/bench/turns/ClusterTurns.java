@@ -112,7 +112,7 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
     private void onTurn(final String arm, final Turn turn) {
         if (!isWarming) {
             outcomes.merge(arm, turn.sent().outcomes(), Outcomes::plus);
-            disturbances.add(turn.disturbance());
+            Stream.ofNullable(turn.disturbance()).forEach(disturbances::add);
             measured = measured.plus(new ProcessUse(turn.cpuNs(), turn.compilerNs()));
         }
     }

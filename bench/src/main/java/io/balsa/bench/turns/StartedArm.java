@@ -3,12 +3,10 @@ package io.balsa.bench.turns;
 import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
-import io.balsa.bench.probe.Disturbance;
-import io.balsa.bench.probe.ProcessorTime;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.run.LoadMain;
-import io.balsa.bench.run.LoadProcesses;
+import io.balsa.bench.run.LoadMeter;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.run.SentLoad;
 import io.balsa.bench.stages.StageBreakdown;
@@ -23,7 +21,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
@@ -39,7 +36,8 @@ public final class StartedArm implements TurnEngine.Participant {
 
     private final String name;
     private final ProcessCluster cluster;
-    private final LoadProcesses client;
+    private final LoadMain.Started client;
+    private final LoadMeter meter;
     private final ClusterWatch watch;
     private final Consumer<Turn> onMeasured;
 
@@ -58,8 +56,9 @@ public final class StartedArm implements TurnEngine.Participant {
         final JavaProgram nodes = arm.cluster().program();
         final JavaProgram program =
                 JavaProgram.of(LoadMain.class).withJava(nodes.java()).withClassPath(nodes.classPath());
-        client = new LoadProcesses(cluster, program, arm.clientFlags(), settings, arm.logs(), tick);
+        client = LoadMain.start(cluster, program, arm.clientFlags(), settings, arm.logs(), tick);
         watch = cluster.watch();
+        meter = new LoadMeter(cluster::use, cluster.topology().hosts().isEmpty(), tick);
     }
 
     @Override
@@ -101,23 +100,21 @@ public final class StartedArm implements TurnEngine.Participant {
     public Turn measure(final LoadSpec load, final @Nullable RunDirectory files)
             throws IOException, InterruptedException {
         final ClusterUsage before = ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false);
-        final ProcessUse useBefore = cluster.use();
-        final Optional<ProcessorTime> machineBefore = ProcessorTime.read();
-        final long fromNs = System.nanoTime() + Math.round(load.warmupSeconds() * 1e9);
-        final SentLoad sent =
-                client.send(load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
+        final LoadMeter.Measured<?> measured = meter.measureWhole(
+                client.sender(), load, files == null ? null : files.path().resolve(RunDirectory.hlog(load.name())));
+        final SentLoad sent = measured.sent();
         if (sent.failure() != null) {
             throw new IllegalStateException(load.name() + sent.outcomes().suffix() + ": " + sent.failure());
         }
-        final Optional<ProcessorTime> machine = ProcessorTime.read();
-        final ProcessUse use = cluster.use().since(useBefore);
         final ClusterUsage used =
                 ClusterUsage.of(watch.awaitLeader(LEADER_TIMEOUT), false).since(before);
-        final Disturbance disturbance = machineBefore
-                .filter(earlier -> cluster.topology().hosts().isEmpty())
-                .flatMap(earlier -> machine.map(now -> Disturbance.between(earlier, now, use.cpuNs())))
-                .orElse(new Disturbance(0, 0));
-        final Turn turn = new Turn(load, sent, used, use.compilerNs(), disturbance, fromNs);
+        final Turn turn = new Turn(
+                load,
+                sent,
+                used,
+                measured.use().compilerNs(),
+                measured.disturbance(),
+                measured.window().measureFromNs());
         onMeasured.accept(turn);
         return turn;
     }

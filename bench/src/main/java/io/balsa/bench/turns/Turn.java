@@ -5,16 +5,23 @@ import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.run.SentLoad;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one load on one cluster. Costs include the unmeasured start of the load, and so do the commands that share them.
  *
  * @param nodes what the nodes used
  * @param compilerNs processor time of the JIT compilers of nodes and client
+ * @param disturbance null if it is unknown
  * @param fromNs approximate start of the measured part, on the monotonic clock
  */
 public record Turn(
-        LoadSpec load, SentLoad sent, ClusterUsage nodes, long compilerNs, Disturbance disturbance, long fromNs) {
+        LoadSpec load,
+        SentLoad sent,
+        ClusterUsage nodes,
+        long compilerNs,
+        @Nullable Disturbance disturbance,
+        long fromNs) {
     /** Returns the response times of the measured part. */
     public Histogram latencies() {
         return sent.latencies(load.name());

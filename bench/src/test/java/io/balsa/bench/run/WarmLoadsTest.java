@@ -24,7 +24,7 @@ class WarmLoadsTest {
     private ProcessUse use = ProcessUse.NONE;
     private int measurements;
     private final WarmLoads warm = new WarmLoads(
-            (load, hlog) -> {
+            (load, hlog, end) -> {
                 assertThat(load.ratePerSecond()).isLessThanOrEqualTo(2_000);
                 use = use.plus(new ProcessUse(100, slices.merge(load.name(), 1, Integer::sum) <= 6 ? 90 : 0));
                 return SENT;

@@ -95,7 +95,8 @@ public record ForkRecord(
      * @param cpuPressure share of the iteration in which some thread of the machine waited for a processor, 0 to 1. It is {@code null} if the
      *     kernel does not report it
      * @param ioPressure the same for disk access
-     * @param steal share of the processor time that the host of this virtual machine used for other work, 0 to 1
+     * @param steal share of the processor time that the host of this virtual machine used for other work, 0 to 1; {@code null} if it
+     *     is unknown
      * @param sleeps how often the benchmark's threads slept, parked or waited, per operation; {@code null} in old records. In each
      *     iteration, one wait of each thread is subtracted, because a thread may wait for JMH to start the next iteration
      * @param queued how long the benchmark's threads waited for a processor, per operation. It is {@code null} in old records, or if the
@@ -108,7 +109,7 @@ public record ForkRecord(
             int collections,
             @Nullable Double cpuPressure,
             @Nullable Double ioPressure,
-            double steal,
+            @Nullable Double steal,
             @Nullable Double sleeps,
             @Nullable Double queued) {
         /** Creates an iteration whose {@code queued} time is unknown. */
@@ -151,7 +152,7 @@ public record ForkRecord(
         final List<Iteration> times = new ArrayList<>();
         for (final double time : details.methods().getOrDefault(name, List.of())) {
             final Iteration whole = iterations.get(times.size());
-            times.add(new Iteration(time, 0, 0, 0, whole.cpuPressure(), whole.ioPressure(), whole.steal(), null));
+            times.add(new Iteration(time, 0, 0, 0, whole.cpuPressure(), whole.ioPressure(), whole.steal(), null, null));
         }
         final Map<String, Double> latencies = new TreeMap<>();
         percentiles.forEach((label, ns) -> {

@@ -101,7 +101,7 @@ record ForkResult(
                     (int) value(secondary, AllocationProfiler.COLLECTIONS, i),
                     told(secondary, PressureProfiler.CPU_PRESSURE, i),
                     told(secondary, PressureProfiler.IO_PRESSURE, i),
-                    value(secondary, PressureProfiler.STEAL, i),
+                    told(secondary, PressureProfiler.STEAL, i),
                     told(secondary, PressureProfiler.SLEEPS, i),
                     told(secondary, PressureProfiler.QUEUED, i)));
         }

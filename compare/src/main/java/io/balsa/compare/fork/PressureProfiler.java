@@ -9,6 +9,7 @@ import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -113,7 +114,9 @@ public final class PressureProfiler implements InternalProfiler {
         results.add(scalar(QUEUED, sum(given, 1) / operations));
         results.add(scalar(COMPILING, sum(given, 2)));
         results.add(scalar(SLEEPS, sleeps / operations));
-        results.add(scalar(STEAL, steal));
+        if (Arrays.stream(startTicks).anyMatch(ticks -> ticks > 0)) {
+            results.add(scalar(STEAL, steal));
+        }
         if (cpuStallUs != NOT_TOLD) {
             results.add(scalar(CPU_PRESSURE, Math.min(1, (cpuStallUs - startCpuStallUs) / elapsedUs)));
         }

@@ -3,9 +3,11 @@ package io.balsa.compare.verdict;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the forks of two arms. It finds defects of the measurement that make a verdict impossible. It also creates remarks, which do not
@@ -99,20 +101,24 @@ final class Stability {
         if (outliers > 0) {
             remarks.add(outliers + " of " + values.length + " values are outliers (Tukey's rule); none was removed");
         }
-        final double[] pressure = iterations(armA, armB)
-                .flatMap(iteration -> Stream.ofNullable(iteration.cpuPressure()))
-                .mapToDouble(Double::doubleValue)
-                .toArray();
-        final double[] steal =
-                iterations(armA, armB).mapToDouble(ForkRecord.Iteration::steal).toArray();
         remarks.add("median over all iterations: some thread on this machine waited for a processor during "
-                + (pressure.length == 0
-                        ? "an unknown part"
-                        : Percent.share(Median.withDefaults().evaluate(pressure)))
+                + medianShare(iterations(armA, armB), ForkRecord.Iteration::cpuPressure)
                 + " of the time; the virtual machine's host used "
-                + Percent.share(Median.withDefaults().evaluate(steal))
+                + medianShare(iterations(armA, armB), ForkRecord.Iteration::steal)
                 + " of the processor time for other work");
         return remarks;
+    }
+
+    private static String medianShare(
+            final Stream<ForkRecord.Iteration> iterations,
+            final Function<ForkRecord.Iteration, @Nullable Double> share) {
+        final double[] known = iterations
+                .flatMap(iteration -> Stream.ofNullable(share.apply(iteration)))
+                .mapToDouble(Double::doubleValue)
+                .toArray();
+        return known.length == 0
+                ? "an unknown part"
+                : Percent.share(Median.withDefaults().evaluate(known));
     }
 
     private static Stream<ForkRecord.Iteration> iterations(final List<ForkRecord> armA, final List<ForkRecord> armB) {

@@ -44,8 +44,8 @@ class ForkResultTest {
         assertThat(result.warmup()).containsExactly(832.312, 94.897);
         assertThat(result.iterations())
                 .containsExactly(
-                        new ForkRecord.Iteration(52.5, 50, 0.001, 0, 0.25, null, 0, null),
-                        new ForkRecord.Iteration(53.5, 51, 16, 3, 0.5, null, 0, null));
+                        new ForkRecord.Iteration(52.5, 50, 0.001, 0, 0.25, null, null, null, null),
+                        new ForkRecord.Iteration(53.5, 51, 16, 3, 0.5, null, null, null, null));
         assertThat(result.histogram()).isNull();
     }
 

@@ -27,7 +27,7 @@ class MetricTest {
                         "2026-11-25T12:00:00Z",
                         1,
                         List.of(),
-                        List.of(new Iteration(100, cpu, 0, 0, null, null, 0, null, queued)),
+                        List.of(new Iteration(100, cpu, 0, 0, null, null, 0.0, null, queued)),
                         Map.of(),
                         null,
                         null))

@@ -1,15 +1,13 @@
 package io.balsa.bench.peers.balsa;
 
+import io.balsa.bench.cluster.ServiceNode;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.log.SyncPolicy;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.RaftHost;
-import io.balsa.node.RaftNode;
 import io.balsa.node.ThreadingMode;
 import io.balsa.statemachine.StateMachine;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Main class of the process of one node. */
@@ -21,36 +19,19 @@ public final class BalsaNode {
         final PeerSetup setup = PeerSetup.parse(arguments);
         if (setup.groups() == 0) {
             run(arguments, new CountingMachine(0));
-            return;
+        } else {
+            ServiceNode.runHost(
+                    () -> config(arguments),
+                    setup.groups() + BadGroup.COUNT,
+                    groupId -> setup.machines() > 0
+                            ? new KeyedMachines()
+                            : new CountingMachine(BadGroup.callNs(setup, groupId)));
         }
-        final RaftHost host = RaftHost.launch(
-                config(arguments),
-                groupId -> setup.machines() > 0
-                        ? new KeyedMachines()
-                        : new CountingMachine(BadGroup.callNs(setup, groupId)));
-        if (host.groups().length == 0) {
-            final int[] members = IntStream.rangeClosed(1, setup.nodes()).toArray();
-            IntStream.range(0, setup.groups() + BadGroup.COUNT)
-                    .mapToObj(groupId -> host.create(groupId, members))
-                    .toList()
-                    .forEach(CompletableFuture::join);
-        }
-        host.awaitStop();
-        System.err.println("stopped: " + host.failure());
-        System.exit(1);
     }
 
     /** Runs a node with the arguments from {@link PeerSetup#java}. Ends the process if the node stops. */
     public static void run(final String[] arguments, final StateMachine machine) throws InterruptedException {
-        run(config(arguments), machine);
-    }
-
-    /** Runs a node. Ends the process if the node stops. */
-    public static void run(final NodeConfig config, final StateMachine machine) throws InterruptedException {
-        final RaftNode raft = RaftNode.launch(config, machine);
-        raft.awaitStop();
-        System.err.println("stopped: " + raft.failure());
-        System.exit(1);
+        ServiceNode.run(() -> config(arguments), () -> machine);
     }
 
     /** Returns the default settings with the id, the addresses and the folder of a node. */

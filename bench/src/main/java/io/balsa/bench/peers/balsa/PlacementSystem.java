@@ -1,5 +1,6 @@
 package io.balsa.bench.peers.balsa;
 
+import io.balsa.bench.cluster.ServiceNode;
 import io.balsa.bench.peers.system.EventNotes;
 import io.balsa.bench.peers.system.EventSystem;
 import io.balsa.bench.peers.system.Nodes;
@@ -8,7 +9,6 @@ import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.client.HostAdmin;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
-import io.balsa.node.RaftHost;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +47,7 @@ public final class PlacementSystem implements EventSystem {
         final NodeConfig config = BalsaNode.member(PeerSetup.parse(arguments), Integer.parseInt(arguments[0]))
                 .properties(settings)
                 .build();
-        final RaftHost host = RaftHost.launch(config, groupId -> new CountingMachine(0));
-        host.awaitStop();
-        throw new IllegalStateException("the host has stopped", host.failure());
+        ServiceNode.runHost(() -> config, 0, groupId -> new CountingMachine(0));
     }
 
     @Override

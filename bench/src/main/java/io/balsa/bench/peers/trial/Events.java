@@ -22,13 +22,13 @@ final class Events {
     private static final long FAILOVER_PATIENCE_SECONDS = 60;
 
     private final PeerSystem system;
-    private final NodeProcesses nodes;
-    private final LoadMeter meter;
+    private final TrialNodes nodes;
+    private final TrialLoads meter;
     private final TrialPlan plan;
     private final MemoryLimit memory;
     private final GroupEvents groups;
 
-    Events(final PeerSystem system, final NodeProcesses nodes, final LoadMeter meter, final TrialPlan plan) {
+    Events(final PeerSystem system, final TrialNodes nodes, final TrialLoads meter, final TrialPlan plan) {
         this.system = system;
         this.nodes = nodes;
         this.meter = meter;

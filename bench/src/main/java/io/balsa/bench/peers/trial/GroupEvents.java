@@ -27,14 +27,14 @@ final class GroupEvents {
     private static final double REPORTS_PER_SECOND = 1_000;
 
     private final PeerSystem system;
-    private final NodeProcesses nodes;
-    private final LoadMeter meter;
+    private final TrialNodes nodes;
+    private final TrialLoads meter;
     private final double seconds;
 
     /** Whether the running cluster has only created its groups. */
     private boolean isUnused;
 
-    GroupEvents(final PeerSystem system, final NodeProcesses nodes, final LoadMeter meter, final double seconds) {
+    GroupEvents(final PeerSystem system, final TrialNodes nodes, final TrialLoads meter, final double seconds) {
         this.system = system;
         this.nodes = nodes;
         this.meter = meter;
@@ -74,13 +74,13 @@ final class GroupEvents {
     private LoadFigures idle(final PeerLoad load, final CommandPort port) throws IOException, InterruptedException {
         final int count = nodes.setup().nodes();
         long bytes = 0;
-        for (int node = 0; nodes.isLocal() && node < count; node++) {
-            bytes += liveBytes(nodes.pid(node));
+        for (int node = 0; nodes.processes().isLocal() && node < count; node++) {
+            bytes += liveBytes(nodes.processes().pid(node));
         }
         sleep(SETTLE_SECONDS + nodes.setup().groupCount() / REPORTS_PER_SECOND);
-        final long beforeNs = nodes.processorNs();
+        final long beforeNs = nodes.processes().processorNs();
         sleep(seconds);
-        final double micros = (nodes.processorNs() - beforeNs) / 1e3 / seconds / count;
+        final double micros = (nodes.processes().processorNs() - beforeNs) / 1e3 / seconds / count;
         return LoadFigures.ofIdle(load, everyGroupNs(port), micros, bytes / count);
     }
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one load on one system in one round. If the load killed nodes, the latency is the time until a new command was answered.
- * This time starts when the leader is killed, or when all nodes are restarted. For such a load, the rate, the processor times and the
- * shares are 0. A kill in a store has the figures of an open loop. An idle cluster has other meanings,
+ * This time starts when the leader is killed, or when all nodes are restarted. For such a load, the rate and the processor times
+ * are 0, and the shares are unknown. A kill in a store has the figures of an open loop. An idle cluster has other meanings,
  * see {@link #ofIdle}.
  *
  * @param failure why the results are not reliable, such as a missed rate; null if there was no problem
@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  *     answered
  * @param nodeMicrosPerCommand processor time of all nodes for one command
  * @param clientMicrosPerCommand processor time of the client's process for one command
- * @param refusedShare share of the machine's processor time that the machine did not get, because of its hypervisor or a CPU quota
- * @param otherShare share of the machine's processor time that other programs used
+ * @param refusedShare share of the machine's processor time that the machine did not get, because of its hypervisor or a CPU quota; null if
+ *     it is unknown
+ * @param otherShare share of the machine's processor time that other programs used; null if it is unknown
  * @param nodeBytes mean resident memory of the nodes before they were killed; 0 if no nodes were killed, or if the value is unknown
  * @param hlog file of the raw latencies, relative to the run's folder
  * @param compilerShare the JIT compilers' share of the processor time of nodes and client; null if it is unknown
@@ -35,8 +36,8 @@ public record LoadFigures(
         @Nullable LatencySummary latency,
         double nodeMicrosPerCommand,
         double clientMicrosPerCommand,
-        double refusedShare,
-        double otherShare,
+        @Nullable Double refusedShare,
+        @Nullable Double otherShare,
         long nodeBytes,
         String hlog,
         @Nullable Double compilerShare,
@@ -59,7 +60,8 @@ public record LoadFigures(
     static LoadFigures ofRecovery(final PeerLoad load, final long recoveryNs, final long nodeBytes) {
         final Histogram once = LatencyHistogram.create();
         LatencyHistogram.record(once, recoveryNs);
-        return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "", null, null, Map.of());
+        return new LoadFigures(
+                load, null, 0, LatencySummary.of(once), 0, 0, null, null, nodeBytes, "", null, null, Map.of());
     }
 
     /**
@@ -78,8 +80,8 @@ public record LoadFigures(
                 ofRecovery(load, wakeNs, 0).latency,
                 microsPerSecond,
                 0,
-                0,
-                0,
+                null,
+                null,
                 nodeBytes,
                 "",
                 null,
@@ -106,8 +108,8 @@ public record LoadFigures(
                 ofRecovery(load, lengthNs, 0).latency,
                 0,
                 0,
-                0,
-                0,
+                null,
+                null,
                 0,
                 "",
                 compilerShare,
@@ -117,7 +119,7 @@ public record LoadFigures(
 
     /** Returns the results of a load without figures. */
     static LoadFigures ofFailure(final PeerLoad load, final String failure) {
-        return new LoadFigures(load, failure, 0, null, 0, 0, 0, 0, 0, "", null, null, Map.of());
+        return new LoadFigures(load, failure, 0, null, 0, 0, null, null, 0, "", null, null, Map.of());
     }
 
     LoadFigures with(final Map<String, Double> newFacts) {

@@ -26,14 +26,14 @@ public final class MemoryLimit {
     /** A node without room for a cache is not evicted for fewer bytes than this. */
     private static final long LEAST_EVICTED_BYTES = 16 << 20;
 
-    private final NodeProcesses nodes;
+    private final TrialNodes nodes;
     private final long limitBytes;
     /** For each process id, the bytes read and written at the last eviction. */
     private final Map<Long, Long> evictedAtBytes = new HashMap<>();
 
     private @Nullable String failure;
 
-    MemoryLimit(final NodeProcesses nodes, final int megabytes) {
+    MemoryLimit(final TrialNodes nodes, final int megabytes) {
         this.nodes = nodes;
         limitBytes = (long) megabytes << 20;
     }
@@ -81,7 +81,7 @@ public final class MemoryLimit {
     }
 
     private void look(final int node) throws IOException {
-        final long pid = nodes.pid(node);
+        final long pid = nodes.processes().pid(node);
         final long ownBytes = nodes.counter(node, "status", "RssAnon") << 10;
         if (ownBytes > limitBytes) {
             failure = "a node needs more memory than it has: node=%d, megabytes=%d; raise --memory"

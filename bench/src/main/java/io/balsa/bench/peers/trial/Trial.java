@@ -1,14 +1,13 @@
 package io.balsa.bench.peers.trial;
 
+import io.balsa.bench.cluster.NodeProcesses;
 import io.balsa.bench.cluster.Worker;
 import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.PeerSystem;
-import io.balsa.rig.machine.LocalMachine;
 import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ServiceLoader;
-import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +19,8 @@ public final class Trial {
 
     private final TrialPlan plan;
     private final PeerSystem system;
-    private final NodeProcesses nodes;
-    private final LoadMeter meter;
+    private final TrialNodes nodes;
+    private final TrialLoads meter;
     private final Events events;
 
     /**
@@ -45,7 +44,7 @@ public final class Trial {
             double warmupRate,
             @Nullable LoadFigures figures) {}
 
-    private Trial(final TrialPlan plan, final PeerSystem system, final NodeProcesses nodes, final LoadMeter meter) {
+    private Trial(final TrialPlan plan, final PeerSystem system, final TrialNodes nodes, final TrialLoads meter) {
         this.plan = plan;
         this.system = system;
         this.nodes = nodes;
@@ -60,12 +59,10 @@ public final class Trial {
             final PeerSystem system = find(plan.system());
             // This fails if the system is not installed.
             System.err.println("starting " + system.title());
-            try (NodeProcesses nodes = new NodeProcesses(system, plan);
-                    LocalMachine clients = new LocalMachine(Path.of(plan.folder()))) {
-                Runtime.getRuntime()
-                        .addShutdownHook(new Thread(() -> CloseHelper.quietCloseAll(nodes, clients), "end-nodes"));
+            try (NodeProcesses processes = new NodeProcesses(Path.of(plan.folder()), plan::nodeLog)) {
+                final TrialNodes nodes = new TrialNodes(system, plan, processes);
                 try {
-                    new Trial(plan, system, nodes, new LoadMeter(system, nodes, clients, plan)).serve(caller);
+                    new Trial(plan, system, nodes, new TrialLoads(system, nodes, plan)).serve(caller);
                 } catch (final IOException | RuntimeException e) {
                     // A failed node or host explains more than the request that noticed it.
                     nodes.check();

@@ -72,6 +72,10 @@ public record TrialPlan(
         return setup;
     }
 
+    Path nodeLog(final int node) {
+        return Path.of(output, "nodes", key() + "-node-" + node + ".log");
+    }
+
     /** Returns the file for the error output of the trial and its client processes. */
     public Path log() {
         return Path.of(output, "trials", key() + ".log");

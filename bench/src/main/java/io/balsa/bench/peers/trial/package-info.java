@@ -5,12 +5,12 @@
  * <pre>
  *   {@link io.balsa.bench.peers.trial.TrialPlan}    the plan of one start
  *     {@link io.balsa.bench.peers.trial.PeerLoad}   a load and its event
- *   NodeProcesses                                   the nodes, on the rig's machines, and the delay between them
+ *   TrialNodes                                      the ports and folders of the nodes, and the delay between them
  *   Events, GroupEvents                             what happens to the cluster
- *   LoadMeter                                       runs a load and its event, and measures them
+ *   TrialLoads                                      gives a load and its event to the LoadMeter
  *     OpenClients                                   the clients of a load
  *     ClientGroup                                   the clients that share a thread
- *     ClientProcesses, ClientProcess                several processes that share a load of transfers
+ *     PeerSender                                    sends it, in this process or in several that share the transfers
  *   {@link io.balsa.bench.peers.trial.PeerTrial}    the results of one round
  *     {@link io.balsa.bench.peers.trial.LoadFigures}
  * </pre>

@@ -9,7 +9,10 @@ import io.balsa.compare.history.Parts;
 import io.balsa.compare.report.Format;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the machine of a run, because the machine affects which system is faster. A shortage of processor time slows a
@@ -44,8 +47,9 @@ final class MachineFacts {
         if (!run.plan().hosts().names().isEmpty()) {
             return List.of(UNPROBED);
         }
-        final double refused = mean(run, LoadFigures::refusedShare);
-        final double other = mean(run, LoadFigures::otherShare);
+        final OptionalDouble known = mean(run, LoadFigures::refusedShare);
+        final double refused = known.orElse(0);
+        final double other = mean(run, LoadFigures::otherShare).orElse(0);
         final StallProbe.Stalls stalls = run.stalls();
         final List<String> facts = new ArrayList<>();
         if (refused >= LITTLE) {
@@ -53,6 +57,10 @@ final class MachineFacts {
         }
         if (stalls != null && stalls.share() >= LITTLE) {
             facts.add(words(stalls));
+        }
+        if (known.isEmpty()) {
+            facts.add("it is unknown how much processor time went to a hypervisor or to other programs");
+            return facts;
         }
         if (facts.isEmpty()) {
             facts.add("the machine got all of its processor time");
@@ -82,11 +90,12 @@ final class MachineFacts {
         return " whose sync takes " + Format.time(Math.round(Parts.median(medians)));
     }
 
-    private static double mean(final PeersRecord run, final ToDoubleFunction<LoadFigures> share) {
+    /** Leaves out the loads whose share is unknown. */
+    private static OptionalDouble mean(final PeersRecord run, final Function<LoadFigures, @Nullable Double> share) {
         return run.trials().stream()
                 .flatMap(trial -> trial.loads().stream())
-                .mapToDouble(share)
-                .average()
-                .orElse(0);
+                .flatMap(load -> Stream.ofNullable(share.apply(load)))
+                .mapToDouble(Double::doubleValue)
+                .average();
     }
 }

@@ -17,6 +17,6 @@ class LoadFiguresTest {
     }
 
     private static LoadFigures figures(final PeerLoad load, final String failure, final double compilerShare) {
-        return new LoadFigures(load, failure, 1, null, 0, 0, 0, 0, 0, "", compilerShare, null, Map.of());
+        return new LoadFigures(load, failure, 1, null, 0, 0, null, null, 0, "", compilerShare, null, Map.of());
     }
 }

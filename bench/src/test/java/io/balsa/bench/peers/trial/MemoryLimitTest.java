@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.balsa.bench.cluster.NodeProcesses;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
@@ -44,7 +45,8 @@ class MemoryLimitTest {
                 Map.of());
         final Path done = folder.resolve("done");
         new ProcessBuilder("mkfifo", done.toString()).start().onExit().join();
-        try (NodeProcesses nodes = new NodeProcesses(new Writer(), plan)) {
+        try (NodeProcesses processes = new NodeProcesses(folder, plan::nodeLog)) {
+            final TrialNodes nodes = new TrialNodes(new Writer(), plan, processes);
             final PeerSetup setup = nodes.setup();
             nodes.startAll();
             assertThat(Files.readAllBytes(done)).isEmpty();

@@ -4,12 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.peers.PeersDirectory;
+import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.SamplePeers;
+import io.balsa.bench.peers.trial.LoadFigures;
+import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +75,25 @@ class PeersPageTest {
                 .contains("`scripts/bench peers --mode durable` at commit", "Xeon", "withheld 10%")
                 .contains(
                         "busy cores were paused 12% of the time, for up to 25 ms, because the hypervisor limits processor");
+    }
+
+    @Test
+    void shouldNotTakeAnUnknownDisturbanceForNone() throws IOException {
+        final LoadFigures unknown =
+                new LoadFigures(SamplePeers.ONE, null, 1, null, 1, 1, null, null, 0, "", null, null, Map.of());
+        final LoadFigures known = directory.read().trials().get(0).loads().get(0);
+
+        assertThat(MachineFacts.disturbances(runOf(unknown)))
+                .singleElement()
+                .asString()
+                .contains("unknown");
+        assertThat(MachineFacts.disturbances(runOf(unknown, known))).anyMatch(fact -> fact.contains("withheld 10%"));
+    }
+
+    private static PeersRecord runOf(final LoadFigures... loads) throws IOException {
+        final PeerTrial trial = new PeerTrial("balsa", "Balsa", 1, null, List.of(loads), null);
+        return new PeersRecord(
+                PeersRecord.SCHEMA_VERSION, "", directory.read().plan(), List.of(), List.of(), null, List.of(trial));
     }
 
     @Test

@@ -22,8 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
 
 /** Shows the forks of one build, as text and as a page: the time of each benchmark with its interval, and its distribution. */
@@ -99,11 +101,16 @@ public final class SoloReport {
 
     private void add(final String key, final List<ForkRecord> forks) {
         final double waiting = all(forks, SoloReport::waiting).average().orElseThrow();
-        final double steal = all(forks, Iteration::steal).average().orElseThrow();
-        final boolean isBusy = waiting + steal > MOST_WAITING;
+        final OptionalDouble steal = forks.stream()
+                .flatMap(fork -> fork.iterations().stream())
+                .flatMap(iteration -> Stream.ofNullable(iteration.steal()))
+                .mapToDouble(Double::doubleValue)
+                .average();
+        final boolean isBusy = waiting + steal.orElse(0) > MOST_WAITING;
         if (isBusy) {
             warnings.add(key + ": threads waited for a processor during " + Format.share(waiting)
-                    + " of the time, and the host of this machine took " + Format.share(steal) + ".");
+                    + " of the time, and the host of this machine took "
+                    + (steal.isEmpty() ? "an unknown part" : Format.share(steal.getAsDouble())) + ".");
         }
         final Metric metric = Level.metric(forks);
         addRows(

@@ -79,7 +79,7 @@ class SoloReportTest {
 
     private static ForkRecord fork(final int block, final double cpu, final double queued) {
         final ForkRecord.Iteration iteration =
-                new ForkRecord.Iteration(cpu + queued, cpu, 24, 0, null, null, 0, 0.0, queued);
+                new ForkRecord.Iteration(cpu + queued, cpu, 24, 0, null, null, 0.0, 0.0, queued);
         return new ForkRecord(
                 ForkRecord.SCHEMA_VERSION,
                 block,

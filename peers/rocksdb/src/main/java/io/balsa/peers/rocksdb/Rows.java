@@ -1,5 +1,6 @@
 package io.balsa.peers.rocksdb;
 
+import io.balsa.bench.cluster.ServiceNode;
 import io.balsa.bench.peers.balsa.BalsaNode;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.node.NodeConfig;
@@ -25,7 +26,7 @@ final class Rows extends RocksStateMachine {
         // The default would keep 5 GB of these long commands, and a follower would need no snapshot.
         final NodeConfig.Builder config =
                 BalsaNode.member(setup, Integer.parseInt(arguments[0])).set(NodeSetting.LOG_TAIL_ENTRIES, 1_000);
-        BalsaNode.run(config.properties(setup.settings()).build(), new Rows());
+        ServiceNode.run(config.properties(setup.settings())::build, Rows::new);
     }
 
     /** Bypasses the page cache, which would otherwise lend the node all free memory of the machine. */
