@@ -28,7 +28,9 @@ public final class StateMemory implements AutoCloseable {
     /** Memory allocated above the limit, in bytes. */
     private static final AtomicLong BEYOND = new AtomicLong();
 
-    /** One sixteenth of the machine's memory is reserved for code, classes and threads. */
+    /** Java needs this much for code, classes, threads and its compiler, however small the container is. */
+    private static final long JAVA_BYTES = 96 << 20;
+    /** One sixteenth of the machine's memory is reserved besides, for the allocator's waste and for the page cache. */
     private static final int SHARE_FOR_JAVA = 16;
     /**
      * The state may use a quarter of the machine's memory, even if a full heap would leave less than a quarter free. The heap and the
@@ -117,7 +119,7 @@ public final class StateMemory implements AutoCloseable {
      * @param machineBytes memory of the machine or of the container
      */
     static long limit(final long setBytes, final long heapBytes, final long machineBytes) {
-        final long restBytes = machineBytes - heapBytes - machineBytes / SHARE_FOR_JAVA;
+        final long restBytes = machineBytes - heapBytes - JAVA_BYTES - machineBytes / SHARE_FOR_JAVA;
         return Math.min(setBytes, Math.max(restBytes, machineBytes / LEAST_SHARE));
     }
 
