@@ -24,11 +24,14 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /** Nodes with the gateway for etcd. For each node, there is a watcher and one caller for each of transactions, leases and locks. */
 public final class EtcdSubject implements Subject {
     private static final long PAUSE_MS = 20;
+    private static final long COMPACTION_PAUSE_MS = 1_000;
+    private static final long KEPT_REVISIONS = 200;
     private static final String PORT = "etcd.port";
     /** A lease may have ended while its client was waiting, and a full node refuses. */
     private static final Set<Status.Code> EXPECTED = Set.of(
@@ -61,6 +64,8 @@ public final class EtcdSubject implements Subject {
                         server.member().host(),
                         Integer.parseInt(server.identity().getProperty(PORT)))
                 .usePlaintext()
+                // As in etcd's own client. A watcher that is behind gets many events at once.
+                .maxInboundMessageSize(Integer.MAX_VALUE)
                 .proxyDetector(address -> null)
                 .build();
     }
@@ -78,20 +83,36 @@ public final class EtcdSubject implements Subject {
                 "etcd.compaction.keep.revisions",
                 "20000"));
         if (site.isHard()) {
-            settings.remove("segment.bytes");
-            settings.putAll(Map.of("snapshot.entries", "10000", "etcd.compaction.keep.revisions", "3000"));
+            settings.clear();
+            settings.setProperty("snapshot.entries", "10000");
         }
         return JavaProgram.of(KvServer.class, "--config", server.settingsFile(settings));
     }
 
     @Override
     public void begin() {
+        final List<AtomicLong> revisions = new ArrayList<>();
         for (int i = 0; i < channels.size(); i++) {
             final List<Event> events = new ArrayList<>();
             watched.add(events);
-            watchers.add(repeat(() -> work.watch(events), () -> EtcdWork.indexOfLast(events) < 0));
+            final AtomicLong revision = new AtomicLong();
+            revisions.add(revision);
+            watchers.add(repeat(() -> work.watch(events, revision::set), () -> EtcdWork.indexOfLast(events) < 0));
             List.<Runnable>of(work::transact, work::lease, work::lock)
                     .forEach(call -> callers.add(repeat(call, () -> isWorking)));
+        }
+        if (site.isHard()) {
+            callers.add(repeat(() -> compactBehind(revisions), () -> isWorking));
+        }
+    }
+
+    /** Under a greedy load, automatic compaction would overtake the watchers, which the check needs. */
+    private void compactBehind(final List<AtomicLong> watchedRevisions) {
+        Patience.letPass(COMPACTION_PAUSE_MS);
+        final long revision =
+                watchedRevisions.stream().mapToLong(AtomicLong::get).min().orElseThrow() - KEPT_REVISIONS;
+        if (revision > 0) {
+            work.compact(revision);
         }
     }
 

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.faults.hard.Judge;
 import io.balsa.faults.hard.Outcome;
 import io.balsa.faults.run.Site;
+import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KVGrpc;
@@ -39,6 +40,7 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 
 /**
  * What the clients do while nodes fail. Each call goes to a random node. A call without an answer throws its status, and is not in the history.
@@ -149,8 +151,12 @@ final class EtcdWork {
                 UnlockRequest.newBuilder().setKey(copyFromUtf8(key)).build());
     }
 
-    /** Watches all keys on one node for a while, after the events that the watcher has. Ends with an exception. */
-    void watch(final List<Event> events) {
+    /**
+     * Watches all keys on one node for a while, after the events that the watcher has. Ends with an exception.
+     *
+     * @param progress gets the revision of each event
+     */
+    void watch(final List<Event> events, final LongConsumer progress) {
         final long from =
                 events.isEmpty() ? 1 : events.get(events.size() - 1).getKv().getModRevision() + 1;
         final WatchRequest request = WatchRequest.newBuilder()
@@ -159,13 +165,18 @@ final class EtcdWork {
                         .setRangeEnd(END)
                         .setStartRevision(from))
                 .build();
-        for (final Iterator<WatchResponse> answers = answers(WatchGrpc.getWatchMethod(), request, CALL_TIMEOUT_MS);
+        for (final Iterator<WatchResponse> answers = answers(WatchGrpc.getWatchMethod(), request);
                 answers.hasNext(); ) {
-            final List<Event> received = answers.next().getEventsList();
+            final WatchResponse answer = answers.next();
+            require(answer.getCompactRevision() == 0, "coverage", "a watcher is behind the history: revision=%d", from);
+            final List<Event> received = answer.getEventsList();
             received.stream()
                     .filter(event -> event.getType() == Event.EventType.DELETE)
                     .forEach(event -> history.onDelete(event.getKv().getKey().toStringUtf8()));
-            received.forEach(event -> events.add(withoutGreedyValue(event)));
+            for (final Event event : received) {
+                events.add(withoutGreedyValue(event));
+                progress.accept(event.getKv().getModRevision());
+            }
         }
     }
 
@@ -176,6 +187,19 @@ final class EtcdWork {
                         .setKv(event.getKv().toBuilder().clearValue())
                         .build()
                 : event;
+    }
+
+    /** Discards the history before a revision, unless a call without an answer has already done so. */
+    void compact(final long revision) {
+        try {
+            call(
+                    KVGrpc.getCompactMethod(),
+                    CompactionRequest.newBuilder().setRevision(revision).build());
+        } catch (final StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.OUT_OF_RANGE) {
+                throw e;
+            }
+        }
     }
 
     /** Puts a key that tells the watchers that no further event matters. */
@@ -236,7 +260,7 @@ final class EtcdWork {
     private <Q, A> A call(final MethodDescriptor<Q, A> method, final Q request) {
         final long beginNs = System.nanoTime();
         try {
-            final Iterator<A> answers = answers(method, request, timeoutMs);
+            final Iterator<A> answers = answers(method, request);
             final A answer = Objects.requireNonNull(answers.next());
             require(!answers.hasNext(), "one answer", "a call has several: %s", method.getBareMethodName());
             judge.onCall(beginNs, System.nanoTime(), Outcome.ANSWERED, "");
@@ -247,20 +271,20 @@ final class EtcdWork {
         }
     }
 
-    /** A lease may have ended while its client was waiting. That is an answer. */
+    /** It is an answer that a lease has ended, or that a revision is already compacted. */
     static Outcome outcomeOf(final Throwable error) {
         return switch (Status.fromThrowable(error).getCode()) {
-            case NOT_FOUND -> Outcome.ANSWERED;
+            case NOT_FOUND, OUT_OF_RANGE -> Outcome.ANSWERED;
             case RESOURCE_EXHAUSTED -> Outcome.REFUSED;
             default -> Outcome.FAILED;
         };
     }
 
     /** Fails at once if the node cannot be reached. */
-    private <Q, A> Iterator<A> answers(final MethodDescriptor<Q, A> method, final Q request, final int limitMs) {
+    private <Q, A> Iterator<A> answers(final MethodDescriptor<Q, A> method, final Q request) {
         final ManagedChannel node = nodes.get(ThreadLocalRandom.current().nextInt(nodes.size()));
         node.resetConnectBackoff();
         return ClientCalls.blockingServerStreamingCall(
-                node, method, CallOptions.DEFAULT.withDeadlineAfter(limitMs, TimeUnit.MILLISECONDS), request);
+                node, method, CallOptions.DEFAULT.withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS), request);
     }
 }

@@ -88,8 +88,7 @@ public final class Judge {
      */
     public synchronized String endCalm(
             final long nowNs, final Map<Integer, Term> terms, final List<Integer> handOvers) {
-        isCalm = false;
-        current.calmNs = nowNs - beginNs;
+        stopJudging(nowNs);
         firstTerms.forEach((groupId, first) -> {
             final long last = terms.getOrDefault(groupId, first).number();
             final long rise = first.hasLeader() ? Math.max(0, last - first.number()) : 0;
@@ -106,10 +105,18 @@ public final class Judge {
         if (current.of(Outcome.ANSWERED) == 0 || firstTerms.values().stream().noneMatch(Term::hasLeader)) {
             silentCalms.add(calms);
         }
-        total.calmNs += current.calmNs;
         total.elections += current.elections;
         total.handOvers += current.handOvers;
         return "calm " + calms + ": " + current;
+    }
+
+    /** Ends the calm, if there is one, without a look at its terms. */
+    public synchronized void stopJudging(final long nowNs) {
+        if (isCalm) {
+            isCalm = false;
+            current.calmNs = nowNs - beginNs;
+            total.calmNs += current.calmNs;
+        }
     }
 
     /** Returns the sums, and a line for each finding. */

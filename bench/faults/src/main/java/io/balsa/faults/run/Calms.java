@@ -2,11 +2,10 @@ package io.balsa.faults.run;
 
 import io.balsa.faults.hard.Greed;
 import io.balsa.faults.hard.Judge;
+import io.balsa.faults.hard.MachineProbe;
 import io.balsa.faults.hard.Term;
 import io.balsa.rig.limits.ContainerUse;
 import java.io.IOException;
-import java.lang.management.GarbageCollectorMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +24,7 @@ final class Calms implements AutoCloseable {
     /** A leader logs its hand-over a moment after the term has risen. */
     private static final long LOG_DELAY_MS = 500;
 
-    private static final long STEP_MS = 20;
+    private static final long STEP_MS = 100;
 
     private final Site site;
     private final Subject subject;
@@ -40,7 +39,7 @@ final class Calms implements AutoCloseable {
         greed = new Greed(judge, site.seed());
     }
 
-    /** Lets one calm pass. The first one starts the greedy clients. The report tells a busy machine from a slow system. */
+    /** Lets one calm pass. The first one starts the greedy clients. */
     void pass(final Consumer<String> report) throws IOException {
         Patience.letPass(SETTLE_MS);
         takeHandOvers();
@@ -52,32 +51,17 @@ final class Calms implements AutoCloseable {
             greed.add(subject.greedyClient(number));
         }
         isGreedy = true;
-        final long lateMs = watchUntil(beginNs + CALM_NS);
-        final Map<Integer, Term> lastTerms = terms();
-        Patience.letPass(LOG_DELAY_MS);
-        report.accept(judge.endCalm(System.nanoTime(), lastTerms, takeHandOvers()) + "; throttled "
-                + throttledSince(before) + "; the machine was up to " + lateMs + " ms late");
-    }
-
-    /** Returns the longest time for which this thread has overslept, in milliseconds, without the collections of this JVM. It has no quota,
-     * so only other processes delay it. */
-    private long watchUntil(final long endNs) {
-        long lateMs = 0;
-        for (long nowNs = System.nanoTime(); nowNs - endNs < 0; nowNs = System.nanoTime()) {
-            final long collectedMs = collectedMs();
-            Patience.letPass(STEP_MS);
-            final long ownMs = STEP_MS + collectedMs() - collectedMs;
-            lateMs = Math.max(lateMs, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nowNs) - ownMs);
-            site.servers().forEach(server -> server.process().requireRunning());
-            greed.requireRunning();
+        try (MachineProbe machine = new MachineProbe(site.folder())) {
+            while (System.nanoTime() - beginNs < CALM_NS) {
+                Patience.letPass(STEP_MS);
+                site.servers().forEach(server -> server.process().requireRunning());
+                greed.requireRunning();
+            }
+            final Map<Integer, Term> lastTerms = terms();
+            Patience.letPass(LOG_DELAY_MS);
+            final String judged = judge.endCalm(System.nanoTime(), lastTerms, takeHandOvers());
+            report.accept(judged + "; throttled " + throttledSince(before) + "; " + machine.finish());
         }
-        return lateMs;
-    }
-
-    private static long collectedMs() {
-        return ManagementFactory.getGarbageCollectorMXBeans().stream()
-                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-                .sum();
     }
 
     private Map<Integer, Term> terms() {
@@ -138,6 +122,8 @@ final class Calms implements AutoCloseable {
     /** Ends the greedy clients. */
     @Override
     public void close() {
+        // If a failure has ended a calm, the calls that the close cuts short are no findings.
+        judge.stopJudging(System.nanoTime());
         greed.close();
     }
 }
