@@ -11,7 +11,6 @@ module io.balsa.core {
     requires transitive org.agrona;
     requires java.management;
     requires jdk.management;
-    requires jdk.unsupported;
     requires static org.jspecify;
     requires static java.logging;
     requires static jdk.jfr;

@@ -210,7 +210,35 @@ final class ChannelFile implements DiskFile {
         return place.getUsableSpace() < FULL_BYTES && place.getTotalSpace() > 0 && Files.isWritable(existing);
     }
 
-    private record Mapping(MappedByteBuffer buffer) implements DiskMapping {
+    private static final class Mapping implements DiskMapping {
+        private final MappedByteBuffer buffer;
+        private final MappedByteBuffer[] blocks;
+
+        Mapping(final MappedByteBuffer buffer) {
+            this.buffer = buffer;
+            blocks = new MappedByteBuffer[DiskMapping.blockCount(buffer.capacity())];
+            for (int block = 0; block < blocks.length; block++) {
+                final int offset = block * BLOCK_BYTES;
+                blocks[block] = buffer.slice(offset, Math.min(BLOCK_BYTES, buffer.capacity() - offset));
+            }
+        }
+
+        @Override
+        public ByteBuffer buffer() {
+            return buffer;
+        }
+
+        @Override
+        public boolean isLoaded(final int block) {
+            return blocks[block].isLoaded();
+        }
+
+        /** Unlike a read or a page fault, this starts no read-ahead of the kernel, whose share of the disk no caller could limit. */
+        @Override
+        public void load(final int block) {
+            blocks[block].load();
+        }
+
         @Override
         public void close() {
             BufferUtil.free(buffer);

@@ -24,10 +24,10 @@ public interface LogCursor {
     boolean next(long lastIndex);
 
     /**
-     * Like {@link #next}, but never waits for a sync.
+     * Like {@link #next}, but never waits for the disk.
      *
      * @return false if the next entry is after {@code lastIndex}, or if the next entry cannot be read before the next
-     *     {@link DurableLog#force} or {@link DurableLog#flush}
+     *     {@link DurableLog#force}, {@link DurableLog#flush} or {@link ReplicaLog#onReadable}
      */
     default boolean tryNext(final long lastIndex) {
         return next(lastIndex);

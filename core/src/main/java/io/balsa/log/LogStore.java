@@ -77,6 +77,21 @@ public interface LogStore extends AutoCloseable {
     int map(long fromIndex, int maxEntries, int maxBytes, LogRange range);
 
     /**
+     * Like {@link #map}, for entries that go to a peer. Never waits for the disk, and limits what the peer gets from files in one cycle.
+     *
+     * @return 0 if the caller must try again after {@link ReplicaLog#onReadable}
+     */
+    default int tryMap(
+            final int peerId, final long fromIndex, final int maxEntries, final int maxBytes, final LogRange range) {
+        return map(fromIndex, maxEntries, maxBytes, range);
+    }
+
+    /** Returns whether an entry of the log can be read without waiting for the disk. If not, {@link ReplicaLog#onReadable} follows. */
+    default boolean isReadable(final long index) {
+        return true;
+    }
+
+    /**
      * Returns whether there is room for this many bytes of frames. Without room, an append fails and the log stops working. So callers that
      * can reject an entry should check first, and accept entries again once there is room. The log keeps a small reserve for entries that
      * cannot be rejected. Appender only; may create a file.

@@ -15,6 +15,14 @@ public interface ReplicaLog extends LogStore {
     /** Creates a cursor. Its buffer is borrowed until the next append or read of any group of the same loop. */
     LogCursor newCursor();
 
+    /** Sets what the duty cycle runs when a read that was put off should be tried again. */
+    void onReadable(Runnable action);
+
+    /** Like {@link #compactPrefix(long)}, with the term of the entry before that index. The log then need not read this old entry. */
+    default long compactPrefix(final long firstIndexToKeep, final long termBefore) {
+        return compactPrefix(firstIndexToKeep);
+    }
+
     /** Requests a sync of all changes so far. The sequence number must rise, and is reported when the sync has ended. */
     void requestSync(long sequence);
 

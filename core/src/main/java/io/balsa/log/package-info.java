@@ -16,6 +16,7 @@
  *   <li>To <em>cut</em> the log is to remove its last entries.
  *   <li>A <em>mark</em> is a fact about the log in a small file of its own: lost entries, the last membership, or the origin; see
  *       {@link io.balsa.log.state.ReplicaState}.
+ *   <li>Bytes of a file are <em>cold</em> if they are not in memory. {@link io.balsa.log.segment.ColdReads} keeps the duty cycle from them.
  *   <li>A <em>torn</em> write is one that a power cut interrupted.
  * </ul>
  *

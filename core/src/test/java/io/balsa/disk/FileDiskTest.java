@@ -39,6 +39,25 @@ class FileDiskTest {
     @TempDir
     private Path folder;
 
+    /** The file has holes, which are in no cache until they are read. */
+    @Test
+    void shouldLoadOnlyTheWantedBlockOfAMapping() throws IOException {
+        final int length = 40 * DiskMapping.BLOCK_BYTES + 4096;
+        try (DiskFile file = new FileDisk().create(folder.resolve("file"))) {
+            file.writeZeroes(length, 1);
+            try (DiskMapping mapping = file.map(length)) {
+                assertThat(mapping.isLoaded(20)).isFalse();
+
+                mapping.load(20);
+                mapping.load(40);
+
+                assertThat(mapping.isLoaded(20)).isTrue();
+                assertThat(mapping.isLoaded(40)).isTrue();
+                assertThat(mapping.isLoaded(10)).isFalse();
+            }
+        }
+    }
+
     /** This happens on a machine whose second disk is not mounted. */
     @Test
     void shouldReportAFullDiskWhenItHasRoomAgainRightAfterTheError() throws IOException {

@@ -35,6 +35,7 @@ final class LogSegment {
     private final SegmentFile file;
     private final OffsetIndex index;
     private final UnsafeBuffer buffer;
+    private final SegmentBlocks blocks;
 
     private long firstIndex;
     private long previousTerm;
@@ -52,6 +53,7 @@ final class LogSegment {
         this.file = file;
         index = file.index();
         buffer = file.buffer();
+        blocks = new SegmentBlocks(file.capacity());
     }
 
     /**
@@ -255,6 +257,10 @@ final class LogSegment {
     /** Returns the lookup table for entry offsets. The appender updates this table. */
     OffsetIndex index() {
         return index;
+    }
+
+    SegmentBlocks blocks() {
+        return blocks;
     }
 
     SegmentFile file() {

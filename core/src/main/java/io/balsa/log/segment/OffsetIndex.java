@@ -20,7 +20,8 @@ final class OffsetIndex {
     /** No slot was found. */
     static final int NONE = -1;
 
-    private static final int STRIDE = 32768;
+    static final int STRIDE = 32768;
+
     private static final VarHandle COUNT;
 
     static {

@@ -40,6 +40,8 @@ public final class QueuedLog implements ReplicaLog {
     private final SegmentedLog log;
     private final LogSyncAgent sync;
     private final WaitingFrames waiting;
+    private final ColdReads coldReads;
+    private final ColdReads.Waiter waiter = new ColdReads.Waiter();
     private final Runnable makeSpare;
     private final Runnable writeHeader;
 
@@ -63,6 +65,7 @@ public final class QueuedLog implements ReplicaLog {
         waiting = new WaitingFrames(mostWaitingBytes);
         this.log = log;
         this.sync = sync;
+        coldReads = log.coldReads();
         makeSpare = () -> log.makeSpare(0);
         writeHeader = log::flush;
         // On such a disk, a cut may fail to keep the longest file, whose room was promised to the new entries.
@@ -273,6 +276,38 @@ public final class QueuedLog implements ReplicaLog {
                 : waiting.map((int) (fromIndex - firstWaitingIndex), maxEntries, maxBytes, range);
     }
 
+    @Override
+    public int tryMap(
+            final int peerId, final long fromIndex, final int maxEntries, final int maxBytes, final LogRange range) {
+        long untilIndex = loadedUntil(fromIndex);
+        if (untilIndex == ColdReads.BUFFERED) {
+            return map(fromIndex, maxEntries, maxBytes, range);
+        }
+        if (untilIndex == fromIndex || !coldReads.hasShare(peerId, waiter)) {
+            return 0;
+        }
+        for (int bytes = 0; bytes <= maxBytes && untilIndex - fromIndex < maxEntries; bytes += OffsetIndex.STRIDE) {
+            untilIndex = loadedUntil(untilIndex);
+        }
+        final int count = map(fromIndex, (int) Math.min(maxEntries, untilIndex - fromIndex), maxBytes, range);
+        coldReads.take(peerId, range.length());
+        return count;
+    }
+
+    @Override
+    public boolean isReadable(final long index) {
+        return loadedUntil(index) > index;
+    }
+
+    private long loadedUntil(final long index) {
+        return isBehind && index >= firstWaitingIndex ? ColdReads.BUFFERED : coldReads.loadedUntil(index, waiter);
+    }
+
+    @Override
+    public void onReadable(final Runnable action) {
+        waiter.wakeWith(action);
+    }
+
     private static void requireBetween(final long index, final long least, final long most) {
         if (index < least || index > most) {
             throw new IllegalArgumentException(
@@ -336,7 +371,7 @@ public final class QueuedLog implements ReplicaLog {
 
     @Override
     public LogCursor newCursor() {
-        return log.newAppenderCursor();
+        return new SegmentCursor(log, log.tail(), this::isReadable);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.log.LogCursor;
 import io.balsa.log.format.SegmentScan;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class SegmentCursor implements LogCursor {
     /** The append buffer; null unless this cursor belongs to the thread that appends. */
     private final @Nullable AppendBuffer tail;
 
+    private final LongPredicate isReadable;
     private final FrameChecksum checksum = FrameChecksum.forColdBytes();
 
     /** The segment with the entry at {@link #nextIndex}, which begins at {@link #nextOffset}. Null until it is looked up. */
@@ -52,7 +54,9 @@ final class SegmentCursor implements LogCursor {
     private int frameOffset;
     private int frameLength;
 
-    SegmentCursor(final SegmentedLog log, final @Nullable AppendBuffer tail) {
+    /** @param isReadable see {@link io.balsa.log.LogStore#isReadable} */
+    SegmentCursor(final SegmentedLog log, final @Nullable AppendBuffer tail, final LongPredicate isReadable) {
+        this.isReadable = isReadable;
         this.log = log;
         this.tail = tail;
         buffer = new UnsafeBuffer(0, 0);
@@ -168,7 +172,7 @@ final class SegmentCursor implements LogCursor {
     }
 
     /**
-     * Returns false while the next entry is in a segment whose header is not durable yet. The entries of a segment are written only after a
+     * Returns false while the next entry is cold, or in a segment whose header is not durable yet. The entries of a segment are written only after a
      * sync has made its header durable. The caller tries again later.
      */
     @Override
@@ -180,7 +184,7 @@ final class SegmentCursor implements LogCursor {
                 && !log.segments().holding(nextIndex).hasHeader()) {
             return false;
         }
-        return next(lastIndex);
+        return nextIndex <= lastIndex && isReadable.test(nextIndex) && next(lastIndex);
     }
 
     /**

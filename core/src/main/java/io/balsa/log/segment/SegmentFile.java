@@ -137,6 +137,11 @@ final class SegmentFile {
         return bytes;
     }
 
+    /** Returns the mapping of the file, which must be pinned. */
+    DiskMapping mapping() {
+        return Objects.requireNonNull(mapping, "segment is not open");
+    }
+
     /** Returns the open file, which must be pinned. */
     DiskFile file() {
         return Objects.requireNonNull(file, "segment is not open");

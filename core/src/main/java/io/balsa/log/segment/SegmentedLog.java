@@ -51,6 +51,7 @@ public final class SegmentedLog implements DurableLog {
     private final AppendBuffer tail;
     private final LogRoom room;
     private final RangeReader ranges;
+    private final ColdReads coldReads;
     private final OpenSegments open;
     private final LogManifest manifest;
     private final RetiredSegments retired;
@@ -84,6 +85,7 @@ public final class SegmentedLog implements DurableLog {
         tail = new AppendBuffer(config.bufferBytes(), segments.last());
         room = new LogRoom(tail, allocator, this::flush, recovery.roomToOverwrite());
         ranges = new RangeReader(tail);
+        coldReads = new ColdReads(this, tail);
     }
 
     /** Creates the log of a new node. The log has one empty segment. Creates the directory, or empties it if it already exists. */
@@ -335,6 +337,11 @@ public final class SegmentedLog implements DurableLog {
         return !condition.hasFailed() && !condition.isClosed();
     }
 
+    /** Appender only. */
+    public ColdReads coldReads() {
+        return coldReads;
+    }
+
     AppendBuffer tail() {
         return tail;
     }
@@ -558,12 +565,12 @@ public final class SegmentedLog implements DurableLog {
 
     /** Creates a cursor with its own position; it is closed together with the store. */
     public LogCursor newCursor() {
-        return new SegmentCursor(this, null);
+        return new SegmentCursor(this, null, index -> true);
     }
 
     /** Creates a faster cursor for the thread that appends. Its {@link LogCursor#buffer} is borrowed only until the next append. */
     public LogCursor newAppenderCursor() {
-        return new SegmentCursor(this, tail);
+        return new SegmentCursor(this, tail, index -> true);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.balsa.log.shared;
 
+import io.balsa.log.segment.ColdReads;
 import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.SegmentedLog;
 import java.util.ArrayDeque;
@@ -69,6 +70,7 @@ final class Collector {
     private final SharedLogConfig config;
     private final LongSupplier freeBytes;
     private final Queue<StoredGroup> asked = new ArrayDeque<>();
+    private final ColdReads.Waiter waiter = new ColdReads.Waiter();
 
     private volatile Phase phase = Phase.IDLE;
     private final AtomicLong endedRounds = new AtomicLong();
@@ -88,6 +90,7 @@ final class Collector {
     private long writtenBytes;
 
     private long stepTicket;
+    private boolean awaitsLoad;
     private long leftBytes;
     private long copiedBytes;
     private long liveBytesAfterRound;
@@ -116,6 +119,7 @@ final class Collector {
         this.freeBytes = freeBytes;
         log = parts.log();
         writer = parts.writer();
+        waiter.wakeWith(() -> awaitsLoad = false);
     }
 
     /** Threading: any thread. */
@@ -264,7 +268,7 @@ final class Collector {
 
     /** A step waits for the sync of the previous one, so that no commit waits for many copies. */
     boolean isPending() {
-        return phase == Phase.COPY && parts.syncs().isDone(stepTicket);
+        return phase == Phase.COPY && !awaitsLoad && parts.syncs().isDone(stepTicket);
     }
 
     /** Does one step. No run may be open. */
@@ -361,6 +365,10 @@ final class Collector {
             }
             leftBytes -= LOOK_BYTES;
             if (isOld(group, nextIndex)) {
+                awaitsLoad = !reader.isLoaded(group, nextIndex, waiter);
+                if (awaitsLoad) {
+                    return false;
+                }
                 reader.read(group, nextIndex, 1, 1);
                 if (!hasRoomToCopy(reader.length())) {
                     return false;
@@ -371,7 +379,7 @@ final class Collector {
         }
         writer.endRunOf(group);
         if (group.hasSnapshotBefore(horizon)) {
-            if (leftBytes <= 0 || !hasRoomToCopy(group.snapshotBytes())) {
+            if (leftBytes <= 0 || !hasRoomToCopy(group.snapshotBytes()) || !isSnapshotLoaded(group)) {
                 return false;
             }
             writer.writeSnapshot(group, Objects.requireNonNull(new GroupSnapshot(group, parts).read()));
@@ -385,6 +393,12 @@ final class Collector {
             leftBytes -= Records.STATE_BYTES;
         }
         return true;
+    }
+
+    private boolean isSnapshotLoaded(final StoredGroup group) {
+        final long position = Objects.requireNonNull(group.snapshot).position();
+        awaitsLoad = !files.coldReads().isLoaded(position, waiter);
+        return !awaitsLoad;
     }
 
     private boolean tryCopyTombstone() {

@@ -4,6 +4,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.FrameChecksum;
 import io.balsa.disk.StorageException;
 import io.balsa.log.LogRange;
+import io.balsa.log.segment.ColdReads;
 import io.balsa.log.segment.EntryBytes;
 import io.balsa.log.segment.QueuedLog;
 import java.nio.ByteBuffer;
@@ -18,8 +19,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class EntryReader {
     private static final int LEAST_BYTES = 4096;
 
+    /** A record in a file costs a peer as much of its share as this many bytes, because it may need a search and a page fault. */
+    private static final int RECORD_COST_BYTES = 2048;
+
     private final QueuedLog log;
     private final EntryBytes source;
+    private final ColdReads coldReads;
     private final FrameChecksum checksum = new FrameChecksum();
     private ByteBuffer bytes = ByteBuffer.allocateDirect(LEAST_BYTES);
     private UnsafeBuffer frames = new UnsafeBuffer(bytes);
@@ -29,6 +34,7 @@ final class EntryReader {
     EntryReader(final QueuedLog log, final EntryBytes source) {
         this.log = log;
         this.source = source;
+        coldReads = log.files().coldReads();
     }
 
     /** Reads at least one entry, and returns their number. The entries must have their addresses. */
@@ -40,6 +46,49 @@ final class EntryReader {
             count++;
         }
         return count;
+    }
+
+    /** Like {@link #read}, but see {@link io.balsa.log.LogStore#tryMap}. */
+    int tryRead(
+            final StoredGroup group,
+            final long fromIndex,
+            final long maxEntries,
+            final int maxBytes,
+            final int peerId,
+            final ColdReads.Waiter waiter) {
+        readCount++;
+        length = 0;
+        int count = 0;
+        long admitted = 0;
+        boolean isFromFile = false;
+        for (; count < maxEntries; count++) {
+            final long position = positionOf(group, fromIndex + count);
+            final long until = position == admitted ? ColdReads.BUFFERED : coldReads.loadedUntil(position, waiter);
+            if (until != ColdReads.BUFFERED) {
+                if (until == position || !coldReads.hasShare(peerId, waiter)) {
+                    break;
+                }
+                coldReads.take(peerId, RECORD_COST_BYTES);
+                isFromFile = true;
+            }
+            admitted = position;
+            if (!tryAdd(group, fromIndex + count, maxBytes)) {
+                break;
+            }
+        }
+        if (isFromFile) {
+            coldReads.take(peerId, length);
+        }
+        return count;
+    }
+
+    /** See {@link ColdReads#isLoaded}. The entry must have its address. */
+    boolean isLoaded(final StoredGroup group, final long index, final ColdReads.Waiter waiter) {
+        return coldReads.isLoaded(positionOf(group, index), waiter);
+    }
+
+    private long positionOf(final StoredGroup group, final long index) {
+        return EntryAddresses.positionOf(group.addresses.get(index), log.lastIndex());
     }
 
     private boolean tryAdd(final StoredGroup group, final long index, final int maxBytes) {

@@ -6,6 +6,7 @@ import io.balsa.log.LogRange;
 import io.balsa.log.LogUsage;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.UnwantedEntries;
+import io.balsa.log.segment.ColdReads;
 import org.agrona.DirectBuffer;
 
 /** The entries of one group in a shared log. */
@@ -13,6 +14,7 @@ final class GroupLog implements ReplicaLog {
     private final StoredGroup group;
     private final LogParts parts;
     private final RecordWriter writer;
+    private final ColdReads.Waiter waiter = new ColdReads.Waiter();
 
     GroupLog(final StoredGroup group, final LogParts parts) {
         this.group = group;
@@ -73,8 +75,16 @@ final class GroupLog implements ReplicaLog {
     public long compactPrefix(final long firstIndexToKeep) {
         if (firstIndexToKeep > firstIndex()) {
             read(parts.ranges(), firstIndexToKeep - 1, 1, 1);
-            writer.keep(
-                    group, firstIndexToKeep - 1, EntryFrame.term(parts.ranges().frames(), 0), lastIndex());
+            compactPrefix(firstIndexToKeep, EntryFrame.term(parts.ranges().frames(), 0));
+        }
+        return firstIndex();
+    }
+
+    @Override
+    public long compactPrefix(final long firstIndexToKeep, final long termBefore) {
+        if (firstIndexToKeep > firstIndex()) {
+            beginRead(firstIndexToKeep - 1);
+            writer.keep(group, firstIndexToKeep - 1, termBefore, lastIndex());
         }
         return firstIndex();
     }
@@ -93,10 +103,37 @@ final class GroupLog implements ReplicaLog {
         return count;
     }
 
+    @Override
+    public int tryMap(
+            final int peerId, final long fromIndex, final int maxEntries, final int maxBytes, final LogRange range) {
+        beginRead(fromIndex);
+        final long most = Math.min(maxEntries, lastIndex() - fromIndex + 1);
+        final int count = parts.ranges().tryRead(group, fromIndex, most, maxBytes, peerId, waiter);
+        if (count > 0) {
+            parts.ranges().lend(range, count);
+        }
+        return count;
+    }
+
+    @Override
+    public boolean isReadable(final long index) {
+        beginRead(index);
+        return parts.ranges().isLoaded(group, index, waiter);
+    }
+
+    @Override
+    public void onReadable(final Runnable action) {
+        waiter.wakeWith(action);
+    }
+
     private int read(final EntryReader reader, final long fromIndex, final int maxEntries, final int maxBytes) {
-        require("index", fromIndex, firstIndex(), lastIndex());
-        writer.endRunOf(group);
+        beginRead(fromIndex);
         return reader.read(group, fromIndex, Math.min(maxEntries, lastIndex() - fromIndex + 1), maxBytes);
+    }
+
+    private void beginRead(final long index) {
+        require("index", index, firstIndex(), lastIndex());
+        writer.endRunOf(group);
     }
 
     @Override
@@ -221,6 +258,11 @@ final class GroupLog implements ReplicaLog {
             }
             load(index + 1);
             return true;
+        }
+
+        @Override
+        public boolean tryNext(final long lastIndex) {
+            return index < lastIndex && isReadable(index + 1) && next(lastIndex);
         }
 
         private void load(final long wanted) {

@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import io.balsa.consensus.Raft;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.LoopStorage;
+import io.balsa.log.segment.ColdReads;
 import io.balsa.log.segment.LogSyncAgent;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -28,6 +29,7 @@ final class DiskWork {
     private final LoopStorage storage;
     private final LoopStorage.Listener listener;
     private final LogSyncAgent sync;
+    private final ColdReads coldReads;
     private final DiskStall stall;
     private final Agent otherWork;
     private final long syncStallNs;
@@ -52,24 +54,25 @@ final class DiskWork {
         this.storage = storage;
         listener = replicas::onPersisted;
         sync = storage.sync();
+        coldReads = storage.files().coldReads();
         this.otherWork = otherWork;
         syncStallNs = TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.SYNC_STALL_MS));
         worksInline = config.threadingMode() == ThreadingMode.SHARED_INLINE_SYNC;
     }
 
-    /** Returns whether there is a completed sync that the core does not know of yet. */
+    /** Returns whether there is a completed sync that the core does not know of yet, or a reader that can continue. */
     boolean isPending() {
-        return storage.isPending();
+        return storage.isPending() || coldReads.isPending();
     }
 
-    /** Reports completed syncs to the core. */
+    /** Reports completed syncs to the core, and completed loads to their readers. */
     int takeInSyncs() {
         final Throwable failure = sync.failure();
         if (failure != null) {
             throw new SyncFailedException(failure);
         }
         noteSlowSyncs();
-        return storage.poll(listener);
+        return storage.poll(listener) + coldReads.beginCycle();
     }
 
     private void noteSlowSyncs() {
@@ -93,6 +96,7 @@ final class DiskWork {
 
     void tick(final long nowNs) {
         storage.tick(nowNs);
+        coldReads.tick();
         final boolean hadRoom = !isOutOfRoom;
         isOutOfRoom = storage.isOutOfRoom();
         final long waitedNs = stall.tick(nowNs, isOutOfRoom);

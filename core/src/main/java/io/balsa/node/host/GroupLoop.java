@@ -241,13 +241,25 @@ final class GroupLoop implements Chores, Executor {
         final long lastIndex = Math.min(entries.lastIndex(), fromIndex + SUMMARY_STEP_ENTRIES);
         final LogCursor cursor = entries.newCursor();
         cursor.seek(fromIndex + 1);
-        while (cursor.next(lastIndex)) {
+        while (cursor.tryNext(lastIndex)) {
             summary.add(cursor.index(), cursor.term(), cursor.type());
         }
-        final CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
-        return lastIndex == entries.lastIndex()
-                ? done
-                : done.thenComposeAsync(none -> summarize(groupId, lastIndex, summary), this);
+        final long readIndex = cursor.index();
+        return readIndex >= entries.lastIndex()
+                ? CompletableFuture.completedFuture(null)
+                : whenReadable(groupId, readIndex + 1)
+                        .thenComposeAsync(none -> summarize(groupId, readIndex, summary), this);
+    }
+
+    /** Returns a future that completes when an entry of a stopped replica is in memory, or at once if the log has no such entry. */
+    CompletableFuture<Void> whenReadable(final int groupId, final long index) {
+        final ReplicaLog entries = log.open(groupId).log();
+        final CompletableFuture<Void> done = new CompletableFuture<>();
+        entries.onReadable(() -> done.complete(null));
+        if (index < entries.firstIndex() || index > entries.lastIndex() || entries.isReadable(index)) {
+            done.complete(null);
+        }
+        return done;
     }
 
     /** See {@link SharedLog#probe}. Any thread may call this. */

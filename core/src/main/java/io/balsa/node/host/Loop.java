@@ -48,6 +48,7 @@ public final class Loop {
         this.storage = storage;
         this.bell = bell;
         segmentAgent = new SegmentAgent(storage.files(), services.clock());
+        segmentAgent.serveColdReads(bell.arrivals()::wakeUp);
         stall = new DiskStall(
                 services.clock(), storage.sync(), TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.SYNC_STALL_MS)));
         ingress = new IngressRing(config.getInt(NodeSetting.INGRESS_RING_BYTES));

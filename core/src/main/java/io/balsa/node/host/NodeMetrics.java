@@ -297,6 +297,10 @@ public final class NodeMetrics {
                 "balsa_log_bytes",
                 "Size of all log files on the disk.",
                 sum(host.loops(), loop -> loop.storage().files().usage().fileBytes()));
+        counter(
+                "balsa_log_loaded_bytes_total",
+                "Bytes of the log that were read from the disk, because old entries were needed and not in memory.",
+                sum(host.loops(), loop -> loop.segmentAgent().loadedBytes()));
         gauge(
                 "balsa_disk_free_bytes",
                 "Free space on the file system of the data directory.",

@@ -53,6 +53,7 @@ record StoppedReplica(HostedGroup group, Groups groups, GroupStarts starts, Exec
 
     @Override
     public long lastIndexAfter(final long index, final long term) {
+        awaitEntry(index);
         return on(group.loop, () -> {
             final ReplicaLog log = storage().log();
             if (index < log.baseIndex()) {
@@ -66,9 +67,21 @@ record StoppedReplica(HostedGroup group, Groups groups, GroupStarts starts, Exec
 
     @Override
     public DirectBuffer entriesFrom(final long index) {
+        DirectBuffer frames;
+        do {
+            awaitEntry(index);
+            frames = tryRead(index);
+        } while (frames.capacity() == 0);
+        return frames;
+    }
+
+    private DirectBuffer tryRead(final long index) {
         return on(group.loop, () -> {
             final LogRange range = new LogRange();
-            storage().log().map(index, STEP_ENTRIES, STEP_BYTES, range);
+            final int hostId = storage().identity().nodeId();
+            if (storage().log().tryMap(hostId, index, STEP_ENTRIES, STEP_BYTES, range) == 0) {
+                return new UnsafeBuffer(new byte[0]);
+            }
             final byte[] frames = new byte[range.length()];
             range.buffer().getBytes(range.offset(), frames);
             return new UnsafeBuffer(frames);
@@ -100,9 +113,17 @@ record StoppedReplica(HostedGroup group, Groups groups, GroupStarts starts, Exec
                 });
     }
 
+    private void awaitEntry(final long index) {
+        resultOf(on(group.loop, () -> group.loop.whenReadable(group.id, index)));
+    }
+
     private static <T> T on(final Executor thread, final Supplier<T> task) {
+        return resultOf(CompletableFuture.supplyAsync(task, thread));
+    }
+
+    private static <T> T resultOf(final CompletableFuture<T> future) {
         try {
-            return CompletableFuture.supplyAsync(task, thread).get();
+            return future.get();
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the host has stopped", e);

@@ -66,6 +66,7 @@ final class RaftStorage {
         final int originLength = hasRoom ? origin.onTermStart(index, term, termStart) : 0;
         final int length = originLength > 0 ? originLength : stamps.write(index, termStart);
         log.append(index, term, EntryType.NO_OP, termStart, 0, length);
+        stamps.onOwnTermStart(index, originLength == 0 && length > 0);
     }
 
     /** Appends the entry that ends a joint membership. */

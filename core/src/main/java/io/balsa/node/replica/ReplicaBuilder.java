@@ -129,6 +129,7 @@ public final class ReplicaBuilder {
         recovery.forEachMembershipEntry(raft::onMembershipEntry);
         origin.onCommit(raft.commitIndex());
         origin.writeWith(log::writeMark);
+        log.onReadable(schedule::wakeUp);
         local = new LocalReplica(raft, log, origin, recovery.snapshots(), apply);
 
         peerOrigins = new PeerOrigins(nodeId, raft.origins(), origin, agenda.marker(Topic.ORIGIN));

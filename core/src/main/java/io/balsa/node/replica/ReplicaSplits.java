@@ -226,7 +226,7 @@ public final class ReplicaSplits implements SplitHandler, Part {
         final TentativeSplit current = tentative == null ? beginTentative(split, descent) : tentative;
         tentative = current;
         if (!current.tryRead()) {
-            return 1;
+            return current.awaitsEntry() ? 0 : 1;
         }
         if (current.isDecided(past.isComplete(descent.index()))) {
             return current.isRefused() ? onRefused(current, split) : onAccepted(splits);

@@ -80,8 +80,11 @@ final class TentativeSplit {
         }
         cursor.seek(readIndex + 1);
         for (int left = ENTRIES_PER_TURN; left > 0; left--) {
-            if ((verdictIndex != 0 && !isRefused) || !cursor.next(status.lastIndex())) {
+            if ((verdictIndex != 0 && !isRefused) || readIndex >= status.lastIndex()) {
                 return true;
+            }
+            if (!cursor.tryNext(status.lastIndex())) {
+                return false;
             }
             readIndex = cursor.index();
             readTerm = cursor.term();
@@ -92,6 +95,11 @@ final class TentativeSplit {
             }
         }
         return false;
+    }
+
+    /** Returns whether {@link #tryRead} has stopped at an entry that the disk must read first. The log then wakes the replica. */
+    boolean awaitsEntry() {
+        return readIndex < status.lastIndex() && !log.isReadable(readIndex + 1);
     }
 
     private void onVerdict(final SplitVerdict verdict) {

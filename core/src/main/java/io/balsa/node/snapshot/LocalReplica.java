@@ -23,6 +23,15 @@ public record LocalReplica(Raft raft, ReplicaLog log, LogOrigin origin, Snapshot
         return Math.max(log.baseIndex(), apply.appliedIndex());
     }
 
+    /** Removes the applied entries before an index from the log and from the core. */
+    void compact(final long firstIndexToKeep) {
+        final long lastRemoved = firstIndexToKeep - 1;
+        final long firstIndex = lastRemoved >= raft.status().baseIndex() && lastRemoved <= raft.lastIndex()
+                ? log.compactPrefix(firstIndexToKeep, raft.status().termAt(lastRemoved))
+                : log.compactPrefix(firstIndexToKeep);
+        raft.onCompacted(firstIndex - 1);
+    }
+
     /** Returns the length of the newest snapshot, 0 for none. */
     long snapshotBytes() {
         final SnapshotFile newest = store.latest();

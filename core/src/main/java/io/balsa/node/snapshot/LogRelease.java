@@ -23,6 +23,7 @@ import io.balsa.snapshot.SnapshotStore;
 final class LogRelease {
     final CatchUps catchUps;
     private final SnapshotPolicy policy;
+    private final LocalReplica replica;
     private final Raft raft;
     private final ReplicaLog log;
     private final SnapshotStore store;
@@ -43,6 +44,7 @@ final class LogRelease {
             final SnapshotJobs jobs,
             final SnapshotSchedule schedule) {
         this.policy = policy;
+        this.replica = replica;
         raft = replica.raft();
         log = replica.log();
         store = replica.store();
@@ -110,8 +112,7 @@ final class LogRelease {
         final long firstToKeep = isFull || !keepsTail
                 ? firstNeeded
                 : Math.max(firstNeeded - policy.tailEntries(), log.firstIndexWithin(tailBytes, firstNeeded));
-        final long firstIndex = log.compactPrefix(Math.max(firstToKeep, Math.min(firstNeeded, unwantedIndex + 1)));
-        raft.onCompacted(firstIndex - 1);
+        replica.compact(Math.max(firstToKeep, Math.min(firstNeeded, unwantedIndex + 1)));
     }
 
     private long firstNeeded(final boolean isFull) {

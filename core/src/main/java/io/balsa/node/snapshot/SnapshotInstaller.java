@@ -14,6 +14,7 @@ import io.balsa.statemachine.StateMemory;
 /** Replaces the log and the state of a replica with a received snapshot. Threading: the consensus duty cycle. */
 final class SnapshotInstaller {
     private final int nodeId;
+    private final LocalReplica replica;
     private final Raft raft;
     private final ReplicaLog log;
     private final LogOrigin origin;
@@ -27,6 +28,7 @@ final class SnapshotInstaller {
     SnapshotInstaller(
             final int nodeId, final LocalReplica replica, final SnapshotJobs jobs, final SnapshotSchedule schedule) {
         this.nodeId = nodeId;
+        this.replica = replica;
         raft = replica.raft();
         log = replica.log();
         origin = replica.origin();
@@ -58,7 +60,7 @@ final class SnapshotInstaller {
             // Installing the snapshot needs a new segment for an empty log. There is no space for that segment, so the
             // installation would stop the node. Refuse for now, and delete old entries and older snapshots to free
             // space.
-            raft.onCompacted(log.compactPrefix(apply.appliedIndex() + 1) - 1);
+            replica.compact(apply.appliedIndex() + 1);
             jobs.older.giveUp();
             return refuse(index, log.whyNoRoom());
         }

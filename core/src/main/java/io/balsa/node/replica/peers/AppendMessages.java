@@ -122,6 +122,9 @@ final class AppendMessages {
                 raft.onAppendRequest(from, term, prevIndex, prevTerm, entriesTerm, takenCount, commitIndex, readRound);
         if (writeFrom > 0) {
             write(writeFrom, prevIndex, takenCount);
+            if (stamps != null && entriesTerm != prevTerm && writeFrom == prevIndex + 1) {
+                stamps.onTermStart(entries.buffer(), entries.offsetAfter(0));
+            }
         } else if (takenCount > 0 && prevIndex < raft.commitIndex()) {
             reportConflict(from, term, Math.min(prevIndex + takenCount, raft.commitIndex()), entriesTerm);
         }
@@ -161,11 +164,14 @@ final class AppendMessages {
 
     /**
      * Returns how many entries at the start of the message are already in the log, and so need not be written. If the last of these entries
-     * has the same term in the log, the earlier ones match, too (paper, 5.3).
+     * has the same term in the log, the earlier ones match, too (paper, 5.3). While that entry is cold, none counts.
      */
     private int heldCount(final long prevIndex, final long entriesTerm, final int entryCount) {
         final long lastHeld = Math.min(prevIndex + entryCount, log.lastIndex());
         if (lastHeld > prevIndex && lastHeld >= log.firstIndex()) {
+            if (!log.isReadable(lastHeld)) {
+                return 0;
+            }
             final LogRange held = codecs.heldRange;
             log.map(lastHeld, 1, 1, held);
             return EntryFrame.term(held.buffer(), held.offset()) == entriesTerm ? (int) (lastHeld - prevIndex) : 0;

@@ -159,7 +159,11 @@ public class PeerPublisher {
             return Taken.NOTHING;
         }
         final LogRange range = codecs.sentRange;
-        final int sentCount = entryCount == 0 ? 0 : log.map(prevIndex + 1, entryCount, maxAppendBytes, range);
+        final int sentCount =
+                entryCount == 0 ? 0 : log.tryMap(peerId, prevIndex + 1, entryCount, maxAppendBytes, range);
+        if (sentCount == 0 && entryCount > 0) {
+            return Taken.NOTHING;
+        }
         codecs.appendRequestOut
                 .wrap(
                         sender.begin(groupId, AppendRequestEncoder.TEMPLATE_ID, AppendRequestEncoder.BLOCK_LENGTH),

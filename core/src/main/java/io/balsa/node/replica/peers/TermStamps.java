@@ -21,7 +21,8 @@ import org.agrona.MutableDirectBuffer;
  * entry again. If the entry is damaged and not committed, the node stops. If the node continued, it could receive entries from one leader
  * and acknowledge them to the other leader.
  *
- * <p>Threading: the consensus duty cycle. Reads the log only at the start of a term.
+ * <p>Threading: the consensus duty cycle. Remembers the newest two stamps, because their entries are usually too old to be in
+ * memory when the next term starts. Reads the log only for older ones.
  */
 public final class TermStamps implements Stamps {
     private static final Logger LOGGER = Logs.named("io.balsa.network");
@@ -33,6 +34,12 @@ public final class TermStamps implements Stamps {
 
     private long reportedDamageIndex;
 
+    // The first entries of terms that were written last. The index is 0 for none.
+    private long newestIndex;
+    private long olderIndex;
+    private char newestStamp;
+    private char olderStamp;
+
     /**
      * Chooses the stamp that this node writes as leader. The stamp is derived from the random seed of the core. So this seed must be
      * random, and must change with each restart.
@@ -42,6 +49,12 @@ public final class TermStamps implements Stamps {
         this.log = log;
         status = raft.status();
         ownStamp = (char) (1 + Math.floorMod(status.config().seed(), (int) Character.MAX_VALUE));
+        // Recovery has just read this entry.
+        final long start = status.termStartIndex(status.lastIndex(), status.lastTerm());
+        final int stamp = start == 0 ? UNKNOWN : stampAt(start);
+        if (stamp != UNKNOWN) {
+            remember(start, (char) stamp);
+        }
     }
 
     /**
@@ -57,6 +70,25 @@ public final class TermStamps implements Stamps {
         final int previous = previousStart == 0 ? UNKNOWN : stampAt(previousStart);
         TermStart.encodeStamps(ownStamp, previous == UNKNOWN ? TermStart.NO_STAMP : (char) previous, payload, 0);
         return TermStart.STAMPS_LENGTH;
+    }
+
+    /** Notes that the first entry of this leader's term was appended, with or without the payload of {@link #write}. */
+    public void onOwnTermStart(final long index, final boolean hasStamps) {
+        remember(index, hasStamps ? ownStamp : TermStart.NO_STAMP);
+    }
+
+    /** Notes that the first entry of another leader's term was appended. */
+    void onTermStart(final DirectBuffer frame, final int offset) {
+        remember(EntryFrame.index(frame, offset), TermStart.stampOf(frame, offset));
+    }
+
+    private void remember(final long index, final char stamp) {
+        if (index != newestIndex) {
+            olderIndex = newestIndex;
+            olderStamp = newestStamp;
+        }
+        newestIndex = index;
+        newestStamp = stamp;
     }
 
     /**
@@ -98,6 +130,9 @@ public final class TermStamps implements Stamps {
 
     @Override
     public int stampAt(final long index) {
+        if (index == newestIndex || index == olderIndex) {
+            return index == newestIndex ? newestStamp : olderStamp;
+        }
         try {
             final LogRange range = new LogRange();
             log.map(index, 1, 1, range);

@@ -45,10 +45,27 @@ class TermStampsTest {
 
     @BeforeEach
     void followTheFirstLeader() {
-        dispatcher.compareStamps(stamps);
         final MemoryLogStore first = logWithTerm2(FIRST, 4);
         send(first, 2, 1, 1, 0);
         send(first, 2, 2, 3, 1);
+        // Only now, so that the stamp of term 2 must be read from the log, like that of an old term.
+        dispatcher.compareStamps(stamps);
+    }
+
+    @Test
+    void shouldRememberTheStampOfAnEntryThatHasReplacedAnother() {
+        final TermStamps restarted = new TermStamps(raft, log);
+        dispatcher.compareStamps(restarted);
+        log.failureAtIndex2 = new StorageException("the entry must not be read");
+        assertThat(restarted.stampAt(2)).isEqualTo(FIRST);
+        final MemoryLogStore successor = withTerm3(logWithTerm2(SECOND, 3), SECOND);
+
+        send(successor, 3, 2, 2, 1);
+        send(successor, 3, 2, 2, 1);
+        send(successor, 3, 4, 1, 1);
+
+        assertThat(restarted.stampAt(2)).isEqualTo(SECOND);
+        assertThat(restarted.stampAt(4)).isEqualTo(THIRD);
     }
 
     @Test
