@@ -134,7 +134,8 @@ spec:
               port: monitoring
             periodSeconds: 2
             timeoutSeconds: 2
-          # The memory limits the data. The node rejects writes before the limit is reached.
+          # The memory limits the data, so give all nodes the same. The leader rejects writes before the limit is reached.
+          # With less than twice the data, a node may pause during a snapshot or a backup; see docs/operate/production.md.
           resources:
             requests:
               cpu: "1"

@@ -18,6 +18,7 @@ public final class AppliedSnapshot implements AutoCloseable {
     private @Nullable ClockImage clock;
     private final SessionImage sessions;
     private final StateSnapshot state;
+    private final SnapshotBrake brake;
     private boolean sessionsWritten;
 
     AppliedSnapshot(
@@ -25,6 +26,16 @@ public final class AppliedSnapshot implements AutoCloseable {
             final @Nullable ClockImage clock,
             final SessionImage sessions,
             final StateSnapshot state) {
+        this(head, clock, sessions, state, MemoryGauge.PLENTY);
+    }
+
+    AppliedSnapshot(
+            final SnapshotHead head,
+            final @Nullable ClockImage clock,
+            final SessionImage sessions,
+            final StateSnapshot state,
+            final MemoryGauge memory) {
+        brake = new SnapshotBrake(memory, state);
         this.head = head;
         this.clock = clock;
         this.sessions = sessions;
@@ -34,6 +45,11 @@ public final class AppliedSnapshot implements AutoCloseable {
     /** Returns the metadata of the snapshot, such as its index, term and membership. */
     public SnapshotHead head() {
         return head;
+    }
+
+    /** Returns what slows the replica down while this snapshot is open. */
+    public SnapshotBrake brake() {
+        return brake;
     }
 
     /** Raises the index of the snapshot, as if this many entries without effect had followed. Must be called before it is written. */
@@ -80,9 +96,13 @@ public final class AppliedSnapshot implements AutoCloseable {
 
     @Override
     public void close() {
-        closeClock();
-        sessions.close();
-        state.close();
+        try {
+            closeClock();
+            sessions.close();
+            state.close();
+        } finally {
+            brake.release();
+        }
     }
 
     private void closeClock() {

@@ -128,7 +128,7 @@ public final class ApplyTurns {
             isWanted = false;
             return 1;
         }
-        if (!applier.hasWork(applier.readableIndex())) {
+        if (!hasWork(applier.readableIndex())) {
             return 0;
         }
         if (entries == null) {
@@ -140,10 +140,15 @@ public final class ApplyTurns {
             applier.entries.readFrom(entries);
         }
         final int fed = feed(entries);
-        if (applier.hasWork(fedIndex)) {
+        if (hasWork(fedIndex)) {
             start();
         }
         return progress.isLent() ? 1 : fed;
+    }
+
+    /** Entries that wait for a {@link SnapshotBrake} are no work. The end of the snapshot wakes the duty cycle. */
+    private boolean hasWork(final long readableIndex) {
+        return applier.hasWork(applier.entries.isHeld() ? 0 : readableIndex);
     }
 
     /** Lets other groups use the ring, unless an unfinished entry is in it. */

@@ -37,6 +37,9 @@ final class EntryBatches {
     private @Nullable RightsGuard rights;
 
     private @Nullable DiskState diskState;
+    /** Null unless a snapshot is open, or was until the last batch. */
+    private volatile @Nullable SnapshotBrake brake;
+
     private long nextHashIndex;
     /** Whether the current entry is an unfinished time entry: more timers may be due. */
     private boolean isInEntry;
@@ -84,6 +87,16 @@ final class EntryBatches {
 
     void keepOnDisk(final DiskState disk) {
         diskState = disk;
+    }
+
+    void brakeWith(final SnapshotBrake ofSnapshot) {
+        brake = ofSnapshot;
+    }
+
+    /** Returns whether entries wait for the end of a snapshot. Queries do not wait. Any thread may call this. */
+    boolean isHeld() {
+        final SnapshotBrake open = brake;
+        return open != null && open.isHolding();
     }
 
     boolean wasLastCommandMarked() {
@@ -147,8 +160,16 @@ final class EntryBatches {
 
     private int applyUntil(final long untilIndex, final WorkLimit limit, final ApplyScratch scratch) {
         final boolean wasInEntry = isInEntry;
+        final SnapshotBrake open = brake;
+        if (open != null && open.isReleased()) {
+            brake = null;
+        }
         limit.begin();
-        while (limit.isOpen() && reply.hasRoom() && !isPaused() && (isInEntry || cursor.tryNext(untilIndex))) {
+        while (limit.isOpen()
+                && reply.hasRoom()
+                && !isPaused()
+                && (open == null || open.mayApply())
+                && (isInEntry || cursor.tryNext(untilIndex))) {
             if (!isInEntry && rights != null && rights.mustWait(cursor)) {
                 cursor.seek(cursor.index());
                 break;

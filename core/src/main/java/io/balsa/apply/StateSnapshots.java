@@ -37,6 +37,10 @@ public final class StateSnapshots {
      * @return null if the state machine does not support snapshots
      */
     public @Nullable AppliedSnapshot beginSnapshot(final SnapshotHead head) {
+        return begin(head, MemoryGauge.PLENTY);
+    }
+
+    private @Nullable AppliedSnapshot begin(final SnapshotHead head, final MemoryGauge memory) {
         progress.throwIfFailed();
         if (head.index() != progress.appliedIndex() || head.term() != progress.appliedTerm()) {
             throw new IllegalArgumentException("the head of the snapshot does not match the current state: index="
@@ -50,19 +54,27 @@ public final class StateSnapshots {
             return null;
         }
         final SnapshotHead ofState = disk == null ? head : head.withFiles();
-        return new AppliedSnapshot(
+        final AppliedSnapshot snapshot = new AppliedSnapshot(
                 ofState.with(state.sessions.maxResponseBytes(), progress.commandVersion()),
                 state.clock.image(),
                 SessionImage.of(state.sessions, state.events, state.splits.children()),
-                view);
+                view,
+                // A checkpoint keeps its old versions on the disk.
+                disk == null ? memory : MemoryGauge.PLENTY);
+        applier.entries.brakeWith(snapshot.brake());
+        return snapshot;
     }
 
-    /** Like {@link #beginSnapshot(SnapshotHead)}, but on the apply thread if there is one. The duty cycle gives the result to the taker. */
-    public void beginSnapshot(final SnapshotHead head, final Consumer<@Nullable AppliedSnapshot> taker) {
+    /**
+     * Like {@link #beginSnapshot(SnapshotHead)}, but on the apply thread if there is one, and with a {@link SnapshotBrake} for this memory.
+     * The duty cycle gives the result to the taker.
+     */
+    public void beginSnapshot(
+            final SnapshotHead head, final MemoryGauge memory, final Consumer<@Nullable AppliedSnapshot> taker) {
         if (turns == null) {
-            taker.accept(beginSnapshot(head));
+            taker.accept(begin(head, memory));
         } else {
-            turns.beginSnapshot(() -> beginSnapshot(head), taker);
+            turns.beginSnapshot(() -> begin(head, memory), taker);
         }
     }
 

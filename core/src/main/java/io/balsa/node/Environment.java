@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.apply.MemoryGauge;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressRing;
@@ -39,6 +40,11 @@ public interface Environment extends AutoCloseable {
     /** Returns the state of the heap, from which a host derives whether another group fits. */
     default HeapUse heap() {
         return HeapUse.ofProcess();
+    }
+
+    /** Returns the memory that the replicas must stay within while they write snapshots. */
+    default MemoryGauge memory() {
+        return MemoryGauge.ofProcess();
     }
 
     /** Returns 64 random bits, for identities and election timeouts. */

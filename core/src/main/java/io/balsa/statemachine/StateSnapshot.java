@@ -6,6 +6,9 @@ import java.io.IOException;
 /**
  * The state of a state machine at one log index. It is written while the state machine continues.
  *
+ * <p>The view may keep old versions of what changes meanwhile. If the heap or the {@link StateMemory} then runs short, the node applies no
+ * commands until the view is closed.
+ *
  * <p>Threading: created by {@link StateMachine#beginSnapshot} on the apply thread. One other thread then calls {@link #write} and
  * {@link #close}, in parallel to {@link StateMachine#apply} and {@link StateMachine#query}. That thread sees all earlier changes of the apply
  * thread.
@@ -19,6 +22,15 @@ public interface StateSnapshot extends AutoCloseable {
      * @throws IOException if the sink throws it; the snapshot is then closed
      */
     boolean write(SnapshotSink sink) throws IOException;
+
+    /**
+     * Returns how much memory outside the heap the state has allocated, and can still use for its copies. The apply thread calls this.
+     *
+     * @hidden only the key-value store uses it
+     */
+    default long spareBytes() {
+        return 0;
+    }
 
     /**
      * Releases this view of the state. Called once, even if not all bytes were written, and before the state machine is

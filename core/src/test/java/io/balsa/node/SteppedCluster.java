@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.MemoryGauge;
 import io.balsa.apply.StatePeek;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressHandler;
@@ -70,6 +71,7 @@ final class SteppedCluster implements AutoCloseable {
     private final boolean[] paused = new boolean[SIZE];
     private final @Nullable Port[] ports = new Port[SIZE];
     private final List<Long> sessions = new ArrayList<>();
+    private final Map<Integer, MemoryGauge> memories = new TreeMap<>();
     private long nowNs;
     private boolean mayFail;
 
@@ -99,6 +101,11 @@ final class SteppedCluster implements AutoCloseable {
                 throw new AssertionError("node stopped: nodeId=" + id, reason);
             }
         });
+    }
+
+    /** Sets the memory of a node from its next start on. */
+    void limitMemory(final int nodeId, final MemoryGauge memory) {
+        memories.put(nodeId, memory);
     }
 
     /** Lets nodes stop with an error without failing the test. */
@@ -370,6 +377,11 @@ final class SteppedCluster implements AutoCloseable {
         }
     }
 
+    /** Lets time pass in which no node runs. */
+    void skip(final long ns) {
+        nowNs += ns;
+    }
+
     void step() {
         nowNs += NS_PER_CYCLE;
         for (int i = 0; i < SIZE; i++) {
@@ -398,6 +410,11 @@ final class SteppedCluster implements AutoCloseable {
         Surroundings(final int nodeId) {
             super(disks[nodeId - 1], () -> nowNs, random::nextLong, SelectorProvider.provider());
             this.nodeId = nodeId;
+        }
+
+        @Override
+        public MemoryGauge memory() {
+            return memories.getOrDefault(nodeId, MemoryGauge.PLENTY);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.StorePages;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
@@ -20,6 +21,9 @@ public final class StoreSnapshot implements StateSnapshot {
     static final int PIECE_LENGTH = 64 * 1024;
 
     private final FrozenStore store;
+    /** Only the thread of the store uses it. */
+    private final StorePages changingMemory;
+
     private final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
     private final Iterator<SnapshotSection> sections;
     private SnapshotSection section;
@@ -32,6 +36,7 @@ public final class StoreSnapshot implements StateSnapshot {
     /** Creates a snapshot of the current contents. */
     public StoreSnapshot(final RevisionStore changing) {
         store = changing.freeze();
+        changingMemory = changing.memory();
         sections = List.of(
                         new RecordSection(store.current(), store.isPlain()),
                         new RecordSection(store.leases(), true),
@@ -85,6 +90,11 @@ public final class StoreSnapshot implements StateSnapshot {
             valueOffset += part;
         }
         return part == left;
+    }
+
+    @Override
+    public long spareBytes() {
+        return changingMemory.freeBytes();
     }
 
     @Override

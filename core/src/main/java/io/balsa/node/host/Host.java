@@ -83,6 +83,7 @@ public final class Host implements AutoCloseable {
         addresses = new AddressExchange(config, addressFile, hasGroups);
         snapshotThread = new SnapshotThread(
                 snapshotPolicy(config), config.get(NodeSetting.SNAPSHOT_SEND_BYTES), environment.clock(), hasGroups);
+        snapshotThread.stayWithin(environment.memory());
         firstMemory = PartSettings.applyMemory(config, hasGroups);
         applyPool = applyThreads == 0
                 ? null

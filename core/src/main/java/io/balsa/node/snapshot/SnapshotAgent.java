@@ -111,6 +111,20 @@ public final class SnapshotAgent implements Agent {
         return snapshot != null || offered.get() != null;
     }
 
+    /** Returns whether the replica is short of memory until the current snapshot ends. */
+    boolean isUrgent() {
+        final AppliedSnapshot underWay = snapshot == null ? offered.get() : snapshot;
+        return underWay != null && underWay.brake().isUrgent();
+    }
+
+    /** Gives up the current snapshot for a newer one that will be loaded. Its view would keep the whole old state beside the new one. */
+    void dropFor(final SnapshotFile received) {
+        final AppliedSnapshot underWay = snapshot == null ? take() : snapshot;
+        if (underWay != null && !underWay.head().hasFiles()) {
+            end(underWay, received, null);
+        }
+    }
+
     /** Same as {@link #writtenBytes}, plus the bytes that were written to a checkpoint, and a share of those that were read from it. */
     long pacedBytes() {
         return writtenBytes() + checkpointBytes + (scan == null ? 0 : scan.readBytes() / READS_PER_WRITE);

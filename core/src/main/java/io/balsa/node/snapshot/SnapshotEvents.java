@@ -40,6 +40,23 @@ final class SnapshotEvents {
                 reason);
     }
 
+    static void superseded(final int nodeId, final long index, final SnapshotFile received) {
+        log(
+                System.Logger.Level.INFO,
+                "node {0} gave up its snapshot, because it has received a newer one: index={1}, received index={2}",
+                nodeId,
+                index,
+                received.head().index());
+    }
+
+    static void held(final int nodeId) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} is short of memory, and applies no entries until its snapshot is written;"
+                        + " to avoid such pauses, give it more memory (-XX:MaxDirectMemorySize, -Xmx, the limit of its container)",
+                nodeId);
+    }
+
     static void damaged(final int nodeId, final StorageException damage) {
         log(
                 System.Logger.Level.WARNING,

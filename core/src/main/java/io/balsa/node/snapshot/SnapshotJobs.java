@@ -1,5 +1,6 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.MemoryGauge;
 import io.balsa.apply.OwnedState;
 import io.balsa.apply.Split;
 import io.balsa.client.EgressRing;
@@ -127,6 +128,10 @@ final class SnapshotJobs {
         if (!isWoken.getAndSet(true) || isClosed) {
             thread.wake(this);
         }
+    }
+
+    MemoryGauge memory() {
+        return thread.memory();
     }
 
     /** See {@link SnapshotSpace#logBytes}. */
@@ -290,6 +295,7 @@ final class SnapshotJobs {
         snapshot.onProgress(thread.viewCalls()::onProgress);
         thread.viewCalls().begin(!snapshot.head().hasFiles());
         try {
+            writer.dropFor(snapshot.file());
             return loader.doWork();
         } finally {
             thread.viewCalls().end();
@@ -302,7 +308,7 @@ final class SnapshotJobs {
         }
         thread.viewCalls().begin(replica.apply().diskState() == null);
         try {
-            return thread.lastSnapshots().isAsked()
+            return thread.lastSnapshots().isAsked() || writer.isUrgent()
                     ? writer.doWork()
                     : thread.budget.write(writer, thread.clock.nanoTime());
         } finally {

@@ -3,6 +3,7 @@ package io.balsa.node.snapshot;
 import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.OwnedState;
+import io.balsa.apply.SnapshotBrake;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.Raft;
 import io.balsa.disk.SnapshotRecord;
@@ -52,6 +53,9 @@ final class SnapshotKeeper {
     /** Whether the log has refused the last snapshot as a record. */
     private boolean needsFile;
 
+    /** The brake of the open snapshot, until it was reported. */
+    private @Nullable SnapshotBrake unreported;
+
     private int permitTicks;
     /** Whether a snapshot is due, but the state is not ready for it. */
     private boolean isHeldUp;
@@ -88,7 +92,9 @@ final class SnapshotKeeper {
     int doWork() {
         int work = 0;
         final SnapshotResult ended = writer.poll();
+        reportHold();
         if (ended != null) {
+            unreported = null;
             permit.release();
             onEnded(ended);
             work++;
@@ -106,6 +112,13 @@ final class SnapshotKeeper {
             permit.release();
         }
         return work;
+    }
+
+    private void reportHold() {
+        if (unreported != null && unreported.hasHeld()) {
+            unreported = null;
+            SnapshotEvents.held(policy.nodeId());
+        }
     }
 
     private boolean tryTakePermit() {
@@ -145,6 +158,7 @@ final class SnapshotKeeper {
             schedule.want(0);
         }
         fullDisk.tick();
+        reportHold();
     }
 
     private boolean hasGap() {
@@ -175,7 +189,7 @@ final class SnapshotKeeper {
 
     private void take(final OwnedState state) {
         final SnapshotHead head = store.nextHead(apply.appliedIndex(), apply.appliedTerm(), raft.membership());
-        state.snapshots().beginSnapshot(policy.isWitness() ? head.withoutState() : head, this::onBegun);
+        state.snapshots().beginSnapshot(policy.isWitness() ? head.withoutState() : head, jobs.memory(), this::onBegun);
     }
 
     private void onBegun(final @Nullable AppliedSnapshot taken) {
@@ -186,6 +200,7 @@ final class SnapshotKeeper {
             }
             return;
         }
+        unreported = taken.brake();
         writer.offer(taken, recordBytes());
         jobs.wake();
     }
@@ -213,7 +228,11 @@ final class SnapshotKeeper {
             schedule.onFailed(ended.head().index());
             return;
         } else if (file != null) {
-            SnapshotEvents.taken(policy.nodeId(), file, record != null);
+            if (file.head().index() > ended.head().index()) {
+                SnapshotEvents.superseded(policy.nodeId(), ended.head().index(), file);
+            } else {
+                SnapshotEvents.taken(policy.nodeId(), file, record != null);
+            }
             release.compact();
             fullDisk.onSnapshotTaken();
         }

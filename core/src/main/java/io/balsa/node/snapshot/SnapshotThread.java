@@ -1,5 +1,6 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.MemoryGauge;
 import io.balsa.log.segment.ParkUntil;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public final class SnapshotThread implements Agent {
     private final List<SplitThread> splitThreads;
     private final ParkUntil idleStrategy;
     private final LastSnapshots lastSnapshots = new LastSnapshots();
+    private MemoryGauge memory = MemoryGauge.PLENTY;
     private boolean waitsForTime;
     private long watchedNs;
     private volatile boolean isClosed;
@@ -76,6 +78,15 @@ public final class SnapshotThread implements Agent {
     /** Returns the agents that must run beside this one, and end before it. */
     public List<SplitThread> splitThreads() {
         return splitThreads;
+    }
+
+    /** Sets the memory of the host. Called before any thread runs. */
+    public void stayWithin(final MemoryGauge hostMemory) {
+        memory = hostMemory;
+    }
+
+    MemoryGauge memory() {
+        return memory;
     }
 
     public ViewCalls viewCalls() {
