@@ -7,6 +7,8 @@ import io.balsa.bench.peers.PeersDirectory;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.platform.Progress;
 import java.io.File;
 import java.io.IOException;
@@ -100,6 +102,24 @@ final class TrialTest {
                 .containsExactly(Map.of("idle", 1.0), Map.of("busy", 2.0));
         assertThat(trial.loads()).extracting(LoadFigures::latency).doesNotContainNull();
         assertThat(folder.resolve(trial.loads().get(1).hlog())).isNotEmptyFile();
+    }
+
+    /** The trial fails if the bookings in the store differ from the transfers that the processes have reported. */
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldAddUpTheTransfersOfSeveralClientProcesses() throws Exception {
+        register(LedgerSystem.class);
+        final PeerLoad load = PeerLoad.onStore(new StoreLoad(StoreLoad.Kind.TRANSFER, 10, 10), 4, 16);
+
+        final PeerTrial trial = run(LedgerSystem.NAME + "+any+2", 1, load).get(0);
+
+        assertThat(trial.failure()).isNull();
+        assertThat(trial.loads()).singleElement().satisfies(figures -> {
+            assertThat(figures.failure()).isNull();
+            assertThat(figures.clientMicrosPerCommand()).isPositive();
+            assertThat(LatencySummary.of(PeersDirectory.open(folder).readLatencies(figures.hlog(), load.key())))
+                    .isEqualTo(figures.latency());
+        });
     }
 
     @Test
