@@ -65,6 +65,8 @@ class ReportCommandTest {
         final int code = Main.commandLine().execute("report", directory.path().toString());
 
         assertThat(code).isEqualTo(Main.EXIT_INVALID);
+        assertThat(directory.read().verdicts()).isEmpty();
+        assertThat(directory.read().problems()).anyMatch(problem -> problem.startsWith("cut short: "));
         assertThat(directory.path().resolve("report").resolve("index.html")).isRegularFile();
     }
 

@@ -86,6 +86,7 @@ class MainTest {
         assertThat(run("run", "--output", output, jar.toString()))
                 .as("a run without benchmarks")
                 .isEqualTo(3);
+        assertThat(said.toString()).contains("this build has no JMH benchmarks");
         assertThat(run("--output", output, "--baseline", "mein", jar.toString()))
                 .isEqualTo(64);
 

@@ -288,9 +288,9 @@ class HostAdminTest extends CountingHosts {
         run(0, "top --group 5 --count 1");
         assertThat(run(0, "hosts drain 1")).contains("done");
         assertThat(run(0, "hosts groups --host 3")).hasLineCount(7);
-        run(2, "hosts remove 5");
-        run(2, "hosts remove 6-5 --everywhere");
-        run(2, "hosts drain 2 --group 5");
+        assertThat(run(2, "hosts remove 5")).contains("say where");
+        assertThat(run(2, "hosts remove 6-5 --everywhere")).contains("not a range of groups");
+        assertThat(run(2, "hosts drain 2 --group 5")).contains("--group does not apply");
         run(0, "hosts remove 5 --everywhere");
         assertThat(run(1, "lead 2 --group 5")).contains("no host has the group");
         hosts.kill(3);

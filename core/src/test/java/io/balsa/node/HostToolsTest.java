@@ -66,13 +66,13 @@ class HostToolsTest {
             fill(hosts, 1, 2, 3);
             hosts.stop(3);
             final String create = "create --at " + hosts.clientAddresses();
-            backup(2, create + " --to ROOT/none");
-            backup(0, create + " --all-groups --to ROOT/all");
-            backup(0, create + " --group 4 --to ROOT/one");
+            backupFails(2, "the host has many groups", create + " --to ROOT/none");
+            backup(create + " --all-groups --to ROOT/all");
+            backup(create + " --group 4 --to ROOT/one");
         }
-        backup(2, "restore ROOT/all --to ROOT/new --cluster-id 45");
-        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 2 --replicas 1");
-        backup(0, "restore ROOT/one --to ROOT/single --cluster-id 47 --nodes 1 --group 4");
+        backupFails(2, "needs an id of its own", "restore ROOT/all --to ROOT/new --cluster-id 45");
+        backup("restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 2 --replicas 1");
+        backup("restore ROOT/one --to ROOT/single --cluster-id 47 --nodes 1 --group 4");
 
         try (TestHosts hosts = start("new", 2, config -> config.clusterId(46))) {
             assertThat(hosts.host(2).groups()).containsExactly(1, 3, 5);
@@ -82,9 +82,9 @@ class HostToolsTest {
             check(hosts, 4);
         }
         Files.delete(root.resolve("all/group-2.snapshot"));
-        backup(1, "verify ROOT/all");
+        backupFails(1, "a file of the backup is missing", "verify ROOT/all");
         Files.writeString(root.resolve("all/groups.txt"), "0\n1\n");
-        backup(1, "verify ROOT/all");
+        backupFails(1, "the last line is not 'end'", "verify ROOT/all");
     }
 
     @Test
@@ -92,7 +92,7 @@ class HostToolsTest {
         try (TestHosts hosts = start("old", 1, config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 10))) {
             fill(hosts, 1);
             final CompletableFuture<Void> backups = Background.run(() -> IntStream.range(0, 10)
-                    .forEach(i -> backup(0, "create --group 0 --to ROOT/" + i + " --at " + hosts.clientAddresses())));
+                    .forEach(i -> backup("create --group 0 --to ROOT/" + i + " --at " + hosts.clientAddresses())));
             try (KvClient client = client(hosts, 0)) {
                 while (!backups.isDone()) {
                     client.put("key", "value");
@@ -125,12 +125,15 @@ class HostToolsTest {
         Folders.copy(disk, root.resolve("monday"), mixed, bytes -> {});
         Folders.delete(disk, mixed.resolve(name));
         Folders.copy(disk, root.resolve(source), mixed.resolve(name), bytes -> {});
-        errors.getBuffer().setLength(0);
+        final boolean isListed = !name.contains("9");
 
-        backup(1, "verify ROOT/mixed");
-        assertThat(errors.toString()).contains(reason);
-        backup(1, "restore ROOT/mixed --to ROOT/new --cluster-id 46");
-        backup(1, "restore ROOT/mixed --to ROOT/new --cluster-id 46 --group " + (name.contains("9") ? 9 : 1));
+        backupFails(1, reason, "verify ROOT/mixed");
+
+        backupFails(1, reason, "restore ROOT/mixed --to ROOT/new --cluster-id 46");
+        backupFails(
+                1,
+                isListed ? reason : "no such group",
+                "restore ROOT/mixed --to ROOT/new --cluster-id 46 --group " + (isListed ? 1 : 9));
         assertThat(root.resolve("new")).doesNotExist();
     }
 
@@ -140,10 +143,10 @@ class HostToolsTest {
         Files.createDirectories(root.resolve("new/lost+found"));
         try (TestHosts hosts = start("old", 1, config -> config)) {
             fill(hosts, 1);
-            backup(0, "create --group 4 --to ROOT/all/group-4.snapshot --at " + hosts.clientAddresses());
+            backup("create --group 4 --to ROOT/all/group-4.snapshot --at " + hosts.clientAddresses());
         }
 
-        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
+        backup("restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
 
         assertThat(errors.toString()).contains("without checksums");
         try (TestHosts hosts = start("new", 1, config -> config.clusterId(46))) {
@@ -156,7 +159,7 @@ class HostToolsTest {
         backUpTwice();
         Files.createDirectory(root.resolve("new"));
         for (int id = 1; id <= 3; id++) {
-            backup(0, "restore ROOT/" + (id < 3 ? "monday" : "tuesday") + " --cluster-id 46 --to ROOT/" + id);
+            backup("restore ROOT/" + (id < 3 ? "monday" : "tuesday") + " --cluster-id 46 --to ROOT/" + id);
             Files.move(root.resolve(id + "/host-" + id), root.resolve("new/host-" + id));
         }
 
@@ -171,10 +174,10 @@ class HostToolsTest {
     @Test
     void shouldKeepServingWhenAHostOfAnEarlierRestoreStarts() throws IOException {
         backUpTwice();
-        backup(0, "restore ROOT/monday --cluster-id 46 --to ROOT/first");
-        backup(0, "restore ROOT/monday --cluster-id 46 --to ROOT/second");
+        backup("restore ROOT/monday --cluster-id 46 --to ROOT/first");
+        backup("restore ROOT/monday --cluster-id 46 --to ROOT/second");
         try (TestHosts hosts = start("first", 3, config -> config.clusterId(46).adminUsers("*"))) {
-            backup(0, "restore-group ROOT/tuesday --group 2 --replace --at " + hosts.clientAddresses());
+            backup("restore-group ROOT/tuesday --group 2 --replace --at " + hosts.clientAddresses());
             IntStream.range(0, 3 * GROUPS).forEach(round -> check(hosts, round % GROUPS));
             awaitHost3(hosts);
         }
@@ -195,8 +198,8 @@ class HostToolsTest {
     @Test
     void shouldDrainARestoredHostThatStartsAfterItWasReplaced() throws IOException {
         backUpTwice();
-        backup(0, "restore ROOT/monday --cluster-id 46 --nodes 4 --to ROOT/unused");
-        backup(0, "restore ROOT/monday --cluster-id 46 --nodes 4 --to ROOT/new");
+        backup("restore ROOT/monday --cluster-id 46 --nodes 4 --to ROOT/unused");
+        backup("restore ROOT/monday --cluster-id 46 --nodes 4 --to ROOT/new");
         try (TestHosts hosts = start("new", 4, config -> config.clusterId(46).adminUsers("*"))) {
             final HostAdmin admin = HostAdmin.of(ClientConfig.of(hosts.clientAddresses()));
             IntStream.range(0, GROUPS).forEach(hosts::leader);
@@ -215,9 +218,9 @@ class HostToolsTest {
     private void backUpTwice() {
         try (TestHosts hosts = start("old", 1, config -> config)) {
             fill(hosts, 1);
-            backup(0, "create --all-groups --to ROOT/monday --at " + hosts.clientAddresses());
+            backup("create --all-groups --to ROOT/monday --at " + hosts.clientAddresses());
             check(hosts, 1);
-            backup(0, "create --all-groups --to ROOT/tuesday --at " + hosts.clientAddresses());
+            backup("create --all-groups --to ROOT/tuesday --at " + hosts.clientAddresses());
         }
     }
 
@@ -228,10 +231,10 @@ class HostToolsTest {
             IntStream.of(1, 3).forEach(hosts::stop);
             final String create = "create --to ROOT/all --at " + hosts.clientAddresses();
 
-            backup(2, create + " --group 7 --without 1");
-            backup(1, create.replace("all", "unsure") + " --all-groups --without 1");
-            backup(1, "verify ROOT/unsure");
-            backup(0, create + " --all-groups --without 1,2,3");
+            backupFails(2, "--without needs --all-groups", create + " --group 7 --without 1");
+            backupFails(1, "only on silent hosts", create.replace("all", "unsure") + " --all-groups --without 1");
+            backupFails(1, "only on silent hosts", "verify ROOT/unsure");
+            backup(create + " --all-groups --without 1,2,3");
         }
         assertThat(root.resolve("all/groups.txt")).content().matches("7 [0-9a-f]{64}\nend\n");
     }
@@ -242,28 +245,34 @@ class HostToolsTest {
             fill(hosts, 1);
             hosts.create(IntStream.of(9), 1, 2);
             hosts.leader(9);
-            backup(0, "create --group 9 --to ROOT/earlier --at " + hosts.clientAddresses());
+            backup("create --group 9 --to ROOT/earlier --at " + hosts.clientAddresses());
             hosts.stop(2);
             Spin.until(() -> hosts.host(1).group(9).status().leaderId() == 0);
-            backup(1, "create --all-groups --without 2 --to ROOT/all --at " + hosts.clientAddresses());
-            assertThat(errors.toString()).contains("not saved: groups [9]: no leader");
-            backup(1, "recover-group --group 1 --yes --to ROOT/needless --at " + hosts.clientAddresses());
-            backup(0, "recover-group --group 9 --yes --to ROOT/nine --at " + hosts.clientAddresses());
-            assertThat(errors.toString()).contains("needs no recovery", "MAY BE LOST");
+            backupFails(
+                    1,
+                    "not saved: groups [9]: no leader",
+                    "create --all-groups --without 2 --to ROOT/all --at " + hosts.clientAddresses());
+            assertThat(output.toString(StandardCharsets.UTF_8)).contains("partial: ", "lacks groups [9]");
+
+            backupFails(
+                    1,
+                    "needs no recovery",
+                    "recover-group --group 1 --yes --to ROOT/needless --at " + hosts.clientAddresses());
+            backup("recover-group --group 9 --yes --to ROOT/nine --at " + hosts.clientAddresses());
+            assertThat(errors.toString()).contains("MAY BE LOST");
         }
-        backup(1, "verify --json ROOT/all");
-        assertThat(output.toString(StandardCharsets.UTF_8))
-                .contains("partial: ", "lacks groups [9]", "\"missingGroups\":[9]");
-        backup(1, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
-        backup(1, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1 --group 9");
-        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1 --partial");
+        backupFails(1, "\"missingGroups\":[9]", "verify --json ROOT/all");
+        backupFails(1, "the backup is partial: it lacks", "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
+        backupFails(
+                1, "lacks this group: groupId=9", "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1 --group 9");
+        backup("restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1 --partial");
 
         try (TestHosts hosts = start("new", 1, config -> config.clusterId(46).adminUsers("*"))) {
             final String at = " --at " + hosts.clientAddresses();
-            backup(2, "restore-group ROOT/nine --group 9" + at);
-            backup(0, "restore-group ROOT/nine --group 9 --on 1" + at);
-            backup(1, "restore-group ROOT/all --group 2" + at);
-            backup(0, "restore-group ROOT/all --group 2 --replace" + at);
+            backupFails(2, "the group needs hosts", "restore-group ROOT/nine --group 9" + at);
+            backup("restore-group ROOT/nine --group 9 --on 1" + at);
+            backupFails(1, "a group has this id", "restore-group ROOT/all --group 2" + at);
+            backup("restore-group ROOT/all --group 2 --replace" + at);
             assertThat(hosts.host(1).groups()).containsExactly(0, 1, 2, 3, 4, 5, 9);
             IntStream.range(0, GROUPS).forEach(id -> check(hosts, id));
         }
@@ -282,7 +291,7 @@ class HostToolsTest {
             }
             log(0, "repair --dry-run --json ROOT/old/host-3");
             assertThat(output.toString(StandardCharsets.UTF_8)).contains("\"marked\":[0,1,2,3,4,5]");
-            log(1, "verify ROOT/old/host-3");
+            assertThat(log(1, "verify ROOT/old/host-3")).contains("storage is damaged: file=" + segment);
             log(0, "repair ROOT/old/host-3");
 
             hosts.start(3);
@@ -324,7 +333,7 @@ class HostToolsTest {
                     hosts.config(1).dataDirectory(root.resolve("node")).build();
             try (RaftNode node = RaftNode.launch(config, machines.of(1, 0))) {
                 TestHosts.await(node.submit(CountingMachine.ADD));
-                backup(0, "create --to ROOT/first --at " + hosts.clientAddresses());
+                backup("create --to ROOT/first --at " + hosts.clientAddresses());
                 TestHosts.await(node.submit(CountingMachine.ADD));
             }
             log(0, "convert ROOT/node");
@@ -333,9 +342,9 @@ class HostToolsTest {
 
             assertThat(CountingMachine.countOf(hosts.host(1).group(0).submit(CountingMachine.ADD)))
                     .isEqualTo(3);
-            backup(0, "create --all-groups --to ROOT/all --at " + hosts.clientAddresses());
+            backup("create --all-groups --to ROOT/all --at " + hosts.clientAddresses());
         }
-        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
+        backup("restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
         try (TestHosts hosts = new TestHosts(root.resolve("new"), 1, machines, config -> config.clusterId(46))) {
             assertThat(CountingMachine.countOf(hosts.host(1).group(0).submit(CountingMachine.ADD)))
                     .isEqualTo(4);
@@ -348,9 +357,9 @@ class HostToolsTest {
         try (TestHosts hosts = new TestHosts(root.resolve("old"), 1, machines, config -> config)) {
             hosts.create(IntStream.of(0), 1);
             TestHosts.await(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 1)));
-            backup(0, "create --all-groups --to ROOT/all --at " + hosts.clientAddresses());
+            backup("create --all-groups --to ROOT/all --at " + hosts.clientAddresses());
         }
-        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 2 --replicas 1");
+        backup("restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 2 --replicas 1");
 
         try (TestHosts hosts = new TestHosts(root.resolve("new"), 2, machines, config -> config.clusterId(46))) {
             TestHosts.await(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 2)));
@@ -368,14 +377,14 @@ class HostToolsTest {
         try (TestHosts hosts = new TestHosts(root.resolve("old"), 1, machines, config -> config)) {
             hosts.create(IntStream.of(0), 1);
             TestHosts.await(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.ADD, 127)));
-            final CompletableFuture<Void> saved = Background.run(
-                    () -> backup(0, "create --all-groups --to ROOT/all --at " + hosts.clientAddresses()));
+            final CompletableFuture<Void> saved =
+                    Background.run(() -> backup("create --all-groups --to ROOT/all --at " + hosts.clientAddresses()));
             for (int id = 1; id < 127 && !saved.isDone(); id++) {
                 TestHosts.await(hosts.leader(id / 2).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, id)));
             }
             TestHosts.await(saved);
         }
-        backup(0, "restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
+        backup("restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
 
         try (TestHosts hosts = new TestHosts(root.resolve("new"), 1, machines, config -> config.clusterId(46))) {
             assertThat(IntStream.of(hosts.host(1).groups())
@@ -444,20 +453,29 @@ class HostToolsTest {
                 .build());
     }
 
-    private void backup(final int exitCode, final String line) {
-        run(StoreBackup.commandLine(out), exitCode, line);
+    private void backup(final String line) {
+        run(StoreBackup.commandLine(out), 0, line);
     }
 
-    private void log(final int exitCode, final String line) {
-        run(StoreLog.commandLine(out, () -> 0), exitCode, line);
+    private void backupFails(final int exitCode, final String cause, final String line) {
+        assertThat(run(StoreBackup.commandLine(out), exitCode, line)).as(line).contains(cause);
     }
 
-    private void run(final CommandLine program, final int exitCode, final String line) {
+    private String log(final int exitCode, final String line) {
+        return run(StoreLog.commandLine(out, () -> 0), exitCode, line);
+    }
+
+    /** Returns the output and the errors of this run. */
+    private String run(final CommandLine program, final int exitCode, final String line) {
+        errors.getBuffer().setLength(0);
+        output.reset();
         final String[] words = Stream.of(line.split(" ", -1))
                 .map(word -> word.replace("ROOT", root.toString()))
                 .toArray(String[]::new);
         assertThat(program.setErr(new PrintWriter(errors, true)).execute(words))
                 .as("%s: %s", line, errors)
                 .isEqualTo(exitCode);
+
+        return output.toString(StandardCharsets.UTF_8) + errors;
     }
 }

@@ -321,9 +321,19 @@ class LogProgramTest {
         assertThat(outputOf("dump --from 2 --limit 30", extracted)).isEqualTo(entries);
         assertThat(outputOf("inspect", data)).containsPattern("0 +0 +3 +2 +4 +1 +40 +0 +\\[1, 2, 3]");
         assertThat(outputOf("verify --json", data)).contains("\"firstMembers\":[1,2,3]", "\"lastIndex\":40");
-        for (final String wrong : List.of("dump", "dump --group 1", "inspect --group 1", "repair --group 0")) {
-            assertThat(run(wrong, data)).as(wrong).isEqualTo(CommandLine.ExitCode.USAGE);
-        }
+        Map.of(
+                        "dump",
+                        "the directory holds many groups",
+                        "dump --group 1",
+                        "the host has no group 1",
+                        "inspect --group 1",
+                        "the host has no such group",
+                        "repair --group 0",
+                        "a repair covers all groups")
+                .forEach((wrong, cause) -> {
+                    assertThat(run(wrong, data)).as(wrong).isEqualTo(CommandLine.ExitCode.USAGE);
+                    assertThat(errors.toString()).contains(cause);
+                });
     }
 
     private String outputOf(final String line, final Path directory) {

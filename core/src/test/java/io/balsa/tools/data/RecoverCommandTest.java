@@ -146,10 +146,12 @@ class RecoverCommandTest {
 
             assertThat(exitCode("create --to " + link + " --at " + nodes.clientAddresses()))
                     .isEqualTo(CommandLine.ExitCode.USAGE);
+            assertThat(errors.toString()).contains("backup create: the backup cannot be written to this path");
         }
         assertRejected("recover --yes " + data(1) + " --to " + link, "the backup cannot be written to this path");
         assertThat(exitCode("restore " + folder.resolve("backup") + " --to " + link + " --cluster-id 1"))
                 .isEqualTo(CommandLine.ExitCode.SOFTWARE);
+        assertThat(errors.toString()).contains("a link to a directory that does not exist");
         assertThatThrownBy(() -> SnapshotCopy.copy(new FileDisk(), folder.resolve("backup"), link, bytes -> {}))
                 .hasMessageContaining("is not replaced");
 

@@ -66,7 +66,9 @@ class StatusCheckTest {
             assertUnhealthy(at, "status", "group 1");
             assertUnhealthy(at, "status --group 1", "host 3 does not answer");
             assertUnhealthy(at, "status --group 3", "host 3");
-            assertThat(cluster(at, "status --check --group 9")).startsWith("1 ");
+            assertThat(cluster(at, "status --check --group 9"))
+                    .startsWith("1 ")
+                    .contains("no host has the group: groupId=9");
         }
     }
 

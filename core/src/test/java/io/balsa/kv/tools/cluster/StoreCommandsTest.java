@@ -57,18 +57,18 @@ class StoreCommandsTest {
             assertThat(run("lock", "job", "no-such-program"))
                     .startsWith("1 cluster lock: the program cannot be started: ")
                     .hasLineCount(1);
-            assertThat(run("history", "--keep", "much")).startsWith("2 ");
+            assertThat(run("history", "--keep", "much")).startsWith("2 ").contains("not a number of bytes");
 
             assertThat(run("txn", "missing", "a", "put", "a", "1", "put", "b", "2"))
                     .startsWith("0 OK revision=");
             assertThat(run("txn", "if", "a", "2", "delete-all", "", "else", "get", "b"))
                     .startsWith("1 b\t2\na condition does not hold");
-            assertThat(run("txn", "put", "a")).startsWith("2 ");
+            assertThat(run("txn", "put", "a")).startsWith("2 ").contains("too few arguments for 'put'");
             final String lease = run("lease", "grant", "60").substring(2).strip();
             run("lease", "put", lease, "mine", "value");
             assertThat(run("lease")).contains(lease + "\t", " of 60 s left");
             run("lease", "end", lease);
-            assertThat(run("get", "mine")).startsWith("1 ");
+            assertThat(run("get", "mine")).startsWith("1 ").contains("no such key: mine");
 
             assertThat(run("users", "enable", "--strict"))
                     .startsWith("1 cluster users enable: this would leave no user who can change the rights")
@@ -91,7 +91,9 @@ class StoreCommandsTest {
             assertThat(run("users", "--user", "admin:strong")).contains("the policy is strict");
             run("users", "strict", "--off", "--user", "admin:strong");
             assertThat(run("lease", "--user", "ann:secret")).startsWith("0 ");
-            assertThat(run("put", "other", "value", "--user", "ann:secret")).startsWith("1 ");
+            assertThat(run("put", "other", "value", "--user", "ann:secret"))
+                    .startsWith("1 ")
+                    .contains("the user may not do this");
             assertThat(run("lead", "1")).startsWith("1 cluster lead: administration needs a user with the role root");
             assertThat(run("lead", "1", "--user", "ann:secret"))
                     .startsWith("1 ")
@@ -115,7 +117,7 @@ class StoreCommandsTest {
             assertThat(run("cas", "country", "Portugal", "--absent")).startsWith("0 OK");
             assertThat(run("scan", "--limit", "1")).isEqualTo("0 city\tPorto\n");
             assertThat(run("scan", "c", "--keys")).isEqualTo("0 city\ncountry\n");
-            assertThat(run("delete", "city", "Faro")).startsWith("1 ");
+            assertThat(run("delete", "city", "Faro")).startsWith("1 ").contains("not as expected: city");
             assertThat(run("delete", "city", "Porto")).startsWith("0 OK");
             assertThat(run("delete", "city")).isEqualTo("1 cluster delete: no such key: city\n");
         }
@@ -152,7 +154,9 @@ class StoreCommandsTest {
             assertThat(run("scan", "--start", "b", "--end", "a")).startsWith("2 cluster scan: the range is empty");
             assertThat(run("scan", "--sort", "size")).startsWith("2 cluster scan: no such order");
             assertThat(run("watch", "--exact")).startsWith("2 cluster watch: the key is missing");
-            assertThat(run("history", "--keep", "none", "--keep-seconds", "5")).startsWith("2 ");
+            assertThat(run("history", "--keep", "none", "--keep-seconds", "5"))
+                    .startsWith("2 ")
+                    .contains("cannot be used with");
         }
     }
 

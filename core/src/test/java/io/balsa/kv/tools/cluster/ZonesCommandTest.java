@@ -70,7 +70,9 @@ class ZonesCommandTest {
             assertThat(cluster(nodes, "zones lift --user admin:strong")).startsWith("0 commits need only a majority: ");
 
             assertThat(cluster(nodes, "put city Lisbon --user admin:strong")).startsWith("0 OK");
-            assertThat(cluster(nodes, "zones lift --user admin:weak")).startsWith("1 ");
+            assertThat(cluster(nodes, "zones lift --user admin:weak"))
+                    .startsWith("1 ")
+                    .contains("the password is wrong");
             assertThat(cluster(nodes, "zones lift --user ann:secret"))
                     .startsWith("1 ")
                     .contains("role root");
