@@ -9,6 +9,7 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateMemory;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Counts the live objects and the direct memory of three hosts, before and after they get many groups. */
 class ReplicaFootprintTest {
     private static final int GROUPS = 400;
+    private static final int GROUPS_AT_A_TIME = 10;
     private static final int HOSTS = 3;
     private static final long MOST_IDLE_BYTES = 11 << 10;
     private static final long MOST_USED_BYTES = 12 << 10;
@@ -70,14 +72,23 @@ class ReplicaFootprintTest {
         IntStream.range(firstId, firstId + GROUPS).forEach(hosts::leader);
     }
 
+    /**
+     * The buffers of a host grow with the requests that wait at a time, and so with the load of the machine. Therefore only a few groups are
+     * used at a time, and the connections are gone when this returns.
+     */
     private static void use(final TestHosts hosts, final int firstId) {
         try (GroupClient client = GroupClient.open(hosts.clientAddresses())) {
-            IntStream.range(firstId, firstId + GROUPS)
-                    .mapToObj(client::group)
-                    .map(group -> group.commandAsync(new byte[256]).thenCompose(done -> group.queryAsync(new byte[8])))
-                    .toList()
-                    .forEach(TestHosts::await);
+            for (int id = firstId; id < firstId + GROUPS; id += GROUPS_AT_A_TIME) {
+                IntStream.range(id, id + GROUPS_AT_A_TIME)
+                        .mapToObj(client::group)
+                        .map(group ->
+                                group.commandAsync(new byte[256]).thenCompose(done -> group.queryAsync(new byte[8])))
+                        .toList()
+                        .forEach(TestHosts::await);
+            }
         }
+        Spin.poll(() ->
+                IntStream.rangeClosed(1, HOSTS).allMatch(id -> hosts.metric(id, "balsa_client_connections") == 0));
     }
 
     private static void assertGrowth(
