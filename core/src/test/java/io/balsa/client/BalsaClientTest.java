@@ -160,7 +160,13 @@ class BalsaClientTest {
         assertThatThrownBy(() -> run(() -> BalsaClient.connect(config)))
                 .isInstanceOf(NoLeaderException.class)
                 .hasMessageContaining("timeoutMs=100")
-                .hasMessageContaining("is not the leader");
+                .hasMessageContaining("problems=");
+
+        // On a slow machine, no node answers that soon. So this client has the clock of the test.
+        try (ClientDriver driver = new ClientDriver(cluster, new Replies())) {
+            final PipelinedClient client = driver.open(config);
+            driver.runUntil(() -> client.whyNotSent().contains("is not the leader"));
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.KvStateMachine;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,8 +29,8 @@ class ClientJvmTest {
 
     @Test
     void shouldTryTheNextMemberWhenTheMachineDoesNotSupportAnAddress() throws Exception {
-        final List<String> command = ChildJvm.command(
-                List.of("-Djava.net.preferIPv4Stack=true"), ClientJvmTest.class, "[::1]:1,127.0.0.1:1");
+        final List<String> command =
+                ChildJvm.command(List.of("-Djava.net.preferIPv4Stack=true"), Seeker.class, "[::1]:1,127.0.0.1:1");
 
         assertThat(outputOf(command))
                 .contains("NoLeaderException")
@@ -43,16 +44,32 @@ class ClientJvmTest {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** Looks for a leader and prints the result. */
-    public static void main(final String[] arguments) {
-        final ClientConfig config = ClientConfig.builder()
-                .members(arguments[0])
+    private static ClientConfig impatient(final String members) {
+        return ClientConfig.builder()
+                .members(members)
                 .requestTimeout(Duration.ofMillis(300))
                 .build();
-        try (BalsaClient client = BalsaClient.connect(config)) {
+    }
+
+    /** Looks for a leader and prints the result. */
+    public static void main(final String[] arguments) {
+        try (BalsaClient client = BalsaClient.connect(impatient(arguments[0]))) {
             System.out.println("connected: " + client);
         } catch (final RuntimeException e) {
             System.out.println(e);
+        }
+    }
+
+    /** Starts to wait for a leader only when the last member was tried, which may take longer than the timeout. */
+    static final class Seeker {
+        private Seeker() {}
+
+        public static void main(final String[] arguments) {
+            try (PipelinedClient client = new PipelinedClient(impatient(arguments[0]), new Replies())) {
+                Spin.stepUntil(client::whyNotSent, () -> client.poll(1_000_000), () -> client.whyNotSent()
+                        .contains("127.0.0.1:1 "));
+                client.awaitConnected();
+            }
         }
     }
 

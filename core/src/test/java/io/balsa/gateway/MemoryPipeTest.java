@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.rig.Background;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Spin;
 import java.nio.ByteBuffer;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 
 class MemoryPipeTest {
@@ -66,9 +68,16 @@ class MemoryPipeTest {
             for (int i = 0; i < source.limit(); i++) {
                 source.put(i, (byte) (written + i));
             }
-            written += pipe.write(source);
+            written += untilProgress(source, () -> pipe.write(source));
         }
         pipe.end();
+    }
+
+    /** Gives way to the other thread, which may share the processor with this one. */
+    private static int untilProgress(final ByteBuffer buffer, final IntSupplier transfer) {
+        final int[] count = new int[1];
+        Spin.until(() -> (count[0] = transfer.getAsInt()) != 0 || !buffer.hasRemaining());
+        return count[0];
     }
 
     /** Returns the number of bytes received until the end, or until the first wrong byte. */
@@ -78,7 +87,7 @@ class MemoryPipeTest {
         int count = 0;
         while (count >= 0) {
             target.clear().limit(random.nextInt(target.capacity() + 1));
-            count = pipe.read(target);
+            count = untilProgress(target, () -> pipe.read(target));
             for (int i = 0; i < count; i++) {
                 if (target.get(i) != (byte) read) {
                     return read;
