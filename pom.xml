@@ -89,7 +89,8 @@
 
     <!-- Most tests wait for disks, elections and other processes. They use free ports and temporary folders, so two JVMs can run them. -->
     <test.jvms>2</test.jvms>
-    <test.timeout>120 s</test.timeout>
+    <!-- The limit is for tests that hang. On a busy machine, a test that computes for ten seconds can take three minutes. -->
+    <test.timeout>300 s</test.timeout>
     <!-- `mvn -pl core -am test -Dtest=Name` passes through modules without this test. See the profile `named-tests`. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!--
@@ -519,12 +520,12 @@
         <version>3.6.0</version>
         <configuration>
           <!-- balsa.checks: borrowed views are unwrapped after each callback, so that late use throws. -->
-          <argLine>${jvm.flags} ${jvm.descriptors} ${test.jvm.flags} -Dbalsa.checks=true -Dagrona.disable.bounds.checks=false -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</argLine>
+          <argLine>${jvm.flags} ${jvm.descriptors} ${test.jvm.flags} -Dbalsa.checks=true -Dagrona.disable.bounds.checks=false</argLine>
           <useModulePath>false</useModulePath>
           <!-- That jar would be started by its real path, and Java splits a path at a colon. -->
           <useManifestOnlyJar>false</useManifestOnlyJar>
           <trimStackTrace>false</trimStackTrace>
-          <!-- JUnit finds QuietTests through META-INF/services in this folder. -->
+          <!-- JUnit finds QuietTests and FailedTests through META-INF/services in this folder. -->
           <additionalClasspathElements>${quiet.test.sources}</additionalClasspathElements>
           <!-- No lines for each test class. QuietTests reports a failure at once. -->
           <statelessTestsetInfoReporter>

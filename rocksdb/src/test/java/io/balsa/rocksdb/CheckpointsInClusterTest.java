@@ -36,13 +36,11 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes send the checkpoints of a database to each other, and to backups. */
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
-@Timeout(120)
 class CheckpointsInClusterTest {
     private static final Disk DISK = new FileDisk();
     private static final byte[] ANY = {1};

@@ -18,7 +18,6 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +26,6 @@ import org.rocksdb.RateLimiter;
 
 /** Fills a real file system under RocksDB. Each recovery takes up to five seconds. */
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
-@Timeout(90)
 class FullDiskTest {
     private final ArrayDeque<AutoCloseable> opened = new ArrayDeque<>();
     private final Random random = new Random(1);

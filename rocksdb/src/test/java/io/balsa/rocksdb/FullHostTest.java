@@ -29,7 +29,6 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three real hosts. The third one has a small file system for its data directory and its database. */
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
-@Timeout(120)
 class FullHostTest {
     private static final Codecs<Long, Long, Long> CODECS = new Codecs<>(Codec.LONG, Codec.LONG, Codec.LONG);
     private static final long MEMORY_BYTES = 4 << 20;

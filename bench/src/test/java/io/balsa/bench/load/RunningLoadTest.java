@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class RunningLoadTest {
     @Test
@@ -19,7 +18,6 @@ class RunningLoadTest {
     }
 
     @Test
-    @Timeout(60)
     void shouldEndBothLoopsEarlyAndCountAllAnswers() throws InterruptedException {
         final LoadWindow window =
                 LoadWindow.of(System.nanoTime(), 0, TimeUnit.HOURS.toNanos(1), TimeUnit.HOURS.toNanos(1));

@@ -11,10 +11,8 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
 class RelayTest {
     @Test
     void shouldCarryAllBytesAndTheEndOfEachDirection(@TempDir final Path place) throws Exception {
