@@ -39,6 +39,10 @@
   (Raft dissertation, section 6.3). The leader itself may also send NOT_LEADER, and a LeaderChange that names itself. It does
   so if it rejected a command or may have lost one, and then accepts no later command on this connection.
 
+  A NOT_LEADER with a body of the one byte 1 means that the leader has deferred the command, because the client has too many
+  unacknowledged replies. The leader defers all later commands, too, until one arrives that acknowledges all commands before it.
+  The client may send them again on the same connection. Clients of older releases ignore the body, and connect again.
+
   A connection has one session at a time: that of the last command or SessionOpened. A session is served only by the newest
   connection that sent one of its commands. The node sends replies there and closes older connections.
 
@@ -237,7 +241,8 @@
     <sbe:message name="Pong" id="14"
                  description="Answer to Ping. If the members have changed, the node also sends one after the next command, query or Ping, with the
                               nonce 0 and a body like memberAddresses in ClientWelcome. While a slow query of the client runs, the node sends
-                              Pongs with the lowest int64 as their nonce">
+                              Pongs with the lowest int64 as their nonce. The next higher nonce, on any channel, says that the state machine is
+                              working through requests that have waited for long">
         <field name="nonce" id="1" type="int64"/>
     </sbe:message>
 

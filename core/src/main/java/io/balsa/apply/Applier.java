@@ -22,7 +22,7 @@ final class Applier {
 
     private final ReplicatedState state;
     private final RightsGuard rights;
-    private final ReadQueue reads;
+    final ReadQueue reads;
     private @Nullable ApplyPool pool;
     private Runnable wakeCycle = () -> {};
     /** Null until the first query, unless the memory is reserved. */

@@ -41,6 +41,7 @@ public final class ApplyAgent implements Agent {
     private final ApplyProgress progress;
     private final RightsGuard rights;
     private final Applier applier;
+    private final Backlog backlog;
     final OwnedState owned;
     private @Nullable ApplyTurns turns;
     private int fullTicks;
@@ -93,6 +94,7 @@ public final class ApplyAgent implements Agent {
         final PendingReply reply = new PendingReply(egress, state.calls, memory.replies, gatewayId);
         applier = new Applier(state, cursor, memberships, reads, reply, memory);
         owned = new OwnedState(state, applier);
+        backlog = new Backlog(applier);
     }
 
     @Override
@@ -154,6 +156,11 @@ public final class ApplyAgent implements Agent {
         if (queries != null) {
             queries.dropAbandoned();
         }
+    }
+
+    /** Returns the object that tells the clients when they wait behind earlier work. */
+    public Backlog backlog() {
+        return backlog;
     }
 
     /** Returns whether the state machine delays the duty cycle, and {@link #runOn} is possible now. */
@@ -309,9 +316,9 @@ public final class ApplyAgent implements Agent {
         return true;
     }
 
-    /** Frees the timers, and the handed state of an open split. No thread may use the state any more. */
+    /** Frees the timers, the stored replies and events, and the handed state of an open split. No thread may use the state any more. */
     public void freeState() {
-        CloseHelper.closeAll(state.splits::discard, state.clock::close);
+        CloseHelper.closeAll(state.splits::discard, state.clock::close, state.events::clear, state.sessions::free);
     }
 
     @Override

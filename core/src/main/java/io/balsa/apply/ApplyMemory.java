@@ -32,11 +32,18 @@ public final class ApplyMemory {
 
     final ApplyScratch applyScratch;
 
+    private final ReplyPages replyPages;
     private final UnsafeBuffer shortEntry = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     private LongPredicate isOpen = connectionId -> true;
 
-    /** Creates the scratch and empty pools. */
+    /** Creates the scratch and empty pools. The memory for stored replies has no limit. */
     public ApplyMemory(final ApplyLimits limits) {
+        this(limits, ReplyPages.UNLIMITED);
+    }
+
+    /** @param replyPages shared by all loops */
+    public ApplyMemory(final ApplyLimits limits, final ReplyPages replyPages) {
+        this.replyPages = replyPages;
         this.limits = limits;
         batchLimit = limits.batchLimit();
         maxResponseLength = limits.maxResponseLength();
@@ -66,6 +73,11 @@ public final class ApplyMemory {
     /** Returns a buffer in which the loop builds an entry that is no longer than the opening of a session. */
     public UnsafeBuffer shortEntry() {
         return shortEntry;
+    }
+
+    /** Returns the memory for stored replies. */
+    public ReplyPages replyPages() {
+        return replyPages;
     }
 
     /** Returns the scratch for calls on the loop. */

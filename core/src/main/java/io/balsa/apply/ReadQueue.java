@@ -125,6 +125,16 @@ public final class ReadQueue {
         return head == tail;
     }
 
+    /** Returns the position after the newest query. */
+    long endPosition() {
+        return tail;
+    }
+
+    /** Returns whether a query from before an {@link #endPosition} still waits. */
+    boolean hasQueryBefore(final long position) {
+        return head < position;
+    }
+
     /**
      * Adds a query.
      *

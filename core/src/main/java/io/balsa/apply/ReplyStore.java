@@ -2,8 +2,9 @@ package io.balsa.apply;
 
 import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.StateHash;
-import io.balsa.statemachine.StateMemory;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,9 +24,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The id of a reply is the index of its first block. Block 0 is never used, so the id 0 means "no reply". Free
  * blocks are also connected through {@code next}.
  *
- * <p>If there are no free blocks, the store allocates a chunk of memory and keeps it for reuse. So the store never becomes smaller. Chunks
- * are small, because allocating a chunk fills it with zeroes, and this blocks the caller. Without reserved memory, the first
- * chunk is on the heap, and grows from a few blocks.
+ * <p>If there are no free blocks, the store takes a chunk of memory from the {@link ReplyPages}, and keeps it for reuse. Without reserved
+ * memory, the first chunk grows from a few blocks. To become smaller, a store must {@link #moveTo} a new one.
  *
  * <p>Threading: one thread. Ownership: buffers are borrowed for the call.
  */
@@ -37,10 +37,10 @@ final class ReplyStore {
      */
     static final int BLOCK_LENGTH = 64;
 
-    private static final int CHUNK_SHIFT = 10;
-    private static final int BLOCKS_PER_CHUNK = 1 << CHUNK_SHIFT;
+    private static final int CHUNK_LENGTH = ReplyPages.PAGE_BYTES;
+    private static final int BLOCKS_PER_CHUNK = CHUNK_LENGTH / BLOCK_LENGTH;
+    private static final int CHUNK_SHIFT = Integer.numberOfTrailingZeros(BLOCKS_PER_CHUNK);
     private static final int BLOCK_MASK = BLOCKS_PER_CHUNK - 1;
-    private static final int CHUNK_LENGTH = BLOCKS_PER_CHUNK * BLOCK_LENGTH;
 
     private static final int NEXT_OFFSET = 0;
     private static final int STATUS_OFFSET = 4;
@@ -52,6 +52,7 @@ final class ReplyStore {
 
     private static final UnsafeBuffer[] NO_CHUNKS = {};
 
+    private final ReplyPages pages;
     private UnsafeBuffer[] chunks = NO_CHUNKS;
     /** The same as {@code chunks[0]}. A small store saves the cache miss for the array. */
     private UnsafeBuffer firstChunk = BufferPool.NONE;
@@ -64,13 +65,24 @@ final class ReplyStore {
     private volatile long reservedBytes;
 
     /** Reserves memory in advance. As long as the replies fit into it, the store never waits for the operating system. */
-    ReplyStore(final long initialBytes) {
+    ReplyStore(final ReplyPages pages, final long initialBytes) {
+        this.pages = pages;
         if (initialBytes < 0) {
             throw new IllegalArgumentException("initial reply memory is negative: bytes=" + initialBytes);
         }
         while (reservedBytes() < initialBytes) {
             addChunk();
         }
+    }
+
+    /** Returns the total length of the blocks for a reply of this length, in bytes. */
+    static int storedBytes(final int replyLength) {
+        final int further = Math.max(0, replyLength - FIRST_DATA_LENGTH);
+        return BLOCK_LENGTH * (1 + (further + FURTHER_DATA_LENGTH - 1) / FURTHER_DATA_LENGTH);
+    }
+
+    ReplyPages pages() {
+        return pages;
     }
 
     /** Returns the length of all used blocks in bytes. */
@@ -92,9 +104,12 @@ final class ReplyStore {
         chunk.putInt(position + LENGTH_OFFSET, length);
         int copied = Math.min(length, FIRST_DATA_LENGTH);
         chunk.putBytes(position + FIRST_DATA_OFFSET, source, offset, copied);
+        int block = first;
         while (copied < length) {
-            final int block = takeBlock();
-            chunk.putInt(position + NEXT_OFFSET, block);
+            final int before = block;
+            block = takeBlock();
+            // Taking a block may have replaced the first chunk.
+            chunkOf(before).putInt(position + NEXT_OFFSET, block);
             chunk = chunkOf(block);
             position = positionOf(block);
             final int part = Math.min(length - copied, FURTHER_DATA_LENGTH);
@@ -128,8 +143,7 @@ final class ReplyStore {
 
     /** Returns the total length of a reply's blocks in bytes. */
     long usedBytes(final int reply) {
-        final int further = Math.max(0, length(reply) - FIRST_DATA_LENGTH);
-        return (long) BLOCK_LENGTH * (1 + (further + FURTHER_DATA_LENGTH - 1) / FURTHER_DATA_LENGTH);
+        return storedBytes(length(reply));
     }
 
     /** Copies the bytes of a reply to {@code target}, which must have space for {@link #length} bytes. */
@@ -162,6 +176,20 @@ final class ReplyStore {
         return hash;
     }
 
+    /** Stores a copy of a reply of another store, and returns its id in this one. */
+    int storeFrom(final ReplyStore source, final int reply) {
+        final UnsafeBuffer bytes = new UnsafeBuffer(new byte[source.length(reply)]);
+        source.copyTo(reply, bytes, 0);
+        return store(source.status(reply), bytes, 0, bytes.capacity());
+    }
+
+    /** Gives all memory back, after the mover has copied the replies that it needs to a new store. Returns that store. */
+    ReplyStore moveTo(final Consumer<ReplyStore> mover) {
+        final ReplyStore target = new ReplyStore(pages, 0);
+        pages.replace(List.of(chunks), () -> mover.accept(target));
+        return target;
+    }
+
     private int takeBlock() {
         usedBlocks++;
         final int reused = freeBlock;
@@ -170,13 +198,16 @@ final class ReplyStore {
             return reused;
         }
         if (chunks.length == 0) {
-            firstChunk = new UnsafeBuffer(new byte[4 * BLOCK_LENGTH]);
+            firstChunk = pages.take(4 * BLOCK_LENGTH);
             chunks = new UnsafeBuffer[] {firstChunk};
             reservedBytes = firstChunk.capacity();
         } else if (freshBlock >> CHUNK_SHIFT == chunks.length) {
             addChunk();
         } else if (positionOf(freshBlock) == chunks[0].capacity()) {
-            chunks[0].wrap(Arrays.copyOf(chunks[0].byteArray(), 2 * chunks[0].capacity()));
+            firstChunk = pages.take(2 * chunks[0].capacity());
+            firstChunk.putBytes(0, chunks[0], 0, chunks[0].capacity());
+            pages.give(List.of(chunks[0]));
+            chunks[0] = firstChunk;
             reservedBytes = firstChunk.capacity();
         }
         return freshBlock++;
@@ -188,7 +219,7 @@ final class ReplyStore {
                     + "; lower session.window, session.max or session.reply.bytes");
         }
         final UnsafeBuffer[] more = Arrays.copyOf(chunks, chunks.length + 1);
-        more[chunks.length] = new UnsafeBuffer(StateMemory.collected(CHUNK_LENGTH, BLOCK_LENGTH));
+        more[chunks.length] = pages.take(CHUNK_LENGTH);
         chunks = more;
         firstChunk = more[0];
         reservedBytes = (long) more.length * CHUNK_LENGTH;

@@ -44,6 +44,8 @@ final class Session {
     private int[] replies = NO_REPLIES;
 
     private int mask;
+    /** Memory of the stored replies in bytes. */
+    private long replyBytes;
 
     /** Starts a session. The object may be reused after {@link #clear}. */
     void open(final long sessionId, final int sessionWindow) {
@@ -91,6 +93,17 @@ final class Session {
         return Math.max(newestSequence, ackedSequence);
     }
 
+    long replyBytes() {
+        return replyBytes;
+    }
+
+    /** Estimates the memory of the replies after a sequence number, as if all replies had the same length. */
+    long replyBytesAfter(final long sequence) {
+        final long storedCount = newestSequence - ackedSequence;
+        final long laterCount = newestSequence - Math.max(sequence, ackedSequence);
+        return laterCount <= 0 ? 0 : replyBytes * laterCount / storedCount;
+    }
+
     /** Returns whether the reply of a command was deleted, because the client has acknowledged it. */
     boolean isForgotten(final long sequence) {
         return sequence <= ackedSequence;
@@ -110,7 +123,8 @@ final class Session {
     }
 
     /** Stores the reply of an applied command. The sequence number must be in the session's window. */
-    void keep(final long sequence, final int reply) {
+    void keep(final long sequence, final int reply, final ReplyStore store) {
+        replyBytes += store.usedBytes(reply);
         reserve((int) (sequence - ackedSequence));
         replies[slot(sequence)] = reply;
         newestSequence = Math.max(newestSequence, sequence);
@@ -125,6 +139,11 @@ final class Session {
             freeUntil(Math.min(sequence, newestSequence), store);
             ackedSequence = sequence;
         }
+    }
+
+    /** Copies the replies to another store, and uses them there from now on. */
+    void move(final ReplyStore source, final ReplyStore target) {
+        forEachReply((sequence, reply) -> replies[slot(sequence)] = target.storeFrom(source, reply));
     }
 
     /** Deletes all replies. */
@@ -188,6 +207,7 @@ final class Session {
     /** Frees the replies up to {@code lastSequence}. The loop uses a separate counter, because a sequence number could overflow. */
     private void freeUntil(final long lastSequence, final ReplyStore store) {
         final long count = lastSequence - ackedSequence;
+        final long usedBefore = store.usedBytes();
         for (int i = 1; i <= count; i++) {
             final int slot = slot(ackedSequence + i);
             if (replies[slot] != ReplyStore.NONE) {
@@ -195,6 +215,7 @@ final class Session {
                 replies[slot] = ReplyStore.NONE;
             }
         }
+        replyBytes -= usedBefore - store.usedBytes();
     }
 
     private int slot(final long sequence) {

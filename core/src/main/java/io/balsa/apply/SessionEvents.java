@@ -71,18 +71,19 @@ final class SessionEvents implements Events {
         listener.accept(sessionId);
     }
 
-    /** Deletes all events, because a snapshot replaces the state. */
+    /** Deletes all events, and gives their memory back. */
     void clear() {
-        if (queueBySession != null) {
-            queueBySession.forEachLong((sessionId, queue) -> queue.clear());
-            queueBySession.clear();
+        if (store != null) {
+            store.moveTo(target -> {});
         }
+        store = null;
+        queueBySession = null;
     }
 
     /** Adds the queue of a session. If the queue comes from a snapshot, the caller adds its events next. */
     EventQueue addQueue(final long sessionId, final long firstNumber) {
         if (store == null || queueBySession == null) {
-            store = new ReplyStore(0);
+            store = new ReplyStore(sessions.pages(), 0);
             queueBySession = new Long2ObjectHashMap<>();
         }
         final EventQueue queue = new EventQueue(store, firstNumber);

@@ -4,7 +4,6 @@ import io.balsa.apply.timer.PagedArray;
 import io.balsa.client.ResponseStatus;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
-import io.balsa.statemachine.StateMemory;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -14,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A copy of the session table for a snapshot. The apply thread creates the whole copy in one step, and another thread writes it. The copy
- * is outside the heap.
+ * is in {@link ReplyPages}.
  *
  * <pre>
  *   0               4               8                16
@@ -42,20 +41,23 @@ final class SessionImage implements AutoCloseable {
     private static final int SESSION_LENGTH = 24;
     private static final int REPLY_LENGTH = 16;
     /** Length of a memory block. The copy uses many blocks, so its size is not limited by the maximum size of one buffer. */
-    private static final int BLOCK_LENGTH = 64 * 1024;
+    private static final int BLOCK_LENGTH = ReplyPages.PAGE_BYTES;
 
-    private final List<StateMemory> blocks = new ArrayList<>();
+    private final ReplyPages pages;
+    private final List<UnsafeBuffer> blocks = new ArrayList<>();
     /** Temporary buffer. It grows with the largest reply. */
     private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[SESSION_LENGTH]);
 
     private int used = BLOCK_LENGTH;
     private int written;
 
-    private SessionImage() {}
+    private SessionImage(final ReplyPages pages) {
+        this.pages = pages;
+    }
 
     /** Copies the sessions and their events. */
     static SessionImage of(final SessionTable table, final SessionEvents events, final List<ChildGroup> children) {
-        final SessionImage image = new SessionImage();
+        final SessionImage image = new SessionImage(table.pages());
         for (final ChildGroup child : children) {
             final byte[] bytes = child.encode();
             image.scratch(bytes.length).putBytes(0, bytes);
@@ -101,11 +103,11 @@ final class SessionImage implements AutoCloseable {
         int done = 0;
         while (done < length) {
             if (used == BLOCK_LENGTH) {
-                blocks.add(new StateMemory(BLOCK_LENGTH));
+                blocks.add(pages.take(BLOCK_LENGTH));
                 used = 0;
             }
             final int part = Math.min(BLOCK_LENGTH - used, length - done);
-            blocks.get(blocks.size() - 1).buffer().putBytes(used, scratch, done, part);
+            blocks.get(blocks.size() - 1).putBytes(used, scratch, done, part);
             used += part;
             done += part;
         }
@@ -114,18 +116,15 @@ final class SessionImage implements AutoCloseable {
     /** Writes the next block. Returns whether more blocks follow. */
     boolean write(final SnapshotSink sink) throws IOException {
         final boolean last = written == blocks.size() - 1;
-        sink.write(blocks.get(written).buffer(), 0, last ? used : BLOCK_LENGTH);
+        sink.write(blocks.get(written), 0, last ? used : BLOCK_LENGTH);
         written++;
         return !last;
     }
 
-    /**
-     * Releases the memory. Without this call, the garbage collector would release the memory. That can take a long time if the process
-     * allocates little.
-     */
+    /** Gives the memory back. */
     @Override
     public void close() {
-        blocks.forEach(StateMemory::close);
+        pages.give(blocks);
         blocks.clear();
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Memory: each open session needs about 150 bytes, plus up to 4 bytes for each command of its window. In this calculation,
  * the window is rounded up to a power of two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes.
  * All replies together use at most {@code maxReplyBytes}. This limit is exceeded only if the replies of a single
- * session need more. Memory is reused but never released, so a table that has reached its full size allocates nothing.
+ * session need more. Memory is reused, and released only while it is scarce. So a table that has reached its full size allocates nothing.
  *
  * <p>Threading: the apply thread. Ownership: buffers are borrowed for the call.
  */
@@ -37,6 +37,12 @@ public final class SessionTable {
 
     /** A session grows beyond this many commands only when its client uses them, so a large window costs other clients nothing. */
     private static final int MOST_RESERVED_COMMANDS = 1024;
+    /** A table keeps this much memory, and releases more only if less than an eighth is in use. So a steady load releases nothing. */
+    private static final int KEPT_BYTES = 1 << 20;
+
+    private static final int SPARSE_PART = 8;
+    /** The mean length of replies follows about this many of them. */
+    private static final int MEAN_REPLIES = 16;
     /**
      * Highest limit that the log can set for the length of a response, in bytes. A higher limit is reduced to this
      * value.
@@ -63,7 +69,9 @@ public final class SessionTable {
     /** The empty list of all tables that never had a session. It never changes. */
     private static final Session NO_SESSIONS = new Session();
 
-    private final ReplyStore replies;
+    /** Other threads read only its size, and may do so in a store that was just replaced. */
+    private ReplyStore replies;
+
     private final boolean reservesWindows;
     /** Null while the table has had at most one session at a time, as most groups of a host do. */
     private @Nullable Long2ObjectHashMap<Session> sessionById;
@@ -81,6 +89,8 @@ public final class SessionTable {
     private long maxReplyBytes;
     private int maxResponseBytes;
     private long evictedCount;
+    /** Not replicated: only {@link ReplyRoom} uses it. */
+    private int meanReplyBytes;
 
     /** The session of the last command, while it is the most recently used one. Its next command then needs no search. */
     private @Nullable Session current;
@@ -90,14 +100,19 @@ public final class SessionTable {
 
     private long currentSequence;
 
+    /** Creates an empty table whose memory has no limit. */
+    public SessionTable(final long initialReplyBytes) {
+        this(ReplyPages.UNLIMITED, initialReplyBytes);
+    }
+
     /**
      * Creates an empty table.
      *
      * @param initialReplyBytes memory to reserve for replies at the start, in bytes, at least 0; it grows if necessary. With
      *     0, sessions reserve no memory for their windows either
      */
-    public SessionTable(final long initialReplyBytes) {
-        replies = new ReplyStore(initialReplyBytes);
+    public SessionTable(final ReplyPages pages, final long initialReplyBytes) {
+        replies = new ReplyStore(pages, initialReplyBytes);
         reservesWindows = initialReplyBytes > 0;
         sessionById = reservesWindows ? new Long2ObjectHashMap<>() : null;
     }
@@ -156,6 +171,7 @@ public final class SessionTable {
             return false;
         }
         remove(session);
+        shrinkIfSparse();
         listener.onEnded(sessionId, SessionEnd.CLOSED);
         return true;
     }
@@ -201,8 +217,10 @@ public final class SessionTable {
             throw new IllegalStateException(
                     "the command was not admitted, or already has a reply: last admitted sequence=" + currentSequence);
         }
-        session.keep(currentSequence, replies.store(status.code(), buffer, offset, length));
+        session.keep(currentSequence, replies.store(status.code(), buffer, offset, length), replies);
+        meanReplyBytes += (length - meanReplyBytes) / MEAN_REPLIES;
         evictOldestBeyondLimits();
+        shrinkIfSparse();
     }
 
     /** Returns the status of the stored reply. Call this only after {@link #admit} has returned {@link Admission#DUPLICATE}. */
@@ -268,6 +286,32 @@ public final class SessionTable {
         return replies.usedBytes();
     }
 
+    /** Returns the memory that a recent reply has taken on average, in bytes. */
+    int meanReplyBytes() {
+        return ReplyStore.storedBytes(meanReplyBytes);
+    }
+
+    /** Returns how many more bytes of replies this member can keep in memory. */
+    long freeReplyBytes() {
+        final ReplyPages pages = replies.pages();
+        // Unused blocks may be on the disk.
+        return Math.max(pages.freeBytes(), pages.freeBytes() + unusedBytes() - pages.overflowBytes());
+    }
+
+    private long unusedBytes() {
+        return replies.reservedBytes() - replies.usedBytes();
+    }
+
+    ReplyPages pages() {
+        return replies.pages();
+    }
+
+    /** Deletes all sessions, and gives their memory back. */
+    void free() {
+        restart(maxSessions, maxReplyBytes);
+        replies = replies.moveTo(target -> {});
+    }
+
     /** Returns the memory reserved for replies, in bytes. Any thread may call this. */
     public long reservedReplyBytes() {
         return replies.reservedBytes();
@@ -329,10 +373,12 @@ public final class SessionTable {
 
     /** Adds a reply from a snapshot to the session that was restored last. */
     void restoreReply(final long sequence, final ResponseStatus status, final DirectBuffer buffer, final int length) {
-        ends.older.keep(sequence, replies.store(status.code(), buffer, 0, length));
+        ends.older.keep(sequence, replies.store(status.code(), buffer, 0, length), replies);
     }
 
-    private @Nullable Session find(final long sessionId) {
+    /** Returns an open session, or null. */
+    @Nullable
+    Session find(final long sessionId) {
         if (current != null && current.id() == sessionId) {
             return current;
         }
@@ -374,6 +420,16 @@ public final class SessionTable {
         current = null;
         linkNewest(session);
         return session;
+    }
+
+    /** Gives the memory of a past burst to the other groups, or to the disk. */
+    private void shrinkIfSparse() {
+        final long reservedBytes = replies.reservedBytes();
+        if (reservedBytes > KEPT_BYTES
+                && replies.usedBytes() < reservedBytes / SPARSE_PART
+                && replies.pages().isScarce()) {
+            replies = replies.moveTo(target -> forEach((session, source) -> session.move(source, target)));
+        }
     }
 
     private void evictOldestBeyondLimits() {

@@ -49,6 +49,9 @@
  * <p>All replicas must make the same decisions, otherwise some would apply a command that others reject. So each decision depends only on
  * the log. The limits are in the entry that opens a session. "Recently used" refers to the position in the log, not to a clock.
  *
+ * <p>The leader slows clients down before their replies reach the limit ({@link io.balsa.apply.ReplyRoom}). Each member also bounds the memory
+ * that they take ({@link io.balsa.apply.ReplyPages}).
+ *
  * <p>Responses are part of the replicated state. So all nodes must use the same maximum length for them. This limit is stored in the log,
  * like the other limits. A response may be too long for the buffers of one node. That node still stores the response, but answers
  * {@code RESPONSE_TOO_LARGE}.

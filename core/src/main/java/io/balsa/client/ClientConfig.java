@@ -355,7 +355,12 @@ public final class ClientConfig {
             return this;
         }
 
-        /** Sets the timeout of a request, including the time spent waiting for a new leader. Default: 10 s. */
+        /**
+         * Sets the timeout of a request, including the time spent waiting for a new leader. Default: 10 s.
+         *
+         * <p>A request does not time out while it waits behind earlier requests that the cluster is still answering. Each such answer starts
+         * its timeout again. So a caller that sends faster than the service works only waits.
+         */
         public Builder requestTimeout(final Duration timeout) {
             requestTimeout = timeout;
             return this;
@@ -390,8 +395,8 @@ public final class ClientConfig {
 
         /**
          * Sets how many commands, and how many queries, may be unanswered at a time, from 1 to 2^20. As many again may wait in the queue of a
-         * {@link BalsaClient}. Default: 4096, and 1024 in the queue. By default, the limit for commands also starts at 1024, and grows only
-         * while the responses have at most 4 KiB.
+         * {@link BalsaClient}. Default: 4096, and 1024 in the queue. The client sends fewer at a time while answers are slow or
+         * long.
          */
         public Builder maxOutstanding(final int requests) {
             maxOutstanding = requests;

@@ -2,6 +2,8 @@ package io.balsa.client;
 
 import io.balsa.client.request.OutstandingRequests;
 import io.balsa.client.request.RequestEncoder;
+import io.balsa.client.request.RequestWindow;
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
@@ -19,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner. Ownership: offered buffers are borrowed and copied.
  */
 final class CommandRequests {
-    private static final int SHORT_REPLY_BYTES = 4096;
-
     private static final long NO_SESSION = 0;
     /** Time between two requests to open a session, if the disk of the leader is full. */
     private static final long ASK_AGAIN_NS = 100_000_000L;
@@ -36,6 +36,7 @@ final class CommandRequests {
     private final ReplyHandler handler;
     private final LeaderConnection leader;
     private final OutstandingRequests requests;
+    private final RequestWindow window;
     private final RequestEncoder encoder;
     private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
     private final CommandReplyDecoder reply;
@@ -45,12 +46,10 @@ final class CommandRequests {
     /** Origin (a random id) of the log that contains the session; 0 if no leader has reported it yet. */
     private long sessionOrigin;
 
-    private int window;
-    /**
-     * Short replies since the last long one. Each allows one more command above {@link ClientConfig#maxQueued}. All nodes store the replies
-     * of a window, so a whole default window of long ones would evict the sessions of other clients.
-     */
-    private int shortReplies;
+    /** Limit for accepted commands. The {@link #window} decides how many of them are sent. */
+    private int mostAccepted;
+    /** Whether the leader has deferred a command. It then rejects all commands until the client sends its oldest one. */
+    private boolean isDeferred;
     /**
      * Sequence of the last command before the current session. The client subtracts this value from each sequence that
      * it sends, so every session starts at 1.
@@ -79,6 +78,7 @@ final class CommandRequests {
         this.nowNs = nowNs;
         requests =
                 new OutstandingRequests(config.maxOutstanding(), config.retainedBytes(), 1, leader.wiring.isShared());
+        window = new RequestWindow(config.maxOutstanding(), config.requestTimeoutNs());
     }
 
     /** Returns the number of unanswered commands. */
@@ -129,14 +129,13 @@ final class CommandRequests {
             throw new CommandTooLargeException(length, leader.maxCommandBytes());
         }
         final int frameLength = CommandFrame.HEAD_LENGTH + length;
-        final int at = requests.claim(frameLength, Math.min(window, config.maxQueued() + shortReplies));
+        final int at = requests.claim(frameLength, window.accepts(size()) ? mostAccepted : 0);
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
         leader.line.reserve(frameLength);
         final long sequence = requests.next() - sessionBase;
-        final long ackedSequence = requests.oldest() - 1 - sessionBase;
-        encoder.command(requests.buffer(), at, sessionId, sequence, ackedSequence, buffer, offset, length);
+        encoder.command(requests.buffer(), at, sessionId, sequence, ackedSequence(), buffer, offset, length);
         return requests.commit(frameLength, deadlineNs);
     }
 
@@ -155,7 +154,26 @@ final class CommandRequests {
     }
 
     private int sendLimit() {
-        return Math.min(mostSent(), leader.sendLimit());
+        return isDeferred && requests.sentCount() > 0 ? 0 : Math.min(mostSent(), window.size());
+    }
+
+    private long ackedSequence() {
+        return requests.oldest() - 1 - sessionBase;
+    }
+
+    /** See {@link OutstandingRequests#postponed}. */
+    long postponed(final long deadlineNs) {
+        return requests.postponed(deadlineNs);
+    }
+
+    /** Called when the leader has shown that it is working on earlier requests. */
+    void onProgress() {
+        requests.postponeDeadlines(leader.nowNs() + config.requestTimeoutNs());
+    }
+
+    /** Called when the leader had no room for the commands that were sent. */
+    void onOverloaded() {
+        window.onOverloaded(requests.sentCount());
     }
 
     void trim() {
@@ -190,13 +208,14 @@ final class CommandRequests {
     void pump(final long currentNs) {
         nowNs = currentNs;
         if (unsentBytes() > 0) {
-            if (requests.isOldestNext()) {
-                // The client may have abandoned an earlier command after this one was encoded. So update the
-                // acknowledged sequence in the frame. This prevents a node from applying the abandoned command later.
-                final long ackedSequence = requests.oldest() - 1 - sessionBase;
-                requests.putLong(requests.oldest(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence);
+            isDeferred = false;
+            final boolean areFirst = requests.sentCount() == 0;
+            // Each frame gets the newest acknowledgement. So the nodes can free the replies that have arrived since it
+            // was
+            // encoded, and no longer apply a command that the client has abandoned since then.
+            if (requests.pump(leader.line, sendLimit(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence()) > 0) {
+                window.onSent(requests.nextToSend() - 1, areFirst, nowNs);
             }
-            requests.pump(leader.line, sendLimit());
         }
     }
 
@@ -251,7 +270,7 @@ final class CommandRequests {
             sessionId = sessionOpened.sessionId();
             sessionCount++;
             sessionOrigin = leader.logOrigin();
-            window = Math.min(sessionOpened.window(), config.maxOutstanding());
+            mostAccepted = Math.min(sessionOpened.window(), config.maxOutstanding());
             sessionBase = requests.next() - 1;
             isDiskFull = false;
         } else if (sessionOpened.sessionId() != sessionId) {
@@ -291,6 +310,14 @@ final class CommandRequests {
         if (reply.sessionId() != sessionId || !requests.isUnanswered(sequence)) {
             return true;
         }
+        final int bodyOffset = offset + header.blockLength();
+        final int bodyLength = length - header.blockLength();
+        if (status == ResponseStatus.NOT_LEADER
+                && bodyLength == 1
+                && buffer.getByte(bodyOffset) == ClientFrame.DEFERRED) {
+            onDeferred(sequence);
+            return true;
+        }
         switch (status) {
             case NOT_LEADER, SHUTTING_DOWN -> {
                 requests.onRefused(sequence);
@@ -305,12 +332,23 @@ final class CommandRequests {
                 giveUp(sequence, status);
             }
             default -> {
-                final int headLength = header.blockLength();
-                shortReplies = length - headLength > SHORT_REPLY_BYTES ? 0 : Math.min(window, shortReplies + 1);
-                tell(sequence, status, buffer, offset + headLength, length - headLength);
+                window.onAnswer(sequence, bodyLength, leader.nowNs());
+                if (sequence == requests.oldest()) {
+                    onProgress();
+                }
+                tell(sequence, status, buffer, bodyOffset, bodyLength);
             }
         }
         return true;
+    }
+
+    /** Called when the leader has no room for the reply to a command until the client has acknowledged earlier replies. */
+    private void onDeferred(final long sequence) {
+        if (!isDeferred) {
+            isDeferred = true;
+            onOverloaded();
+        }
+        requests.onDeferred(sequence);
     }
 
     /**

@@ -21,6 +21,9 @@ public interface EgressHandler {
     /**
      * Receives the rejection of a command that was not appended. The rejection goes to the connection that sent the command.
      *
+     * <p>With {@link ResponseStatus#WINDOW_EXCEEDED}, the leader has no room for more replies to this client. The client may send the command
+     * again when all its earlier commands are answered. Until then, the leader also rejects its later commands.
+     *
      * @param status code of a {@link ResponseStatus}
      */
     void onCommandRefusal(long connectionId, long sessionId, long sequence, int status);
@@ -39,6 +42,13 @@ public interface EgressHandler {
      * @param status code of a {@link ResponseStatus}
      */
     void onReply(long connectionId, long correlationId, int status, DirectBuffer buffer, int offset, int length);
+
+    /**
+     * Called several times a second while the state machine is working through requests that have waited for long.
+     *
+     * @hidden only the node uses it
+     */
+    default void onBacklog() {}
 
     /**
      * Called when the leader has changed. Also called if this node has lost and regained its leadership since the last call.

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   COMMAND_REFUSAL   | connectionId | sessionId     | sequence  | status    |
  *   SESSION_OPENED    | gatewayId    | connectionId  | correlationId | sessionId | window |
  *   REPLY             | connectionId | correlationId | status    | response ... |
+ *   BACKLOG           | unused       | unused        | unused    |
  * </pre>
  *
  * <p>The current leader is not a record on the ring but a separate field. A change of the leader must reach the gateway
@@ -36,6 +37,7 @@ public final class EgressRing {
     private static final int COMMAND_REFUSAL = 2;
     private static final int SESSION_OPENED = 3;
     private static final int REPLY = 4;
+    private static final int BACKLOG = 5;
 
     private static final int FIRST_OFFSET = 0;
     private static final int SECOND_OFFSET = 8;
@@ -205,6 +207,18 @@ public final class EgressRing {
     }
 
     /**
+     * Adds a notice for {@link EgressHandler#onBacklog}, unless the ring is full.
+     *
+     * @hidden only the node uses it
+     */
+    public void offerBacklog() {
+        final int index = Rings.tryClaim(ring, groupId, BACKLOG, RESPONSE_OFFSET);
+        if (index != RingBuffer.INSUFFICIENT_CAPACITY) {
+            ring.commit(index);
+        }
+    }
+
+    /**
      * Sets the current leader; repeated calls with the same values have no effect.
      *
      * @param leaderId id of the leader, 0 if unknown
@@ -309,6 +323,7 @@ public final class EgressRing {
                             first, second, third, buffer.getLong(index + FOURTH_OFFSET, ByteOrder.LITTLE_ENDIAN), (int)
                                     buffer.getLong(index + FIFTH_OFFSET, ByteOrder.LITTLE_ENDIAN));
                 case REPLY -> target.onReply(first, second, (int) third, buffer, responseOffset, responseLength);
+                case BACKLOG -> target.onBacklog();
                 default -> throw new IllegalStateException("unknown record on the egress ring: type=" + type);
             }
         }

@@ -162,4 +162,14 @@ final class LeaderConnection extends MemberConnection {
     void onLost() {
         listener.onLost();
     }
+
+    @Override
+    void onBacklog() {
+        listener.onBacklog(nowNs());
+    }
+
+    @Override
+    void onOverloaded() {
+        listener.onOverloaded();
+    }
 }

@@ -3,9 +3,9 @@ package io.balsa.client;
 import io.balsa.client.connection.LeaderSearch;
 import io.balsa.client.connection.MessageReader;
 import io.balsa.client.connection.NodeProblems;
-import io.balsa.client.connection.SendLimit;
 import io.balsa.client.connection.Welcome;
 import io.balsa.client.connection.WrongPort;
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ClientRefusedDecoder;
 import io.balsa.codec.sbe.client.ClientWelcomeDecoder;
 import io.balsa.codec.sbe.client.LeaderChangeDecoder;
@@ -49,6 +49,12 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
         /** Called when the node reports that it is still running a query of this client. */
         default void onBusy() {}
 
+        /** Called when the node reports that its state machine is working through requests that have waited for long. */
+        default void onBacklog(final long nowNs) {}
+
+        /** Called before a host ends the connection because too many requests wait for the group. */
+        default void onOverloaded() {}
+
         /** Receives an answer; see {@link MessageReader.Handler}. */
         boolean onMessage(MessageHeaderDecoder header, DirectBuffer buffer, int offset, int length);
     }
@@ -65,8 +71,6 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
     final LeaderSearch search;
     final NodeLine line;
     private final NodeProblems problems = new NodeProblems();
-    /** Null until a host was overloaded. */
-    private @Nullable SendLimit sendLimit;
     /** What a message between two polls has thrown. The next poll throws it. */
     private @Nullable Throwable thrown;
 
@@ -127,6 +131,12 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
 
     @Override
     public void onBusy() {}
+
+    /** See {@link Listener#onBacklog}. */
+    void onBacklog() {}
+
+    /** See {@link Listener#onOverloaded}. */
+    void onOverloaded() {}
 
     /** Continues a pending connection attempt, checks the timeouts, and handles the received messages. */
     void poll(final long currentNs) {
@@ -210,6 +220,12 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
             return false;
         }
         if (templateId == PongDecoder.TEMPLATE_ID) {
+            if (isUp()
+                    && header.blockLength() >= PongDecoder.BLOCK_LENGTH
+                    && buffer.getLong(offset + PongDecoder.nonceEncodingOffset(), PongDecoder.BYTE_ORDER)
+                            == ClientFrame.BACKLOG_NONCE) {
+                onBacklog();
+            }
             // If the members have changed, the body lists them.
             if (length > header.blockLength()) {
                 onMembersChanged(membersOf(buffer.getStringWithoutLengthUtf8(
@@ -228,9 +244,6 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
                 onLeaderChange(change.leaderId(), change.leaderAddress());
             }
             default -> {
-                if (sendLimit != null) {
-                    sendLimit.onAnswer();
-                }
                 return onAnswer(header, buffer, offset, length);
             }
         }
@@ -268,11 +281,10 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
         if (reason == RefusalReason.UNKNOWN_GROUP.value() && refused.limit() < end) {
             onWhereabouts(refused.buffer().getStringWithoutLengthUtf8(refused.limit(), end - refused.limit()));
         }
-        fail("refused: " + text, nowNs);
         if (reason == RefusalReason.OVERLOADED.value()) {
-            sendLimit = Objects.requireNonNullElseGet(sendLimit, SendLimit::new);
-            sendLimit.onOverloaded(config.maxOutstanding());
+            onOverloaded();
         }
+        fail("refused: " + text, nowNs);
         onRefused(
                 reason == RefusalReason.CLUSTER_MISMATCH.value() || reason == RefusalReason.VERSION_MISMATCH.value(),
                 reason == RefusalReason.UNKNOWN_GROUP.value(),
@@ -369,11 +381,6 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
     /** See {@link NodeLine#sendBuffer}. */
     final SendBuffer sendBuffer() {
         return line.sendBuffer();
-    }
-
-    /** Returns how many commands, and how many queries, may be sent and unanswered. */
-    final int sendLimit() {
-        return sendLimit == null ? Integer.MAX_VALUE : sendLimit.get();
     }
 
     /** Returns the largest command or query that the node accepts, in bytes. */

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * exactly once (Raft dissertation, section 6.3). Unanswered queries are simply repeated. Commands that are outstanding at the same time are
  * applied in the order of their sequence numbers.
  *
- * <p>Each request has a deadline. A request fails if its deadline passes, or if the cluster has evicted the session. If
+ * <p>The client sends only as many of the accepted requests as the cluster answers in about half a second. While that holds requests
+ * back, it also accepts fewer.
+ *
+ * <p>Each request has a deadline, see {@link ClientConfig.Builder#requestTimeout}. A request fails if its deadline passes, or if the cluster has evicted the session. If
  * the command was certainly not applied, the handler gets a status that means "not applied". Otherwise the handler gets
  * {@link ResponseStatus#OUTCOME_UNKNOWN}.
  *
@@ -99,7 +102,7 @@ public final class PipelinedClient implements AutoCloseable {
     public void awaitConnected() {
         final long deadlineNs = clock.nanoTime() + config.requestTimeoutNs();
         while (!isConnected()) {
-            final long leftNs = deadlineNs - clock.nanoTime();
+            final long leftNs = postponed(null, deadlineNs) - clock.nanoTime();
             if (leftNs <= 0) {
                 throw new NoLeaderException(whyNotSent());
             }
@@ -264,6 +267,15 @@ public final class PipelinedClient implements AutoCloseable {
         return nowNs + untilDueNs(latestNs - nowNs);
     }
 
+    /**
+     * Returns the time at which a request with this deadline times out. That is later if the request waits behind others that get answers.
+     *
+     * @param mode null for a command
+     */
+    long postponed(final @Nullable ReadMode mode, final long deadlineNs) {
+        return mode == null ? commands.postponed(deadlineNs) : queries.postponed(mode, deadlineNs);
+    }
+
     /** Returns whether the client has a session, but no leader that could close it. */
     boolean isSessionUnreachable() {
         return commands.sessionId() != 0 && !leader.isUp();
@@ -273,7 +285,7 @@ public final class PipelinedClient implements AutoCloseable {
     void trim() {
         leader.line.trim();
         commands.trim();
-        queries.trim();
+        queries.forEach(QueryRequests::trim);
     }
 
     /** See {@link LeaderConnection#unknownSinceNs}. */
@@ -333,6 +345,7 @@ public final class PipelinedClient implements AutoCloseable {
     private long added(final long sequence, final int unsentBytes) {
         if (unsentBytes >= FLUSH_THRESHOLD_BYTES) {
             try {
+                nowNs = clock.nanoTime();
                 flush();
             } catch (final OutOfMemoryError e) {
                 // The request was accepted. Do not throw the error, or the caller would offer the request a second
@@ -424,7 +437,19 @@ public final class PipelinedClient implements AutoCloseable {
         @Override
         public void onLost() {
             commands.onLeaderLost();
-            queries.onLeaderLost();
+            queries.forEach(QueryRequests::onLeaderLost);
+        }
+
+        @Override
+        public void onBacklog(final long currentNs) {
+            commands.onProgress();
+            queries.forEach(requests -> requests.onBacklog(currentNs));
+        }
+
+        @Override
+        public void onOverloaded() {
+            commands.onOverloaded();
+            queries.forEach(QueryRequests::onOverloaded);
         }
 
         @Override

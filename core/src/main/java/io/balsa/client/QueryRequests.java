@@ -1,8 +1,8 @@
 package io.balsa.client;
 
 import io.balsa.client.request.OutstandingRequests;
-import io.balsa.client.request.QueryWindow;
 import io.balsa.client.request.RequestEncoder;
+import io.balsa.client.request.RequestWindow;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.link.MemberAddress;
@@ -33,7 +33,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private final LeaderConnection leader;
     private final @Nullable MemberConnection reader;
     private final OutstandingRequests requests;
-    private final QueryWindow window = new QueryWindow();
+    private final RequestWindow window;
     private final RequestEncoder encoder;
     private final ReplyDecoder reply = new ReplyDecoder();
     private String problem = "";
@@ -52,7 +52,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
      */
     private boolean isWayNew;
 
-    /** Whether the last attempt to send queries stopped at the limit of the {@link QueryWindow}. */
+    /** Whether the last attempt to send queries stopped at the limit of the {@link RequestWindow}. */
     private boolean isHeldBack;
 
     QueryRequests(
@@ -85,6 +85,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         reader = readers.isEmpty() ? null : new ReaderConnection(config, readers, wiring, this, nowNs);
         requests = new OutstandingRequests(
                 config.maxOutstanding(), config.retainedBytes(), firstSequence, wiring.isShared());
+        window = new RequestWindow(config.maxOutstanding(), config.requestTimeoutNs());
     }
 
     /** Returns the number of unanswered queries. */
@@ -112,7 +113,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         final boolean isPlain = mode == ReadMode.LINEARIZABLE || way.isFirstRelease();
         final int frameLength =
                 (isPlain ? RequestEncoder.QUERY_HEAD_LENGTH : RequestEncoder.RELAXED_QUERY_HEAD_LENGTH) + length;
-        final int at = requests.claim(frameLength, config.maxOutstanding());
+        final int at = requests.claim(frameLength, window.accepts(size()) ? config.maxOutstanding() : 0);
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
@@ -166,9 +167,13 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         if (way == null || isWayNew) {
             return;
         }
-        final int mostSent = Math.min(window.size(), way.sendLimit());
+        final int mostSent = window.size();
         do {
+            final boolean areFirst = requests.sentCount() == 0;
             final int count = requests.pump(way.line, mostSent);
+            if (count > 0) {
+                window.onSent(requests.nextToSend() - 1, areFirst, nowNs);
+            }
             if (way == reader) {
                 owedSinceNs = owed == 0 ? nowNs : owedSinceNs;
                 owed += count;
@@ -223,6 +228,21 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     @Override
     public void onBusy() {
         owedSinceNs = nowNs;
+    }
+
+    @Override
+    public void onBacklog(final long currentNs) {
+        requests.postponeDeadlines(currentNs + config.requestTimeoutNs());
+    }
+
+    @Override
+    public void onOverloaded() {
+        window.onOverloaded(requests.sentCount());
+    }
+
+    /** See {@link OutstandingRequests#postponed}. */
+    long postponed(final long deadlineNs) {
+        return requests.postponed(deadlineNs);
     }
 
     /** Called when the connection to the leader is lost. Its unanswered queries are sent again. */
@@ -361,7 +381,10 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
                 if (from == reader) {
                     isProblemLogged = false;
                 }
-                window.onAnswer(bodyLength);
+                window.onAnswer(sequence, bodyLength, from.nowNs());
+                if (sequence == requests.oldest()) {
+                    onBacklog(from.nowNs());
+                }
                 tell(sequence, status, buffer, bodyOffset, bodyLength);
             }
         }

@@ -1,6 +1,7 @@
 package io.balsa.client;
 
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -111,15 +112,6 @@ final class QueryRoutes implements AutoCloseable {
         return local == null ? dueNs : local.untilDueNs(dueNs);
     }
 
-    void trim() {
-        if (current != null) {
-            current.trim();
-        }
-        if (local != null) {
-            local.trim();
-        }
-    }
-
     void updateInterest() {
         if (current != null) {
             current.updateInterest();
@@ -140,22 +132,24 @@ final class QueryRoutes implements AutoCloseable {
         return requests.onLeaderReply(buffer, offset, length, header);
     }
 
-    void onLeaderLost() {
+    /** See {@link QueryRequests#postponed}. */
+    long postponed(final ReadMode mode, final long deadlineNs) {
+        final QueryRequests requests = mode.isLocal() ? local : current;
+        return requests == null ? deadlineNs : requests.postponed(deadlineNs);
+    }
+
+    /** Runs an action for each kind of query that the client has used. */
+    void forEach(final Consumer<QueryRequests> action) {
         if (current != null) {
-            current.onLeaderLost();
+            action.accept(current);
         }
         if (local != null) {
-            local.onLeaderLost();
+            action.accept(local);
         }
     }
 
     @Override
     public void close() {
-        if (current != null) {
-            current.close();
-        }
-        if (local != null) {
-            local.close();
-        }
+        forEach(QueryRequests::close);
     }
 }

@@ -37,6 +37,16 @@ final class ReaderConnection extends MemberConnection {
     }
 
     @Override
+    void onBacklog() {
+        listener.onBacklog(nowNs());
+    }
+
+    @Override
+    void onOverloaded() {
+        listener.onOverloaded();
+    }
+
+    @Override
     public void onBusy() {
         listener.onBusy();
     }

@@ -313,6 +313,11 @@ final class RequestPump implements Runnable, ReplyHandler {
             offerAll();
             dueNs = client.send(nextDeadlineNs());
         }
+        prolongWaits(newCommands, null);
+        if (hasQueries) {
+            prolongWaits(newQueries, ReadMode.LINEARIZABLE);
+            prolongWaits(newLocalQueries, ReadMode.LOCAL);
+        }
         // Clear the interrupt flag: a callback of a future may have set it. While the flag is set, the selector never
         // waits.
         Thread.interrupted();
@@ -320,10 +325,22 @@ final class RequestPump implements Runnable, ReplyHandler {
             if (client.isConnected() || client.isDiskFull()) {
                 isStarted = true;
                 connected.complete(true);
-            } else if (clock.nanoTime() - connectDeadlineNs >= 0) {
+            } else if (clock.nanoTime() - client.postponed(null, connectDeadlineNs) >= 0) {
                 throw new NoLeaderException(client.whyNotSent());
             }
         }
+    }
+
+    /** Keeps callers waiting for room while earlier requests get answers. */
+    private void prolongWaits(final RequestQueue queue, final @Nullable ReadMode mode) {
+        if (queue.isAwaited()) {
+            final long nowNs = clock.nanoTime();
+            queue.prolongWaits(client.postponed(mode, nowNs) - nowNs);
+        }
+    }
+
+    private long deadlineNs(final Request request) {
+        return client.postponed(request.mode(), request.deadlineNs());
     }
 
     /** Fails only the requests that are older than the search. The caller of a newer request may have just created the group. */
@@ -451,15 +468,15 @@ final class RequestPump implements Runnable, ReplyHandler {
     private long nextDeadlineNs() {
         long nextNs = clock.nanoTime() + MAX_WAIT_NS;
         if (!isStarted) {
-            nextNs = earlier(nextNs, connectDeadlineNs);
+            nextNs = earlier(nextNs, client.postponed(null, connectDeadlineNs));
         }
         final Request command = hasLostSession && !again.isEmpty() ? again.peek() : newCommands.peek();
         nextNs = earlier(nextNs, command);
         return hasQueries ? earlier(earlier(nextNs, newQueries.peek()), newLocalQueries.peek()) : nextNs;
     }
 
-    private static long earlier(final long ns, final @Nullable Request request) {
-        return request == null ? ns : earlier(ns, request.deadlineNs());
+    private long earlier(final long ns, final @Nullable Request request) {
+        return request == null ? ns : earlier(ns, deadlineNs(request));
     }
 
     private static long earlier(final long aNs, final long bNs) {
@@ -506,7 +523,7 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     /** Returns whether the request can leave the queue, because the client accepted it or it failed. */
     private boolean offer(final Request request) {
-        if (clock.nanoTime() - request.deadlineNs() >= 0) {
+        if (clock.nanoTime() - deadlineNs(request) >= 0) {
             request.fail(ResponseStatus.NOT_LEADER, new NoLeaderException(client.whyNotSent()));
             return true;
         }

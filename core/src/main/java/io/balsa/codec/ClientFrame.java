@@ -14,6 +14,15 @@ import io.balsa.codec.sbe.client.StatusReplyEncoder;
  * </pre>
  */
 public final class ClientFrame {
+    /** Nonce of a Pong that says that the state machine is working through requests that have waited for long. */
+    public static final long BACKLOG_NONCE = Long.MIN_VALUE + 1;
+
+    /**
+     * The body of a CommandReply with the status NOT_LEADER, if the leader has only deferred the command. A client of an earlier release
+     * ignores the body, and sends the command again on a new connection.
+     */
+    public static final byte DEFERRED = 1;
+
     /** Number of bytes before the block, which holds the fixed-length fields of a message. */
     public static final int HEAD_LENGTH = WireFrame.HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH;
     /** The shortest message is a header with an empty block. */

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * already sent. Without these answers, the client would not know whether the commands were appended. It would resend them. If the node then
  * rejected them for lack of room, their result would stay unknown.
  *
+ * <p>A leader without room for a reply <em>defers</em> the command, and all later ones of that connection. The client waits for its
+ * answers, and then sends the deferred commands again. It may use the same connection: the oldest command of a client never follows a gap.
+ *
  * <p>Threading: one owner. Allocates memory when a connection slot is used for the first time.
  */
 public final class CommandOrder {
@@ -47,13 +50,36 @@ public final class CommandOrder {
     public boolean mayFollow(final long connectionId, final long sessionId, final long ackedSequence, final long term) {
         final Stream stream = streamOf(connectionId, sessionId);
         stream.enter(term);
+        stream.acked = Math.max(stream.acked, ackedSequence);
         return ackedSequence >= stream.gapEnd;
+    }
+
+    /**
+     * Returns the highest sequence number that the commands of a connection have acknowledged. After a new connection, clients of earlier
+     * releases update this number only in their first command.
+     */
+    public long ackedSequence(final long connectionId, final long sessionId) {
+        return streamOf(connectionId, sessionId).acked;
+    }
+
+    /** Returns whether a command would overtake a deferred one. Call this after {@link #mayFollow}. */
+    public boolean followsDeferred(final long connectionId, final long sessionId, final long sequence) {
+        final Stream stream = streamOf(connectionId, sessionId);
+        return stream.isDeferring && sequence > stream.acked + 1;
+    }
+
+    /** Records that a command was deferred. */
+    public void onDeferred(final long connectionId, final long sessionId, final long sequence) {
+        final Stream stream = streamOf(connectionId, sessionId);
+        stream.last = Math.max(stream.last, sequence);
+        stream.isDeferring = true;
     }
 
     /** Records that a command was appended. */
     public void onTaken(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
         stream.last = Math.max(stream.last, sequence);
+        stream.isDeferring = false;
     }
 
     /**
@@ -122,6 +148,10 @@ public final class CommandOrder {
         private long last;
         /** The highest sequence that may be missing from the log; 0 if none. */
         private long gapEnd;
+        /** The highest sequence acknowledged. */
+        private long acked;
+
+        private boolean isDeferring;
         /** See {@link CommandOrder#startIndex}; 0 if not set in this term. */
         private long startIndex;
 
@@ -139,6 +169,8 @@ public final class CommandOrder {
             term = 0;
             last = 0;
             gapEnd = 0;
+            acked = 0;
+            isDeferring = false;
         }
     }
 }

@@ -6,6 +6,7 @@ import io.balsa.client.ServedGroup;
 import io.balsa.client.SessionGuard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +105,13 @@ final class GatewayGroup {
     /** Returns a copy, because a failed write to one channel closes others. */
     List<GatewayChannel> channels() {
         return List.copyOf(channels);
+    }
+
+    /** Calls an action for each channel, and allocates nothing. The action may end channels; another one may then be called twice. */
+    void forEachChannel(final Consumer<GatewayChannel> action) {
+        for (int index = channels.size() - 1; index >= 0; index = Math.min(index, channels.size()) - 1) {
+            action.accept(channels.get(index));
+        }
     }
 
     /**

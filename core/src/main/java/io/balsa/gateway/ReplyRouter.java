@@ -1,6 +1,9 @@
 package io.balsa.gateway;
 
 import io.balsa.client.EgressHandler;
+import io.balsa.client.ResponseStatus;
+import io.balsa.codec.ClientFrame;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -19,6 +22,7 @@ final class ReplyRouter implements EgressHandler {
     private final Int2ObjectHashMap<GatewayGroup> groups;
     private final ReplyWriter writer;
     private final SessionCloses closes;
+    private final Consumer<GatewayChannel> backlogNotice;
     private int groupId;
 
     ReplyRouter(
@@ -32,6 +36,7 @@ final class ReplyRouter implements EgressHandler {
         this.connections = connections;
         this.groups = groups;
         this.writer = writer;
+        backlogNotice = channel -> writer.pong(channel, ClientFrame.BACKLOG_NONCE);
     }
 
     @Override
@@ -57,8 +62,18 @@ final class ReplyRouter implements EgressHandler {
     @Override
     public void onCommandRefusal(final long connectionId, final long sessionId, final long sequence, final int status) {
         final GatewayChannel channel = connections.find(connectionId);
-        if (channel != null) {
+        if (channel != null && status == ResponseStatus.WINDOW_EXCEEDED.code()) {
+            writer.deferred(channel, sessionId, sequence);
+        } else if (channel != null) {
             writer.commandReply(channel, sessionId, sequence, status, NOTHING, 0, 0);
+        }
+    }
+
+    @Override
+    public void onBacklog() {
+        final GatewayGroup group = groups.get(groupId);
+        if (group != null) {
+            group.forEachChannel(backlogNotice);
         }
     }
 

@@ -35,6 +35,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class ReplyWriter {
     private static final byte[] NO_BODY = {};
+    private static final UnsafeBuffer DEFERRED = new UnsafeBuffer(new byte[] {ClientFrame.DEFERRED});
 
     private final GatewayConfig config;
     private final ClientAddresses addresses;
@@ -168,6 +169,12 @@ final class ReplyWriter {
             commit(channel.connection(), headLength + bodyLength);
             counters.onReply();
         }
+    }
+
+    /** Tells the client to send a command again when it has its earlier answers. */
+    void deferred(final GatewayChannel channel, final long sessionId, final long sequence) {
+        counters.onBackPressure();
+        commandReply(channel, sessionId, sequence, ResponseStatus.NOT_LEADER.code(), DEFERRED, 0, DEFERRED.capacity());
     }
 
     void reply(

@@ -28,6 +28,9 @@ final class BufferSizes {
     /** Default number of maximum-size messages in the queue for a peer. So the next message has room while one is being sent. */
     private static final int MESSAGES_IN_A_PEER_QUEUE = 2;
 
+    /** Default number of maximum-size replies that may be stored. The leader lets about this many commands wait for their commit. */
+    private static final int STORED_REPLIES = 1024;
+
     private final Map<NodeSetting, Long> numbers;
 
     private BufferSizes(final Map<NodeSetting, Long> numbers) {
@@ -50,6 +53,7 @@ final class BufferSizes {
         ring(NodeSetting.READ_QUEUE_BYTES, NodeSetting.MAX_COMMAND_BYTES);
         log(NodeSetting.SEGMENT_BYTES);
         log(NodeSetting.APPEND_BUFFER_BYTES);
+        addIfAbsent(NodeSetting.SESSION_REPLY_BYTES, STORED_REPLIES * get(NodeSetting.MAX_RESPONSE_BYTES));
         connections();
         peers();
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplyStoreTest {
     private static final int CHUNK_LENGTH = 1 << 16;
 
-    private final ReplyStore store = new ReplyStore(0);
+    private final ReplyStore store = new ReplyStore(ReplyPages.UNLIMITED, 0);
 
     @ParameterizedTest
     @CsvSource({"0, 1", "1, 1", "52, 1", "53, 2", "112, 2", "113, 3", "65536, 1093", "2000000, 33334"})
@@ -46,18 +46,20 @@ class ReplyStoreTest {
 
     @Test
     void shouldReserveWholeChunksAtTheStart() {
-        assertThat(new ReplyStore(0).reservedBytes()).isZero();
-        assertThat(new ReplyStore(1).reservedBytes()).isEqualTo(CHUNK_LENGTH);
-        assertThat(new ReplyStore(CHUNK_LENGTH).reservedBytes()).isEqualTo(CHUNK_LENGTH);
-        assertThat(new ReplyStore(CHUNK_LENGTH + 1).reservedBytes()).isEqualTo(2 * CHUNK_LENGTH);
-        assertThatThrownBy(() -> new ReplyStore(-1)).hasMessageContaining("bytes=-1");
+        assertThat(new ReplyStore(ReplyPages.UNLIMITED, 0).reservedBytes()).isZero();
+        assertThat(new ReplyStore(ReplyPages.UNLIMITED, 1).reservedBytes()).isEqualTo(CHUNK_LENGTH);
+        assertThat(new ReplyStore(ReplyPages.UNLIMITED, CHUNK_LENGTH).reservedBytes())
+                .isEqualTo(CHUNK_LENGTH);
+        assertThat(new ReplyStore(ReplyPages.UNLIMITED, CHUNK_LENGTH + 1).reservedBytes())
+                .isEqualTo(2 * CHUNK_LENGTH);
+        assertThatThrownBy(() -> new ReplyStore(ReplyPages.UNLIMITED, -1)).hasMessageContaining("bytes=-1");
     }
 
     @Test
     void shouldKeepRepliesSeparateForRandomCalls() {
         Seeds.forEach(ReplyStoreTest.class, 20, seed -> {
             final Random random = new Random(seed);
-            final ReplyStore mixed = new ReplyStore(0);
+            final ReplyStore mixed = new ReplyStore(ReplyPages.UNLIMITED, 0);
             final List<byte[]> expected = new ArrayList<>();
             final List<Integer> replies = new ArrayList<>();
             for (int i = 0; i < 5_000; i++) {
@@ -81,7 +83,7 @@ class ReplyStoreTest {
     @Test
     void shouldHaveTheSameHashWhenOnlyTheBlocksDiffer() {
         final byte[] bytes = bytes(new Random(1), 300);
-        final ReplyStore other = new ReplyStore(0);
+        final ReplyStore other = new ReplyStore(ReplyPages.UNLIMITED, 0);
         final int early = other.store(1, new UnsafeBuffer(bytes), 0, 70);
         other.store(1, new UnsafeBuffer(bytes), 0, 70);
         other.free(early);

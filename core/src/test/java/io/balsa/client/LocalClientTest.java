@@ -68,21 +68,21 @@ class LocalClientTest {
     void shouldApplyEachCommandOnceWhenTheLeaderChangesBeforeTheAnswers() {
         final PipelinedClient client = connect();
         cluster.node(1).mute = true;
-        command(0, 50);
-        driver.runUntil(() -> cluster.applied.size() == 50);
+        command(0, 30);
+        driver.runUntil(() -> cluster.applied.size() == 30);
         cluster.node(2).forgetful = true;
         cluster.elect(2);
         driver.runUntil(() -> client.nodeId() == 2 && client.isConnected());
-        command(50, 100);
-        driver.runUntil(() -> cluster.node(2).received.size() == 100);
+        command(30, 60);
+        driver.runUntil(() -> cluster.node(2).received.size() == 60);
 
         cluster.node(1).mute = false;
         cluster.elect(1);
-        driver.runUntil(() -> replies.commands.size() == 100);
+        driver.runUntil(() -> replies.commands.size() == 60);
 
         assertThat(client.nodeId()).isEqualTo(1);
         assertThat(cluster.node(1).socketCount()).isZero();
-        assertThat(cluster.applied).isEqualTo(commands(100));
+        assertThat(cluster.applied).isEqualTo(commands(60));
         assertThat(replies.commands.values()).allMatch(told -> told.status() == ResponseStatus.OK);
     }
 

@@ -85,6 +85,44 @@ class RequestPumpTest {
         assertThat(cluster.applied).containsExactly("a", "b", "c");
     }
 
+    /** Each answer takes more than half a timeout, and only one command is sent at a time. */
+    @Test
+    void shouldKeepQueuedAndWaitingCallsWhileEarlierOnesAreAnswered() throws Exception {
+        final Duration timeout = Duration.ofMinutes(10);
+        final ClientConfig small = ClientConfig.builder()
+                .members(cluster.members())
+                .maxOutstanding(1)
+                .pingInterval(Duration.ofMillis(1))
+                .silenceTimeout(Duration.ofDays(1))
+                .requestTimeout(timeout)
+                .build();
+        final RequestPump smallPump = new RequestPump(small, false, clock, SelectorProvider.provider());
+        final BalsaClient smallClient = new BalsaClient(small, smallPump, clock);
+        try {
+            final List<FutureRequest> requests = Stream.of("a", "b", "c", "d")
+                    .map(text -> new FutureRequest(null, FakeCluster.bytes(text), clock.nanoTime() + timeout.toNanos()))
+                    .toList();
+            requests.forEach(smallPump::submitAtOnce);
+            final WaitingCaller<CompletableFuture<byte[]>> waiting =
+                    WaitingCaller.start(() -> smallClient.commandAsync(FakeCluster.bytes("e")));
+            cluster.node(1).slow = true;
+            for (int count = 1; count <= requests.size() + 1; count++) {
+                final int applied = count;
+                cluster.runUntil(smallPump::step, () -> cluster.applied.size() == applied);
+                skippedNs -= timeout.toNanos() * 2 / 3;
+                cluster.node(1).answerNow();
+                cluster.node(1).slow = true;
+            }
+            cluster.runUntil(smallPump::step, waiting.result()::isDone);
+
+            assertThat(requests).allMatch(request -> request.future().join().length > 0);
+            assertThat(waiting.result().join()).isEqualTo(FakeCluster.bytes("applied e"));
+        } finally {
+            smallPump.close();
+            smallPump.step();
+        }
+    }
+
     @Test
     void shouldEndAWaitingCallAtItsDeadlineWhenACallbackRetries() throws Exception {
         final long timeoutNs = Duration.ofMinutes(1).toNanos();

@@ -25,6 +25,26 @@ class CommandOrderTest {
     }
 
     @Test
+    void shouldDeferLaterCommandsUntilTheOldestOneOfTheClientArrives() {
+        take(1, 0, TERM);
+        order.onDeferred(CONNECTION, SESSION, 2);
+
+        assertThat(order.mayFollow(CONNECTION, SESSION, 1, TERM)).isTrue();
+        assertThat(order.followsDeferred(CONNECTION, SESSION, 3)).isTrue();
+        assertThat(order.followsDeferred(CONNECTION, SESSION, 2)).isFalse();
+        take(2, 1, TERM);
+        assertThat(order.followsDeferred(CONNECTION, SESSION, 3)).isFalse();
+    }
+
+    @Test
+    void shouldKeepTheHighestAcknowledgementOfAConnection() {
+        take(6, 5, TERM);
+        take(7, 0, TERM);
+
+        assertThat(order.ackedSequence(CONNECTION, SESSION)).isEqualTo(5);
+    }
+
+    @Test
     void shouldAcceptCommandsInOrder() {
         take(1, 0, TERM);
         take(2, 0, TERM);

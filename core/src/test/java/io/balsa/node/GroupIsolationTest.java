@@ -77,7 +77,7 @@ class GroupIsolationTest extends CountingHosts {
                 .set(NodeSetting.APPLY_THREAD, 1)
                 .set(NodeSetting.MAX_COMMAND_BYTES, 4096)
                 .set(NodeSetting.INGRESS_RING_BYTES, 64 << 10));
-        final GroupLoad flood = new GroupLoad(1000);
+        final GroupLoad flood = new GroupLoad(4096);
 
         whileBlocked(() -> {
             flood.offer(hosts.host(1).group(BAD).client(), 300);
@@ -90,18 +90,21 @@ class GroupIsolationTest extends CountingHosts {
 
     @Test
     void shouldServeTheFirstLoopWhileAnotherIsBlocked() {
-        startAlone(
-                config -> withShortQueues(config).set(NodeSetting.HOST_LOOPS, 3).set(NodeSetting.APPLY_THREAD, 0));
+        // The first window of a client must overfill the ring and the parked frames.
+        startAlone(config -> config.set(NodeSetting.MAX_COMMAND_BYTES, 32 << 10)
+                .set(NodeSetting.INGRESS_RING_BYTES, 512 << 10)
+                .set(NodeSetting.HOST_LOOPS, 3)
+                .set(NodeSetting.APPLY_THREAD, 0));
         final BalsaClient bad = hosts.host(1).group(BAD).client();
         final GatewayCounters counters = hosts.host(1).host().clientPort().counters();
-        final GroupLoad flood = new GroupLoad(4000);
+        final GroupLoad flood = new GroupLoad(32 << 10);
         final List<CompletableFuture<?>> status = new ArrayList<>();
 
         whileBlocked(() -> {
             status.add(Background.run(() ->
                     assertThat(bad.status(hosts.clientAddresses()).leaderId()).isOne()));
             Spin.until(() -> counters.connections() > 1);
-            flood.offer(bad, 300);
+            flood.offer(bad, 100);
             Spin.until(() -> counters.backPressure() > 0);
             assertGoodGroupWorks();
             final HostAdmin admin = HostAdmin.of(ClientConfig.of(hosts.clientAddresses()));

@@ -12,6 +12,7 @@ import io.balsa.client.IngressRing;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.StatusSource;
+import io.balsa.codec.EntryType;
 import io.balsa.codec.SessionOpenPayload;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.codec.sbe.entry.CommandEntryEncoder;
@@ -309,7 +310,9 @@ final class SteppedCluster implements AutoCloseable {
     }
 
     private String command(final long sessionId, final int sequence) {
-        return ask(port -> offer(port, sessionId, sequence));
+        // This client acknowledges nothing, so today's leader would defer its commands. A leader of an earlier release
+        // appends them.
+        return ask(port -> leader().tryAppend(EntryType.COMMAND, entry(sessionId, sequence, filling(sequence))));
     }
 
     /** Sends a command on a connection to the leader, and returns a digest of the answer. */
@@ -324,13 +327,22 @@ final class SteppedCluster implements AutoCloseable {
     }
 
     private static boolean offer(final Port port, final long sessionId, final int sequence) {
+        return offer(port, 1, sessionId, sequence, filling(sequence));
+    }
+
+    private static byte[] filling(final int sequence) {
         final byte[] command = new byte[Integer.BYTES];
         new UnsafeBuffer(command).putInt(0, BYTES_BETWEEN_REPLIES * sequence);
-        return offer(port, 1, sessionId, sequence, command);
+        return command;
     }
 
     private static boolean offer(
             final Port port, final long connectionId, final long sessionId, final int sequence, final byte[] command) {
+        final UnsafeBuffer entry = entry(sessionId, sequence, command);
+        return port.ingress.offerCommand(connectionId, entry, 0, entry.capacity());
+    }
+
+    private static UnsafeBuffer entry(final long sessionId, final int sequence, final byte[] command) {
         final UnsafeBuffer entry = new UnsafeBuffer(new byte[256 + command.length]);
         final int headLength = new CommandEntryEncoder()
                 .wrapAndApplyHeader(entry, 0, new MessageHeaderEncoder())
@@ -339,7 +351,7 @@ final class SteppedCluster implements AutoCloseable {
                 .ackedSequence(0)
                 .limit();
         entry.putBytes(headLength, command);
-        return port.ingress.offerCommand(connectionId, entry, 0, headLength + command.length);
+        return new UnsafeBuffer(entry, 0, headLength + command.length);
     }
 
     private interface Request {

@@ -27,11 +27,16 @@ import org.jspecify.annotations.Nullable;
  * request, a node on an earlier connection may still have executed it. So this class records "in doubt" separately for the current
  * connection and for earlier connections.
  *
+ * <p>A request that waits behind others is not late. So each answer to the oldest request {@linkplain #postponeDeadlines postpones} the
+ * deadlines of the rest. Other answers do not, because the oldest request may never get one.
+ *
  * <p>Threading: one owner. Ownership: this object owns its memory.
  */
 public final class OutstandingRequests {
     /** Result of {@link #claim} if there is no room for another request. */
     public static final int FULL = -1;
+
+    private static final int NO_FIELD = -1;
 
     /** Memory up to this size is not worth releasing. */
     private static final int KEPT_BYTES = 2048;
@@ -70,6 +75,8 @@ public final class OutstandingRequests {
     private int unanswered;
     private int sentCount;
     private long tailPosition;
+    private boolean isPostponed;
+    private long earliestDeadlineNs;
 
     /**
      * Allocates the memory.
@@ -137,12 +144,9 @@ public final class OutstandingRequests {
         return nextToSend < next ? (int) (tailPosition - slots[slot(nextToSend) + POSITION]) : 0;
     }
 
-    /**
-     * Returns whether the next request to send is the oldest unanswered one. If so, all other requests are sent after it on this
-     * connection.
-     */
-    public boolean isOldestNext() {
-        return nextToSend == oldest && oldest < next;
+    /** Returns the sequence before which all requests are sent or answered. */
+    public long nextToSend() {
+        return nextToSend;
     }
 
     /** Returns the length of a request's frame in bytes. */
@@ -253,11 +257,23 @@ public final class OutstandingRequests {
      * @return number of requests copied
      */
     public int pump(final FrameSink out, final int mostSent) {
+        return pump(out, mostSent, NO_FIELD, 0);
+    }
+
+    /** Like {@link #pump(FrameSink, int)}, and first writes a value to eight bytes of each frame. */
+    public int pump(final FrameSink out, final int mostSent, final int offsetInFrame, final long value) {
         int count = 0;
         while (nextToSend < next) {
             final int slot = slot(nextToSend);
             if (!has(slot, ANSWERED | SENT)) {
-                if (sentCount >= mostSent || !out.append(buffer, offset(slot), (int) slots[slot + STATE])) {
+                if (sentCount >= mostSent) {
+                    return count;
+                }
+                final int offset = offset(slot);
+                if (offsetInFrame != NO_FIELD) {
+                    buffer.putLong(offset + offsetInFrame, value, ByteOrder.LITTLE_ENDIAN);
+                }
+                if (!out.append(buffer, offset, (int) slots[slot + STATE])) {
                     return count;
                 }
                 slots[slot + STATE] |= IN_DOUBT_HERE | bitOf(out);
@@ -290,11 +306,6 @@ public final class OutstandingRequests {
         return has(slot(sequence), bitOf(connection));
     }
 
-    /** Replaces eight bytes in the frame of an unanswered request. */
-    public void putLong(final long sequence, final int offsetInFrame, final long value) {
-        buffer.putLong(offset(slot(sequence)) + offsetInFrame, value, ByteOrder.LITTLE_ENDIAN);
-    }
-
     /** Marks all unanswered requests of a lost connection as unsent, so that they are sent again in order. */
     public void rewind(final FrameSink lost) {
         // Check all requests, not only those before nextToSend. The loss of another connection may already have reset
@@ -324,6 +335,14 @@ public final class OutstandingRequests {
         slots[slot(sequence) + STATE] &= ~IN_DOUBT_HERE;
     }
 
+    /** Records that the node has rejected the request for now, so that it is sent again. */
+    public void onDeferred(final long sequence) {
+        final int slot = slot(sequence);
+        sentCount -= has(slot, SENT) ? 1 : 0;
+        slots[slot + STATE] &= ~(SENT | IN_DOUBT_HERE);
+        nextToSend = Math.min(nextToSend, sequence);
+    }
+
     /**
      * Removes a request, so that it is not sent again.
      *
@@ -345,7 +364,18 @@ public final class OutstandingRequests {
 
     /** Returns the deadline of the oldest unanswered request; there must be one. */
     public long oldestDeadlineNs() {
-        return slots[slot(oldest) + DEADLINE];
+        return postponed(slots[slot(oldest) + DEADLINE]);
+    }
+
+    /** Lets no request time out before this time, which must not be earlier than in the previous call. */
+    public void postponeDeadlines(final long untilNs) {
+        isPostponed = true;
+        earliestDeadlineNs = untilNs;
+    }
+
+    /** Returns the time at which a request with this deadline times out. */
+    public long postponed(final long deadlineNs) {
+        return isPostponed && earliestDeadlineNs - deadlineNs > 0 ? earliestDeadlineNs : deadlineNs;
     }
 
     private int slot(final long sequence) {

@@ -40,8 +40,10 @@ public final class RequestQueue {
      * Number of free places. If requests are waiting, the value is negative: -3 means that three are waiting. A thread must hold the lock
      * to change the value from or to a negative number.
      */
-    @SuppressWarnings("UnusedVariable") // FREE_COUNT reads it.
     private volatile int freeCount;
+
+    /** No caller stops waiting for room before this value of {@link System#nanoTime}. */
+    private volatile long earliestEndNs = System.nanoTime();
 
     private final Object waitingLock = new Object();
     private @Nullable Request firstWaiting;
@@ -66,6 +68,16 @@ public final class RequestQueue {
             throw new InterruptedException();
         }
         return false;
+    }
+
+    /** Returns whether requests wait for room. */
+    public boolean isAwaited() {
+        return freeCount < 0;
+    }
+
+    /** Lets all callers that wait for room wait for at least this long from now on. */
+    public void prolongWaits(final long waitNs) {
+        earliestEndNs = System.nanoTime() + waitNs;
     }
 
     /** Adds a request if there is room. */
@@ -109,7 +121,7 @@ public final class RequestQueue {
         request.waiter = caller;
         addLast(request);
         while (request.waiter != null) {
-            final long leftNs = endNs - System.nanoTime();
+            final long leftNs = endNs + Math.max(0, earliestEndNs - endNs) - System.nanoTime();
             if (leftNs <= 0 || caller.isInterrupted()) {
                 return !withdraw(request);
             }

@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import io.balsa.apply.ApplyMemory;
 import io.balsa.apply.ApplyPool;
 import io.balsa.apply.ApplyThread;
+import io.balsa.apply.ReplyPages;
 import io.balsa.apply.call.RunningCall;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
@@ -84,7 +85,7 @@ public final class Host implements AutoCloseable {
         snapshotThread = new SnapshotThread(
                 snapshotPolicy(config), config.get(NodeSetting.SNAPSHOT_SEND_BYTES), environment.clock(), hasGroups);
         snapshotThread.stayWithin(environment.memory());
-        firstMemory = PartSettings.applyMemory(config, hasGroups);
+        firstMemory = PartSettings.applyMemory(config, hasGroups, new ReplyPages(config.dataDirectory()));
         applyPool = applyThreads == 0
                 ? null
                 : new ApplyPool(firstMemory, applyThreads, config.getInt(NodeSetting.MAX_COMMAND_BYTES));
@@ -123,7 +124,7 @@ public final class Host implements AutoCloseable {
                 addresses,
                 networkCounters,
                 StageRecorder.of(config, environment.clock()),
-                loops.isEmpty() ? firstMemory : PartSettings.applyMemory(config, true),
+                loops.isEmpty() ? firstMemory : PartSettings.applyMemory(config, true, firstMemory.replyPages()),
                 applyPool,
                 hasGroups && config.get(NodeSetting.APPLY_THREAD) != 0 ? applyPool : null,
                 PartSettings.tickNs(config)

@@ -35,7 +35,7 @@ public final class StartingState {
         apply = new ApplyAgent(
                 recovery.log().newCursor(),
                 machine,
-                new SessionTable(host.replyBytes()),
+                new SessionTable(host.applyMemory().replyPages(), host.replyBytes()),
                 memberships,
                 reads,
                 host.replies(),
@@ -68,7 +68,7 @@ public final class StartingState {
         return machine;
     }
 
-    /** Frees the memory of the timers. The replica must have stopped, or never have started. */
+    /** Frees the memory of the timers and the replies. The replica must have stopped, or never have started. */
     public void closeTimers() {
         apply.freeState();
     }

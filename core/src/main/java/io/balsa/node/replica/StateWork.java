@@ -135,6 +135,7 @@ final class StateWork implements Part {
     @Override
     public void tick(final long nowNs) {
         apply.tick();
+        apply.backlog().tick(nowNs);
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** A client does not request more answers than the node can buffer for it. */
 class QueryWindowTest {
     private static final int ANSWER_BYTES = FakeNode.MAX_COMMAND_BYTES;
-    private static final int WINDOW = 1024;
     private static final int MANY = 10_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -37,6 +36,10 @@ class QueryWindowTest {
     void shouldBeDisconnectedOnlyOnceWhenTheNodeAnswersFasterThanTheClientReads() {
         connect();
         send(MANY);
+        driver.runUntil(() -> replies.queries.size() == MANY);
+        replies.queries.clear();
+        node.fixedAnswer = new UnsafeBuffer(new byte[ANSWER_BYTES]);
+        send(MANY);
 
         driver.runUntil(() -> {
             for (int before = -1; before != node.queriesTaken; node.step()) {
@@ -52,45 +55,41 @@ class QueryWindowTest {
     @Test
     void shouldNotBlameTheLeaderForQueriesThatTimeOutInTheClient() {
         connect();
+        node.mute = true;
+        send(MANY);
+        driver.runUntil(() -> node.queriesTaken > 0);
+
+        driver.clock().advanceMillis(TIMEOUT.toMillis());
+        driver.pollOnce();
+
+        assertThat(node.queriesTaken).isLessThan(MANY);
+        assertThat(replies.queries.values())
+                .extracting(Told::status)
+                .hasSize(MANY)
+                .containsOnly(ResponseStatus.OUTCOME_UNKNOWN);
+    }
+
+    /** An answer to a later query says nothing about an earlier one, which may hang in the service. */
+    @Test
+    void shouldEndAnUnansweredQueryInTimeWhileLaterOnesAreAnswered() {
+        connect();
+        node.mute = true;
+        send(1);
+        driver.runUntil(() -> node.queriesTaken == 1);
+        node.mute = false;
+        driver.clock().advanceMillis(TIMEOUT.toMillis() / 2);
         send(1);
         driver.runUntil(() -> replies.queries.size() == 1);
-        replies.queries.clear();
-        node.mute = true;
-        send(WINDOW - 1);
-        driver.runUntil(() -> node.queriesTaken == WINDOW);
-        node.mute = false;
-        send(WINDOW + 1);
-        driver.pollOnce();
-        node.step();
-        node.step();
-        assertThat(node.queriesTaken).isEqualTo(1 + WINDOW);
 
-        // The client reads one answer, and finds that the other queries have timed out.
-        driver.clock().advanceMillis(TIMEOUT.toMillis());
+        driver.clock().advanceMillis(TIMEOUT.toMillis() / 2);
         driver.pollOnce();
 
         assertThat(replies.queries.values())
                 .extracting(Told::status)
-                .hasSize(2 * WINDOW)
-                .containsOnly(ResponseStatus.OK, ResponseStatus.OUTCOME_UNKNOWN);
-    }
-
-    @Test
-    void shouldGrowByOneQueryWithEachShortAnswer() {
-        final QueryWindow window = new QueryWindow();
-        assertThat(window.size()).isGreaterThan(MANY);
-
-        window.onAnswer(1 << 20);
-        assertThat(window.size()).isEqualTo(4);
-        window.onAnswer(16 << 20);
-        assertThat(window.size()).isEqualTo(1);
-        window.onAnswer(100);
-        window.onAnswer(0);
-        assertThat(window.size()).isEqualTo(3);
+                .containsExactlyInAnyOrder(ResponseStatus.OK, ResponseStatus.OUTCOME_UNKNOWN);
     }
 
     private void connect() {
-        node.fixedAnswer = new UnsafeBuffer(new byte[ANSWER_BYTES]);
         driver.connect(ClientConfig.builder()
                 .node(node)
                 .maxOutstanding(MANY)

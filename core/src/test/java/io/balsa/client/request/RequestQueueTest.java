@@ -37,6 +37,19 @@ class RequestQueueTest {
     }
 
     @Test
+    void shouldLetACallerWaitLongerWhenItsWaitIsProlonged() throws Exception {
+        queue.offer(request(1), 0);
+        queue.prolongWaits(LONG_NS);
+        final WaitingCaller<Boolean> waiting = WaitingCaller.start(() -> queue.offer(request(2), 0));
+
+        assertThat(queue.isAwaited()).isTrue();
+        queue.poll();
+
+        assertThat(waiting.result()).isTrue();
+        assertThat(queue.isAwaited()).isFalse();
+    }
+
+    @Test
     void shouldKeepWaitingCallersAheadOfALaterOneThatCannotWait() throws Exception {
         queue.offer(request(1), 0);
         final WaitingCaller<Boolean> waiting = waitWith(2);

@@ -3,6 +3,7 @@ package io.balsa.node.replica.requests;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.OwnedState;
 import io.balsa.apply.ReadQueue;
+import io.balsa.apply.ReplyRoom;
 import io.balsa.apply.WitnessMachine;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressHandler;
@@ -224,6 +225,15 @@ public final class ClientRequests implements IngressHandler {
         if (!order.mayFollow(connectionId, sessionId, ackedSequence, raft.term())) {
             return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.NOT_LEADER);
         }
+        if (order.followsDeferred(connectionId, sessionId, sequence)
+                || ReplyRoom.isExceeded(
+                        state.sessions(), sessionId, sequence, order.ackedSequence(connectionId, sessionId))) {
+            return defer(connectionId, sessionId, sequence);
+        }
+        if (ReplyRoom.mustWait(state.sessions(), log.lastIndex() - apply.appliedIndex())) {
+            apply.backlog().onHeldBack();
+            return false;
+        }
         if (!clock.beforeCommand() || !appendCommand(state, buffer, offset, length)) {
             return false;
         }
@@ -238,6 +248,14 @@ public final class ClientRequests implements IngressHandler {
         return concealed == null
                 ? append(EntryType.COMMAND, buffer, offset, length)
                 : append(EntryType.COMMAND, concealed, 0, length);
+    }
+
+    private boolean defer(final long connectionId, final long sessionId, final long sequence) {
+        if (!egress.offerCommandRefusal(connectionId, sessionId, sequence, ResponseStatus.WINDOW_EXCEEDED.code())) {
+            return false;
+        }
+        order.onDeferred(connectionId, sessionId, sequence);
+        return true;
     }
 
     private boolean refuseCommand(
