@@ -1,5 +1,6 @@
 package io.balsa.ranges;
 
+import io.balsa.statemachine.StateMemory;
 import java.util.List;
 import java.util.Properties;
 
@@ -27,12 +28,18 @@ public record RangeSettings(long memoryBytes, long splitBytes, long splitRate, l
     }
 
     /**
-     * Reads the settings whose keys begin with {@code ranges.}, and removes them. The others are left for the host.
+     * Reads the settings whose keys begin with {@code ranges.}, and removes them. The others are left for the host. Unless the memory is
+     * set, it is at most a quarter of the machine or the container.
      *
      * @throws IllegalArgumentException if such a key is unknown, or its value is invalid
      */
     public static RangeSettings takeFrom(final Properties properties) {
+        return takeFrom(properties, StateMemory.machineBytes());
+    }
+
+    static RangeSettings takeFrom(final Properties properties, final long machineBytes) {
         final long[] values = DEFAULTS.values();
+        values[0] = Math.min(values[0], machineBytes / 4);
         for (final String key : properties.stringPropertyNames()) {
             if (KEYS.contains(key)) {
                 final String text = properties.remove(key).toString().strip();

@@ -14,6 +14,19 @@ class RangeSettingsTest {
         return RangeSettings.takeFrom(properties);
     }
 
+    /** All values are in MiB. */
+    @ParameterizedTest
+    @CsvSource({"512, , 128", "1024, , 256", "2048, , 512", "65536, , 512", "1024, 700m, 700"})
+    void shouldFitItsDefaultMemoryIntoTheContainer(final long machine, final String set, final long expected) {
+        final Properties properties = new Properties();
+        if (set != null) {
+            properties.setProperty("ranges.memory.bytes", set);
+        }
+
+        assertThat(RangeSettings.takeFrom(properties, machine << 20).memoryBytes())
+                .isEqualTo(expected << 20);
+    }
+
     @ParameterizedTest
     @CsvSource({"4096, 4096", "4k, 4096", "64m, 67108864", "'64M ', 67108864", "1g, 1073741824"})
     void shouldReadSizesAsAHostDoes(final String text, final long bytes) {
