@@ -61,7 +61,12 @@ public final class FaultRun {
         } catch (final ChildFailure e) {
             requireNoDeathByMemory();
             throw new SimViolation("crash", String.valueOf(e.getMessage()), e);
+        } catch (final SimViolation e) {
+            // A wait that has failed may only be the result of such a death.
+            requireNoDeathByMemory();
+            throw e;
         } catch (final CompletionException e) {
+            requireNoDeathByMemory();
             throw e.getCause() instanceof SimViolation violation
                     ? violation
                     : new SimViolation("crash", "a client has failed: " + e.getCause(), e);
