@@ -45,6 +45,7 @@ public final class ApplyAgent implements Agent {
     final OwnedState owned;
     private @Nullable ApplyTurns turns;
     private int fullTicks;
+    private long heldTicks;
 
     /**
      * Creates an agent that starts with the first entry of the log.
@@ -141,6 +142,7 @@ public final class ApplyAgent implements Agent {
 
     /** Counts a tick. */
     public void tick() {
+        heldTicks = applier.entries.isHeld() ? heldTicks + 1 : 0;
         if (lacksRoom() && ++fullTicks == RETRY_TICKS) {
             fullTicks = 0;
             progress.mark(OpenWork.RETRY);
@@ -234,14 +236,16 @@ public final class ApplyAgent implements Agent {
         return late == null ? 0 : late.silentTicks();
     }
 
-    /** Returns for about how many ticks committed entries wait for the apply thread; 0 without that thread. */
+    /** Returns for about how many ticks committed entries wait for the apply thread, or for a {@link SnapshotBrake}. */
     public long behindTicks() {
-        return turns == null ? 0 : turns.behindTicks();
+        return Math.max(heldTicks, turns == null ? 0 : turns.behindTicks());
     }
 
-    /** Returns whether new commands must wait for the apply thread or for a split. */
+    /** Returns whether new commands must wait for the apply thread, for a split, or for a {@link SnapshotBrake}. */
     public boolean isBackPressured() {
-        return (turns != null && (progress.isLent() || turns.isFarBehind())) || progress.has(OpenWork.SPLIT);
+        return (turns != null && (progress.isLent() || turns.isFarBehind()))
+                || progress.has(OpenWork.SPLIT)
+                || applier.entries.isHeld();
     }
 
     /** Returns whether a query may be queued. If the loop's memory for queries is used up, only a replica that can answer gets more. */

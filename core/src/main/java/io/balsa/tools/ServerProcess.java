@@ -22,7 +22,7 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
     public static final String PARENT_PROPERTY = "balsa.parent.pid";
 
     /** Longest wait for a blocked stream. */
-    private static final long PRINT_MS = 3_000;
+    private static final long PRINT_MS = 5_000;
 
     /** Waits until the server has stopped. */
     @FunctionalInterface

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,35 @@ class ShortMemoryTest {
         assertThat(follower().failedSnapshotIndex()).isZero();
         assertThat(machine.mostCopies.get()).isLessThanOrEqualTo(CopyingMachine.ROOM);
         assertThat(log.linesWith(WARNING)).isNotEmpty();
+    }
+
+    @Test
+    void shouldLetCommandsWaitOutsideTheLogOnALeader() {
+        start(machine.directMemory(), config -> {});
+        machine.mayEnd = false;
+        write(2 * ENTRIES);
+        cluster.await(() -> cluster.node(FOLLOWER).replica().applier().behindTicks() > 0);
+        machine.mayEnd = true;
+        cluster.assertAlike();
+        cluster.lead(FOLLOWER);
+        machine.mayEnd = false;
+        final int warnings = log.linesWith(WARNING).size();
+        while (log.linesWith(WARNING).size() == warnings) {
+            cluster.send(FOLLOWER, sessionId, ++sequence, new byte[1]);
+            IntStream.range(0, 10).forEach(i -> cluster.step());
+        }
+        final long heldIndex = lastIndex();
+
+        cluster.send(FOLLOWER, sessionId, ++sequence, new byte[1]);
+        IntStream.range(0, 100).forEach(i -> cluster.step());
+
+        assertThat(lastIndex()).isEqualTo(heldIndex);
+        machine.mayEnd = true;
+        cluster.await(() -> follower().appliedIndex() > heldIndex);
+    }
+
+    private long lastIndex() {
+        return cluster.node(FOLLOWER).replica().raft().lastIndex();
     }
 
     @Test
