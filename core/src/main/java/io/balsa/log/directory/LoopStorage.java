@@ -19,12 +19,6 @@ public interface LoopStorage extends AutoCloseable {
 
     StorageIdentity identity();
 
-    /** Returns the groups that are not removed, in ascending order. */
-    int[] groupIds();
-
-    /** Returns the storage of one of the {@link #groupIds}. */
-    ReplicaStorage open(int groupId);
-
     /** Returns the segments. In a shared log, their entries are records of many groups. */
     SegmentedLog files();
 

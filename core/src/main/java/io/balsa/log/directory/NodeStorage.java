@@ -48,16 +48,6 @@ public final class NodeStorage implements LoopStorage, ReplicaStorage {
     }
 
     @Override
-    public int[] groupIds() {
-        return new int[] {groupId()};
-    }
-
-    @Override
-    public ReplicaStorage open(final int groupId) {
-        return this;
-    }
-
-    @Override
     public int[] firstMembers() {
         return firstMembers;
     }

@@ -176,7 +176,7 @@ public final class SharedLog implements LoopStorage {
         return tombstones.contains(groupId);
     }
 
-    @Override
+    /** Returns the groups that are not removed, in ascending order. */
     public int[] groupIds() {
         return numbers.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
     }
@@ -359,7 +359,7 @@ public final class SharedLog implements LoopStorage {
         return cleaner;
     }
 
-    @Override
+    /** Returns the storage of one of the {@link #groupIds}. */
     public ReplicaStorage open(final int groupId) {
         return new Group(get(groupId), true);
     }
