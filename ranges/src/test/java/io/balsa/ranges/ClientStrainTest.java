@@ -245,25 +245,6 @@ class ClientStrainTest {
         assertThat(other.get(bytes("half"))).isNull();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldLimitTheBytesOfABulkLoadAndRunEachFunctionOnce(final boolean reads) {
-        final int length = 200_000;
-        final AtomicInteger runs = new AtomicInteger();
-        final List<CompletableFuture<Object>> calls = startCalls(150, tx -> {
-            final byte[] key = bytes("z" + reads + runs.incrementAndGet());
-            return (reads ? tx.getAsync(key) : Futures.done()).thenApply(value -> {
-                tx.put(key, new byte[length]);
-                return null;
-            });
-        });
-
-        calls.forEach(CompletableFuture::join);
-
-        assertThat(runs).hasValue(150);
-        assertThat(groups.mostCommandBytes.get()).isBetween(length, 3 << 20);
-    }
-
     @Test
     void shouldEndACallAtItsTimeoutWhileARangeIsLost() {
         groups.lostGroupId = Route.FIRST_GROUP;
@@ -354,8 +335,6 @@ class ClientStrainTest {
         volatile long queryNs;
         volatile Runnable beforeCommand = () -> {};
 
-        final AtomicInteger mostCommandBytes = new AtomicInteger();
-        private final AtomicInteger commandBytes = new AtomicInteger();
         private final AtomicLong nowNs = new AtomicLong();
 
         void endPauses() {
@@ -387,9 +366,7 @@ class ClientStrainTest {
         @Override
         public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
             beforeCommand.run();
-            mostCommandBytes.accumulateAndGet(commandBytes.addAndGet(command.length), Math::max);
-            return send(groupId, id -> real.command(id, command)
-                    .whenComplete((answer, error) -> commandBytes.addAndGet(-command.length)));
+            return send(groupId, id -> real.command(id, command));
         }
 
         @Override

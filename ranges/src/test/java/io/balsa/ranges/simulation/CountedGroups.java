@@ -50,8 +50,11 @@ final class CountedGroups implements Groups, AutoCloseable {
     private final List<Machines> hosts = new ArrayList<>();
     private final Map<Integer, List<StateMachine>> replicas = new HashMap<>();
     private final List<DiskStateMachine.Part> parts = new ArrayList<>();
+
     private long commands;
     private long queries;
+    private int commandBytes;
+    private int mostCommandBytes;
 
     CountedGroups(final Path folder) throws IOException {
         this.folder = folder;
@@ -109,6 +112,11 @@ final class CountedGroups implements Groups, AutoCloseable {
         return future.join();
     }
 
+    /** Returns the highest sum of the lengths of unanswered commands. */
+    int mostCommandBytes() {
+        return mostCommandBytes;
+    }
+
     Map<String, Long> counts() {
         return new TreeMap<>(Map.of(
                 "commands",
@@ -129,17 +137,20 @@ final class CountedGroups implements Groups, AutoCloseable {
     @Override
     public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
         final Entry entry = new Entry(++commands, nanoTime() / 1_000_000, new UnsafeBuffer(command), parts);
+        commandBytes += command.length;
+        mostCommandBytes = Math.max(mostCommandBytes, commandBytes);
         return send(COMMAND_NS, () -> {
-            try {
-                byte[] answer = null;
-                for (int host = 0; host < HOSTS; host++) {
-                    answer = apply(host, replicas.get(groupId).get(host), entry);
-                }
-                return answer;
-            } catch (final IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+                    try {
+                        byte[] answer = null;
+                        for (int host = 0; host < HOSTS; host++) {
+                            answer = apply(host, replicas.get(groupId).get(host), entry);
+                        }
+                        return answer;
+                    } catch (final IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                })
+                .whenComplete((answer, error) -> commandBytes -= command.length);
     }
 
     private byte[] apply(final int host, final StateMachine machine, final Entry entry) throws IOException {

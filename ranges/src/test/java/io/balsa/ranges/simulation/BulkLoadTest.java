@@ -1,0 +1,45 @@
+package io.balsa.ranges.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.ranges.Keys;
+import io.balsa.ranges.client.Futures;
+import io.balsa.ranges.client.StoreClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The time is simulated. On a slow machine, a real host would rightly end attempts as too old, and their functions would run again. */
+class BulkLoadTest {
+    private static final int CALLS = 150;
+    private static final int VALUE_BYTES = 200_000;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLimitTheBytesOfABulkLoadAndRunEachFunctionOnce(final boolean reads, @TempDir final Path folder)
+            throws IOException {
+        try (CountedGroups groups = new CountedGroups(folder)) {
+            final StoreClient client = new StoreClient(groups, () -> false);
+            final AtomicInteger runs = new AtomicInteger();
+            final CompletableFuture<?>[] calls = new CompletableFuture<?>[CALLS];
+            for (int i = 0; i < CALLS; i++) {
+                calls[i] = client.runAsync(tx -> {
+                    final byte[] key = Keys.of(runs.incrementAndGet());
+                    return (reads ? tx.getAsync(key) : Futures.done()).thenApply(value -> {
+                        tx.put(key, new byte[VALUE_BYTES]);
+                        return null;
+                    });
+                });
+            }
+
+            groups.await(CompletableFuture.allOf(calls));
+
+            assertThat(runs).hasValue(CALLS);
+            assertThat(groups.mostCommandBytes()).isBetween(VALUE_BYTES, 3 << 20);
+        }
+    }
+}
