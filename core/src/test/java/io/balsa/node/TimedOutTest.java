@@ -16,13 +16,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
+import java.util.Arrays;
 
 /** Lets JUnit end a test at its timeout, and checks what the next test would find. */
 @ExtendWith(TimedOutTest.ExpectedTimeout.class)
 class TimedOutTest {
+    private final Thread junit = Thread.currentThread();
     private TestHosts hosts;
     private List<Thread> threadsOfHosts;
     private volatile boolean hasBegun;
+    private volatile boolean isChecked;
 
     @BeforeEach
     void startCluster(@TempDir final Path root) {
@@ -38,7 +41,12 @@ class TimedOutTest {
     void shouldCloseItsClusterBeforeTheNextTest() {
         hasBegun = true;
         try (TestHosts cluster = hosts) {
-            Spin.until(() -> cluster.host(1).groups().length > 0);
+            try {
+                Spin.until(() -> cluster.host(1).groups().length > 0);
+            } finally {
+                // The cluster closes as late as possible: when JUnit waits for that, or has gone on.
+                Spin.poll(() -> isChecked || Arrays.toString(junit.getStackTrace()).contains("FailedTests"));
+            }
         }
     }
 
@@ -46,6 +54,7 @@ class TimedOutTest {
     void checkThatTheClusterIsClosed() {
         final List<Thread> running =
                 threadsOfHosts.stream().filter(Thread::isAlive).toList();
+        isChecked = true;
         hosts.close();
 
         assumeTrue(hasBegun, "the machine has not started the test before its timeout");
