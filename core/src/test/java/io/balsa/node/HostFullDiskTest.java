@@ -13,6 +13,7 @@ import io.balsa.disk.WatchedDisk;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +28,12 @@ class HostFullDiskTest extends CountingHosts {
 
     @Test
     void shouldRefuseWritesAndContinueWhenThereIsRoom() {
-        start(3, config -> config.set(NodeSetting.SEGMENT_BYTES, 256 << 10).set(NodeSetting.SYNC_STALL_MS, 500));
+        // The other hosts keep the long limit, or a slow machine would depose their leaders.
+        final AtomicBoolean isImpatient = new AtomicBoolean();
+        start(3, config -> config.set(NodeSetting.SEGMENT_BYTES, 256 << 10)
+                .set(NodeSetting.SYNC_STALL_MS, isImpatient.get() ? 500 : 60_000));
         hosts.stop(1);
+        isImpatient.set(true);
         final RaftHost host = hosts.start(1, WatchedDisk.of((operation, file) -> {
             if (operation.startsWith("write") && isNextSegment(file.path().toString()) && isFull) {
                 throw new DiskFullException("full");
@@ -39,15 +44,8 @@ class HostFullDiskTest extends CountingHosts {
         addToAll(1);
         isFull = true;
 
-        while (events.linesWith("cannot store votes").isEmpty()) {
-            assertThat(host.failure()).isNull();
-            await(CompletableFuture.allOf(IntStream.range(0, GROUPS)
-                            .mapToObj(hosts::leader)
-                            .map(leader ->
-                                    leader.transferLeadership(leader.status().leaderId() % 3 + 1))
-                            .toArray(CompletableFuture<?>[]::new))
-                    .exceptionally(refused -> null));
-        }
+        Spin.stepUntil(() -> moveAllLeaders(host), () -> !events.linesWith("cannot store votes")
+                .isEmpty());
 
         assertThat(events.linesWith("cannot store votes")).allMatch(line -> line.startsWith("node 1 "));
         assertThatThrownBy(() -> add(1, LONE_GROUP)).hasCauseInstanceOf(LeaderDiskFullException.class);
@@ -62,6 +60,15 @@ class HostFullDiskTest extends CountingHosts {
         isFull = false;
         addWhenAccepted(LONE_GROUP);
         Spin.until(() -> IntStream.of(host.groups()).allMatch(id -> machine(1, id).count == 2));
+    }
+
+    private void moveAllLeaders(final RaftHost full) {
+        assertThat(full.failure()).isNull();
+        await(CompletableFuture.allOf(IntStream.range(0, GROUPS)
+                        .mapToObj(hosts::leader)
+                        .map(leader -> leader.transferLeadership(leader.status().leaderId() % 3 + 1))
+                        .toArray(CompletableFuture<?>[]::new))
+                .exceptionally(refused -> null));
     }
 
     /** The next segment gets a new file, or an old one that the collector has freed. Both would give the log room again. */

@@ -10,8 +10,11 @@ import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.Stacks;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import one.profiler.AsyncProfilerLoader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,12 +43,18 @@ class BenchmarkProfilerTest {
     }
 
     @Test
-    void shouldShowOnlyFramesOfTheBenchmarkWhenItRuns() throws IOException, InterruptedException {
-        final Stacks stacks = profile("QuorumBenchmark.committedIndex{voters=7}");
+    void shouldShowOnlyFramesOfTheBenchmarkWhenItRuns() throws Exception {
+        final List<Stacks> own = new ArrayList<>();
 
-        final Stacks own = stacks.having(stack -> stack.contains("QuorumBenchmark"));
-        assertThat(own.total()).isGreaterThan(50);
-        assertThat(own.weights().keySet()).allMatch(stack -> stack.startsWith("io/balsa/bench/jmh/jmh_generated/"));
+        // The samples count processor time, of which a fork gets little on a busy machine.
+        Spin.stepUntil(
+                () -> own.add(profile("QuorumBenchmark.committedIndex{voters=7}")
+                        .having(stack -> stack.contains("QuorumBenchmark"))),
+                () -> own.stream().mapToLong(Stacks::total).sum() > 50);
+
+        assertThat(own)
+                .flatMap(stacks -> stacks.weights().keySet())
+                .allMatch(stack -> stack.startsWith("io/balsa/bench/jmh/jmh_generated/"));
         assertThat(directory).isEmptyDirectory();
     }
 
