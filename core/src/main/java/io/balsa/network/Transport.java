@@ -33,6 +33,11 @@ public interface Transport extends AutoCloseable {
         // Nothing is held back by default.
     }
 
+    /** Returns true if it is already known that a message with a body would be refused. The caller then need not read the body. */
+    default boolean refusesBodies(final int peerId) {
+        return false;
+    }
+
     /** Returns how many accepted bytes are still waiting in the queue for a peer, 0 if that is not known. */
     default int queuedBytes(final int peerId) {
         return 0;

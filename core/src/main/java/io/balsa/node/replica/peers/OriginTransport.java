@@ -54,6 +54,11 @@ final class OriginTransport implements Transport {
     }
 
     @Override
+    public boolean refusesBodies(final int peerId) {
+        return transport.refusesBodies(peerId);
+    }
+
+    @Override
     public int version(final int peerId) {
         return origins.isForeign(peerId) ? ProtocolVersions.NONE : transport.version(peerId);
     }

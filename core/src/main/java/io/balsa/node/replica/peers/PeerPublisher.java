@@ -155,7 +155,7 @@ public class PeerPublisher {
             final int entryCount,
             final long commitIndex,
             final long readRound) {
-        if (transport.version(peerId) == ProtocolVersions.NONE) {
+        if (transport.version(peerId) == ProtocolVersions.NONE || (entryCount > 0 && transport.refusesBodies(peerId))) {
             return Taken.NOTHING;
         }
         final LogRange range = codecs.sentRange;

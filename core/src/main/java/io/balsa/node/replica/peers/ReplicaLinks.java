@@ -313,6 +313,12 @@ public final class ReplicaLinks implements Peers {
     }
 
     @Override
+    public boolean refusesBodies(final int peerId) {
+        final Link link = find(peerId);
+        return link != null && link.isWaiting;
+    }
+
+    @Override
     public int version(final int peerId) {
         final Link link = find(peerId);
         return link != null && link.isOpen ? router.version(peerId) : ProtocolVersions.NONE;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
+import io.balsa.consensus.Taken;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.network.NetworkCounters;
@@ -200,6 +201,10 @@ class PeerRouterTest {
         assertThat(one.groups.get(2).sendBody(PeerHost.SHORT_BODY_BYTES)).isTrue();
         assertThat(waiting.sendBody(longBytes)).isFalse();
         assertThat(waiting.ask(false)).isTrue();
+        // This publisher has no log: a group that waits for its turn must not read entries.
+        assertThat(new PeerPublisher(waiting.links, null, waiting.links.groupId, 1000)
+                        .sendAppendRequest(waiting.side.peerId, 1, 0, 0, 1, 1, 0, 0))
+                .isEqualTo(Taken.NOTHING);
 
         waiting.isReady = false;
         one.queue.clear();
