@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many clients that send as fast as they can, without waiting for answers. All change their {@link Demand} at the same moments.
+ * Many clients that send as fast as they can, without waiting for answers. Each goes through the {@link Demand}s in turn.
  *
  * <p>Threading: the thread of the run. Each client has a thread of its own.
  */
@@ -29,7 +29,6 @@ public final class Greed implements AutoCloseable {
 
     private final Judge judge;
     private final long seed;
-    private final long originNs = System.nanoTime();
     private final List<Sender> senders = new ArrayList<>();
     private final List<CompletableFuture<Void>> threads = new ArrayList<>();
     private final Map<Demand, Long> answered = new EnumMap<>(Demand.class);
@@ -42,7 +41,7 @@ public final class Greed implements AutoCloseable {
 
     /** Starts a client, and closes it in the end. */
     public void add(final GreedyClient client) {
-        final Sender sender = new Sender(client, SimRandom.of(seed, "greed", senders.size()));
+        final Sender sender = new Sender(client, SimRandom.of(seed, "greed", senders.size()), senders.size());
         senders.add(sender);
         threads.add(Background.run(sender));
     }
@@ -50,10 +49,13 @@ public final class Greed implements AutoCloseable {
     private final class Sender implements Runnable {
         private final GreedyClient client;
         private final SimRandom random;
+        private final Demand firstDemand;
         private final Semaphore room;
         private volatile boolean wasRejected;
 
-        Sender(final GreedyClient client, final SimRandom random) {
+        Sender(final GreedyClient client, final SimRandom random, final int number) {
+            // With full queues, a short run would not reach the later demands if all clients began with the first.
+            firstDemand = Demand.values()[number % Demand.values().length];
             this.client = client;
             this.random = random;
             room = new Semaphore(client.mostOpenCalls());
@@ -61,12 +63,18 @@ public final class Greed implements AutoCloseable {
 
         @Override
         public void run() {
+            Demand demand = firstDemand;
+            long sinceNs = System.nanoTime();
             for (room.acquireUninterruptibly(); !isClosed; room.acquireUninterruptibly()) {
                 final long beginNs = System.nanoTime();
-                final Demand demand =
-                        Demand.values()[(int) ((beginNs - originNs) / DEMAND_NS % Demand.values().length)];
+                // A client that has waited long for room skips no demand.
+                if (beginNs - sinceNs > DEMAND_NS) {
+                    demand = Demand.values()[(demand.ordinal() + 1) % Demand.values().length];
+                    sinceNs = beginNs;
+                }
+                final Demand sent = demand;
                 final CompletableFuture<?> unused =
-                        client.send(demand, random).whenComplete((answer, error) -> onEnd(demand, beginNs, error));
+                        client.send(sent, random).whenComplete((answer, error) -> onEnd(sent, beginNs, error));
                 if (wasRejected) {
                     wasRejected = false;
                     LockSupport.parkNanos(PAUSE_NS);

@@ -7,13 +7,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Judges the calls that begin and end in one calm, and the terms of the groups at both ends of it. A fault explains everything else.
+ * Judges the calls that end in a calm, and the terms of the groups at both ends of it. A fault explains everything else.
  *
  * <p>Threading: any.
  */
 public final class Judge {
+    /** A call may wait for room for longer than a calm. After this much of a calm, which exceeds its timeout, no fault excuses it. */
+    private static final long EXCUSED_NS = TimeUnit.SECONDS.toNanos(11);
+
     /** What was judged in one calm, or in all. */
     private static final class Tally {
         private final long[] calls = new long[Outcome.values().length];
@@ -68,7 +72,7 @@ public final class Judge {
      */
     public synchronized void onCall(
             final long callBeginNs, final long callEndNs, final Outcome outcome, final String error) {
-        if (!isCalm || callBeginNs - beginNs < 0) {
+        if (!isCalm || (callBeginNs - beginNs < 0 && callEndNs - beginNs < EXCUSED_NS)) {
             return;
         }
         for (final Tally tally : List.of(current, total)) {

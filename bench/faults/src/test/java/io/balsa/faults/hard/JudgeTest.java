@@ -65,6 +65,15 @@ class JudgeTest {
     }
 
     @Test
+    void shouldFailACallThatFailsLongAfterItsFault() {
+        begin(TERMS);
+        judge.onCall(0, END_NS - 1, Outcome.FAILED, "no answer");
+        judge.endCalm(END_NS, TERMS, List.of());
+
+        assertThatThrownBy(judge::check).hasMessageContaining("1 failed calls");
+    }
+
+    @Test
     void shouldFailAnElectionEvenIfItHasNoWinnerYet() {
         begin(TERMS);
         judge.endCalm(END_NS, Map.of(0, new Term(4, false), 7, new Term(1, true)), List.of());
