@@ -64,6 +64,21 @@ class BatchEndTest {
     }
 
     @Test
+    void shouldEndTheBatchAndContinueAfterACommandThatHasBlocked() {
+        final long[] nowNs = {0};
+        agent.limitTime(() -> nowNs[0] += 1_000_000_000, 1_000_000);
+        final long session = log.open(8, 8);
+        log.command(session, 1, 0, "a");
+        agent.onCommit(log.command(session, 2, 0, "b"));
+
+        while (agent.appliedIndex() < log.lastIndex()) {
+            assertThat(agent.doWork()).isPositive();
+        }
+
+        assertThat(machine.batchEnds).last().isEqualTo("3 after 2");
+    }
+
+    @Test
     void shouldNotCallOnBatchEndWithoutCommands() {
         log.append(EntryType.NO_OP);
         log.open(8, 8);

@@ -19,6 +19,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The state machine of a leader is slow, so each duty cycle takes longer than a tick. */
 class LongCyclesTest {
@@ -50,8 +52,9 @@ class LongCyclesTest {
     }
 
     /** A leader checks its lease once per cycle, and it must be valid until the next one. */
-    @Test
-    void shouldEndACycleWithinATickWhenThereIsMuchWorkOfEachKind() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 200})
+    void shouldEndACycleWithinATickWhenThereIsMuchWorkOfEachKind(final int commandsPerCycle) {
         final AtomicLong nowNs = new AtomicLong();
         final Member member = LocalCluster.membersOnFreePorts(1)[0];
         final NodeConfig config = NodeConfig.builder()
@@ -72,7 +75,9 @@ class LongCyclesTest {
             final UnsafeBuffer request = new UnsafeBuffer(new byte[Long.BYTES]);
             long longestNs = 0;
             while (replies.count < MANY_REPLIES) {
-                client.offerCommand(request, 0, Long.BYTES);
+                for (int i = 0; i < commandsPerCycle; i++) {
+                    client.offerCommand(request, 0, Long.BYTES);
+                }
                 client.offerQuery(request, 0, Long.BYTES);
                 client.offerQuery(request, 0, Long.BYTES, ReadMode.LOCAL);
                 client.poll();

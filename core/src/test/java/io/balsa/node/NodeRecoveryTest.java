@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryType;
+import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.log.directory.NodeStorage;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +85,21 @@ class NodeRecoveryTest {
             final NodeRecovery recovery = NodeRecovery.open(disk, small, storage);
             assertThat(recovery.log().lastIndex()).isEqualTo(snapshotIndex);
             assertThat(recovery.recoveredState().commitIndex()).isEqualTo(snapshotIndex);
+        }
+    }
+
+    @Test
+    void shouldRememberItsVote() {
+        try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
+            NodeRecovery.open(disk, config, storage).state().store(5, 2);
+            storage.sync().request(1);
+            storage.sync().doWork();
+        }
+
+        try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {
+            assertThat(NodeRecovery.open(disk, config, storage).recoveredState())
+                    .extracting(RecoveredState::term, RecoveredState::votedFor)
+                    .containsExactly(5L, 2);
         }
     }
 

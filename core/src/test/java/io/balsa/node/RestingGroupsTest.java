@@ -3,17 +3,10 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.JournaledMachine;
-import io.balsa.client.ClientConfig;
-import io.balsa.client.ClientPort;
 import io.balsa.client.EgressHandler;
-import io.balsa.client.EgressRing;
 import io.balsa.client.Impairment;
-import io.balsa.client.IngressRing;
-import io.balsa.client.PipelinedClient;
 import io.balsa.client.ReadMode;
-import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
-import io.balsa.client.StatusSource;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
@@ -21,14 +14,8 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk;
 import io.balsa.monitoring.Metric;
-import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounter;
-import io.balsa.network.NetworkCounters;
-import io.balsa.network.NodeIdentity;
-import io.balsa.network.Transport;
-import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.node.PurseMachine.Kind;
-import io.balsa.rig.Ports;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateMachine;
@@ -38,68 +25,33 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.nio.channels.spi.SelectorProvider;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntFunction;
-import java.util.function.IntSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three hosts with the default timeouts, in simulated time. */
-class RestingGroupsTest {
-    private static final long TICK_NS = 10_000_000;
-    private static final int ELECTION_TICKS = 40;
+/** Groups rest while they are idle, and wake up for all that concerns them. */
+class RestingGroupsTest extends SteppedHosts {
     private static final int BEAT_TICKS = 8;
 
     @RegisterExtension
     private final CapturedLog events = new CapturedLog("io.balsa.node");
 
-    private final InProcessNetwork network = new InProcessNetwork(1 << 17, 1, 2, 3);
-    private final SimDisk[] disks = {new SimDisk(), new SimDisk(), new SimDisk()};
-    private final Member[] members = IntStream.of(1, 2, 3)
-            .mapToObj(id -> new Member(id, "127.0.0.1", Ports.free(), Ports.free()))
-            .toArray(Member[]::new);
-    private final Map<Integer, RaftHost> hosts = new TreeMap<>();
-    private final List<NetworkCounters> traffic = new ArrayList<>();
-    private final IngressRing[] requests = new IngressRing[3];
-    private final EgressRing[] answers = new EgressRing[3];
-    private final Random random = new Random(1);
     private final Map<Integer, PurseMachine> purses = new TreeMap<>();
 
     /** The calls of a state on disk that find no room, by host and name. */
     private BiPredicate<Integer, String> refused = (hostId, call) -> false;
-
-    private UnaryOperator<NodeConfig.Builder> settings = config -> config;
-    private IntFunction<StateMachine> machines = groupId -> new PurseMachine();
-    private IntSupplier otherWork = () -> 0;
-    private boolean sendsAnswers = true;
-    private int groupCount;
-    private int pausedId;
-    private long nowNs;
-
-    @AfterEach
-    void stopAll() {
-        List.copyOf(hosts.keySet()).forEach(this::kill);
-    }
 
     @Test
     void shouldSendOnlyBeatsAlsoWhileAHostIsDown() {
@@ -147,6 +99,21 @@ class RestingGroupsTest {
         IntStream.of(1, 2, 3).forEach(this::start);
         assertThat(ticksUntil(this::areAllLed)).isLessThan(ELECTION_TICKS + BEAT_TICKS);
         assertThat(highestTerm()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldCompactItsLogAfterASnapshot() {
+        settings = config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 10).set(NodeSetting.LOG_TAIL_ENTRIES, 0);
+        create(1, 1, 2, 3);
+        ticksUntil(this::areAllLed);
+        try (Client client = new Client()) {
+            IntStream.range(0, 10).forEach(i -> client.send(Kind.ADD, 1));
+
+            run(ELECTION_TICKS);
+
+            assertThat(replicas(0).map(RaftGroup::status))
+                    .allMatch(status -> status.snapshotIndex() > 1 && status.firstIndex() > 1);
+        }
     }
 
     private long highestTerm() {
@@ -601,171 +568,5 @@ class RestingGroupsTest {
         return traffic.stream()
                 .mapToLong(counters -> counters.get(NetworkCounter.MESSAGES_SENT))
                 .sum();
-    }
-
-    private boolean areAllLed() {
-        return IntStream.range(0, groupCount).allMatch(id -> {
-            final int leaderId = leaderId(id);
-            return hosts.containsKey(leaderId)
-                    && leaderId != pausedId
-                    && replicas(id)
-                            .map(RaftGroup::status)
-                            .allMatch(status ->
-                                    status.leaderId() == leaderId && status.appliedIndex() == status.lastIndex());
-        });
-    }
-
-    private int leaderId(final int groupId) {
-        return replicas(groupId).findFirst().orElseThrow().status().leaderId();
-    }
-
-    private Stream<RaftGroup> replicas(final int groupId) {
-        return running().map(host -> host.group(groupId));
-    }
-
-    private Stream<RaftHost> running() {
-        return hosts.values().stream().filter(host -> host.config().nodeId() != pausedId);
-    }
-
-    private void create(final int count, final int... hostIds) {
-        groupCount = count;
-        final List<CompletableFuture<Void>> created = new ArrayList<>();
-        for (final int hostId : hostIds) {
-            start(hostId);
-            IntStream.range(0, count)
-                    .forEach(id -> created.add(hosts.get(hostId).create(id, 1, 2, 3)));
-        }
-        ticksUntil(() -> created.stream().allMatch(CompletableFuture::isDone));
-    }
-
-    private NodeConfig config(final int hostId) {
-        return settings.apply(NodeConfig.builder()
-                        .clusterId(1)
-                        .nodeId(hostId)
-                        .members(members)
-                        .dataDirectory(Path.of("/data"))
-                        .threadingMode(ThreadingMode.INVOKER)
-                        .set(NodeSetting.SEGMENT_BYTES, 1 << 20))
-                .build();
-    }
-
-    private void start(final int hostId) {
-        hosts.computeIfAbsent(
-                hostId, id -> RaftHost.launch(new Surroundings(id), config(id), machines, (nodeId, error) -> {}));
-    }
-
-    /** A host without threads hands nothing over when it closes. */
-    private void kill(final int hostId) {
-        try (RaftHost host = hosts.remove(hostId)) {
-            assertThat(host.failure()).isNull();
-        }
-    }
-
-    private int ticksUntil(final BooleanSupplier condition) {
-        int ticks = 0;
-        for (; !condition.getAsBoolean(); ticks++) {
-            assertThat(ticks).as("ticks of waiting").isLessThan(50 * ELECTION_TICKS);
-            run(1);
-        }
-        return ticks;
-    }
-
-    private void run(final int ticks) {
-        for (int i = 0; i < ticks; i++) {
-            nowNs += TICK_NS;
-            settle();
-        }
-    }
-
-    /** Runs the hosts while the clock stands still. */
-    private void settle() {
-        for (int idleRounds = 0; idleRounds < 2; ) {
-            idleRounds += running().mapToInt(RaftHost::doWork).sum() + otherWork.getAsInt() == 0 ? 1 : 0;
-        }
-    }
-
-    /** A client at the leader of group 0. */
-    private final class Client implements ReplyHandler, AutoCloseable {
-        private final PipelinedClient client = new PipelinedClient(
-                ClientConfig.builder().node(hosts.get(leaderId(0))).group(0).build(), this);
-        private final List<ResponseStatus> replies = new ArrayList<>();
-
-        Client() {
-            otherWork = client::poll;
-            ticksUntil(client::isConnected);
-        }
-
-        void send(final Kind kind, final int number) {
-            final byte[] command = PurseMachine.command(kind, number);
-            assertThat(client.offerCommand(new UnsafeBuffer(command), 0, command.length))
-                    .isNotNegative();
-            client.poll();
-        }
-
-        @Override
-        public void onCommandReply(
-                final long sequence,
-                final ResponseStatus status,
-                final DirectBuffer buffer,
-                final int offset,
-                final int length) {
-            replies.add(status);
-        }
-
-        @Override
-        public void onQueryReply(
-                final long sequence,
-                final ResponseStatus status,
-                final DirectBuffer buffer,
-                final int offset,
-                final int length) {
-            replies.add(status);
-        }
-
-        @Override
-        public void close() {
-            // A connected client would wait for the end of its session.
-            stopAll();
-            client.close();
-        }
-    }
-
-    private final class Surroundings extends SteppedEnvironment {
-        Surroundings(final int hostId) {
-            super(disks[hostId - 1], () -> nowNs, random::nextLong, SelectorProvider.provider());
-        }
-
-        @Override
-        public long timeMs() {
-            return 1 + nowNs / 1_000_000;
-        }
-
-        @Override
-        public ClientPort openClientPort(
-                final NodeConfig config,
-                final long gatewayId,
-                final IngressRing ingress,
-                final EgressRing egress,
-                final StatusSource status) {
-            requests[config.nodeId() - 1] = ingress;
-            answers[config.nodeId() - 1] = egress;
-            return super.openClientPort(
-                    config,
-                    gatewayId,
-                    ingress,
-                    sendsAnswers ? egress : new EgressRing(config.getInt(NodeSetting.EGRESS_RING_BYTES)),
-                    status);
-        }
-
-        @Override
-        public Transport openTransport(
-                final NodeConfig config,
-                final NodeIdentity identity,
-                final FrameHandler handler,
-                final int maxMessageLength,
-                final NetworkCounters counters) {
-            traffic.add(counters);
-            return network.join(config.nodeId(), handler, counters, () -> {});
-        }
     }
 }

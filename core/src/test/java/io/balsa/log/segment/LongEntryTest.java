@@ -34,6 +34,7 @@ class LongEntryTest {
         final SimDisk followerDisk = new SimDisk();
         try (SegmentedLog leader = open(disk);
                 SegmentedLog follower = newLog(followerDisk)) {
+            assertThat(follower.maxPayloadLength()).isGreaterThanOrEqualTo(LONG_PAYLOAD);
             final LogRange range = new LogRange();
             while (follower.lastIndex() < leader.lastIndex()) {
                 final long next = follower.lastIndex() + 1;

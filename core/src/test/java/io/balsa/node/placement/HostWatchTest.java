@@ -53,6 +53,20 @@ class HostWatchTest {
         assertThat(watch.missed(PlacementMarks.NONE)).isEmpty();
     }
 
+    @Test
+    void shouldMissNoHostAndCountNoTimeWhileHalfOfThemAreSilent() {
+        final HostWatch ofFour = new HostWatch(
+                1, () -> new int[] {1, 2, 3, 4}, id -> id == 2 || (id == 3 && isHeard), id -> false, 4_000);
+
+        ofFour.look(9_000, PlacementMarks.NONE);
+        assertThat(ofFour.hasMajority()).isFalse();
+        assertThat(ofFour.missed(PlacementMarks.NONE)).isEmpty();
+
+        isHeard = true;
+        ofFour.look(LOOK_MS, PlacementMarks.NONE);
+        assertThat(ofFour.missed(PlacementMarks.NONE)).isEqualTo(Map.of(4, (long) LOOK_MS));
+    }
+
     private void pass(final boolean hears, final int ms) {
         isHeard = hears;
         for (int left = ms; left > 0; left -= LOOK_MS) {

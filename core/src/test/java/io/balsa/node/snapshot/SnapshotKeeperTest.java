@@ -3,6 +3,8 @@ package io.balsa.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ApplyPool;
+import io.balsa.apply.ApplyTurns;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
 import io.balsa.client.EgressRing;
@@ -162,6 +164,28 @@ class SnapshotKeeperTest {
         disk.duringForce(null);
         assertThat(reportedDuringSyncs).containsOnly(0L);
         assertThat(raft.status().reportableIndex()).isEqualTo(9);
+    }
+
+    @Test
+    void shouldInstallNoSnapshotWhileTheApplyThreadHasTheState() throws IOException {
+        try (SnapshotWriter file = SnapshotWriter.create(store, store.nextHead(9, 1, MEMBERS))) {
+            file.publish();
+        }
+        assertThat(installer.install(store.latest()))
+                .as("without a next segment")
+                .isEqualTo(Installation.LATER);
+        finishSyncs();
+        final ApplyPool pool = new ApplyPool(apply.memory(), 1, 100);
+        final ApplyTurns turns = apply.runOn(pool);
+        log.append(2, 1, EntryType.NO_OP, new UnsafeBuffer(0, 0), 0, 0);
+        apply.onCommit(2);
+        turns.lend();
+        pool.threads().get(0).doWork();
+
+        assertThat(installer.install(store.latest())).isEqualTo(Installation.LATER);
+        turns.takeBack();
+        finishSyncs();
+        assertThat(installer.install(store.latest())).isEqualTo(Installation.DONE);
     }
 
     private void finishSyncs() {

@@ -9,13 +9,13 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** Keeps the response of a state machine. */
-final class Answer implements ResponseWriter {
+public final class Answer implements ResponseWriter {
     private static final int CAPACITY = 512 << 10;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(64);
     private int length;
 
-    static byte[] of(final Consumer<ResponseWriter> call) {
+    public static byte[] of(final Consumer<ResponseWriter> call) {
         final Answer answer = new Answer();
         call.accept(answer);
         assertThat(answer.length).isLessThanOrEqualTo(CAPACITY);

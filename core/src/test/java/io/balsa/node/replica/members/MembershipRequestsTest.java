@@ -1,4 +1,4 @@
-package io.balsa.node;
+package io.balsa.node.replica.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -15,9 +15,10 @@ import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChanger;
 import io.balsa.log.LogStore;
 import io.balsa.log.state.ReplicaState;
-import io.balsa.node.replica.members.MembershipRequests;
-import io.balsa.node.replica.members.PeerFacts;
-import io.balsa.node.replica.members.WitnessRule;
+import io.balsa.node.ChangeException;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.peers.CatchUp;
 import io.balsa.node.replica.peers.DirectPeers;
 import io.balsa.node.replica.peers.Features;
@@ -31,8 +32,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how long a change waits for a new voter that stores nothing or is disconnected. Node 1 is the only voter. */
 class MembershipRequestsTest {
@@ -41,7 +45,7 @@ class MembershipRequestsTest {
     private final NodeConfig config = NodeConfig.builder()
             .clusterId(7)
             .nodeId(1)
-            .members(LocalCluster.membersOnFreePorts(2))
+            .members(new Member(1, "one", 1, 2), new Member(2, "two", 1, 2))
             .firstMembers(1)
             .dataDirectory(Path.of("unused"))
             .build();
@@ -196,6 +200,24 @@ class MembershipRequestsTest {
 
         assertThat(done.handle((membership, failure) -> ((ChangeException) failure).refusal()))
                 .isCompletedWithValue(Refusal.NOT_CONNECTED);
+    }
+
+    /** A voter learns of the commit of a change only with a later entry. Until then, it would hold an election among the former voters. */
+    @ParameterizedTest(name = "voters before: {0}")
+    @ValueSource(ints = {2, 4})
+    void shouldConfirmAChangeOfTheVotersWithAnotherEntry(final int votersBefore) {
+        final Raft leader = leaderOf(Membership.ofVoters(1, 2, 3));
+        final MembershipRequests changes = requestsOf(leader, nodeId -> true);
+        final long index = leader.lastIndex();
+
+        changes.onApplied(
+                index,
+                Membership.ofVoters(IntStream.rangeClosed(1, votersBefore).toArray()),
+                leader.membership());
+
+        assertThat(changes.isUnderWay()).isTrue();
+        changes.confirm();
+        assertThat(leader.status().unappliedMembershipIndex()).isEqualTo(index + 1);
     }
 
     /** Applies the membership entry at the end of the log, if there is one. Nodes 2 and 4 have it. */
