@@ -2,15 +2,15 @@
 
 # In a fresh clone of main, the change is the commits of this many hours up to the last one.
 SERIES_HOURS=6
-# The tables in which checks record their results.
-RECORDS='^\.ci/seconds$|/found\.txt$'
+# The table that .ci/record writes.
+RECORDS='^\.ci/seconds$'
 
 # changed_since REVISION: includes new files, deleted files, and both names of a renamed file.
 changed_since() {
   { git diff -z --name-only --no-renames "$1" -- && git ls-files -z --others --exclude-standard; } | tr '\0' '\n' | sort -u
 }
 
-# Returns whether there is uncommitted work. The tables that the checks write do not count, nor do new files outside the sources.
+# Returns whether there is uncommitted work. The recorded seconds do not count, nor do new files outside the sources.
 is_edited() {
   { git diff --name-only HEAD && git ls-files --others --exclude-standard '*/src/*'; } 2>/dev/null | grep -vE "$RECORDS" >/dev/null
 }

@@ -109,9 +109,9 @@ run_long_tests() {
 }
 
 # simulate ARGUMENTS...: runs one simulator for each string of arguments, all at the same time. A simulator is one thread, and its result
-# does not depend on the load of the machine. Returns 0 if all have passed, 3 if only searches for planted bugs ran out of time, or else 1.
+# does not depend on the load of the machine.
 simulate() {
-  local arguments pids=() number status=0 ended shown=yes
+  local arguments pids=() number status=0 shown=yes
   need_build || return 1
   # Background jobs ignore Ctrl-C.
   trap 'kill "${pids[@]}" 2>/dev/null' EXIT
@@ -123,12 +123,10 @@ simulate() {
     pids+=($!)
   done
   for number in "${!pids[@]}"; do
-    ended=0
     # With GNU's tail, the output appears while the simulator runs.
     tail -n +1 -s 0.1 -F --pid "${pids[number]}" "$LOGS/$stage-$number.log" 2>/dev/null || shown=
-    wait "${pids[number]}" || ended=$?
+    wait "${pids[number]}" || status=1
     [ -n "$shown" ] || cat "$LOGS/$stage-$number.log"
-    case $status:$ended in *:0 | 1:*) ;; *:3) status=3 ;; *) status=1 ;; esac
   done
   trap - EXIT
   return "$status"

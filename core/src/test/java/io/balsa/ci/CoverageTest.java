@@ -94,33 +94,26 @@ class CoverageTest {
     @Test
     void shouldRunEachRehearsal() throws IOException {
         try (Stream<Path> files = Files.list(REAL.resolve("dist/rehearsal"))) {
-            assertThat(files.filter(Files::isExecutable))
-                    .isNotEmpty()
-                    .allMatch(script -> full.calls().stream().anyMatch(call -> call.startsWith(script.getFileName() + " ")));
+            assertThat(files.filter(Files::isExecutable)).isNotEmpty().allMatch(script -> full.calls().stream()
+                    .anyMatch(call -> call.startsWith(script.getFileName() + " ")));
         }
     }
 
-    /** {@code MutantHuntTest} checks that {@code --mutations} plants all bugs in the folder {@code nodes}. */
+    /** {@code PlantedBugTest} checks that each patch in these folders names its plan. */
     @Test
     void shouldPlantEachBug() {
         assertThat(full.calls()).contains("simulate --mutations");
         assertThat(full.callsOf("-Dbalsa.bugs")).isEmpty();
-        assertThat(PATCHES).hasSizeGreaterThan(300);
+        assertThat(PATCHES).hasSizeGreaterThan(100);
         assertThat(PATCHES)
-                .filteredOn(patch -> !patch.startsWith("simulator/src/test/mutations/nodes/"))
-                .filteredOn(patch -> TESTS.keySet().stream().noneMatch(test -> plants(test, Path.of(patch))))
-                .isEmpty();
+                .filteredOn(patch -> !patch.matches("simulator/src/test/mutations/nodes/[^/]+"))
+                .allMatch(patch -> patch.matches("(consensus|ranges)/src/test/mutations/[^/]+"))
+                .allMatch(patch -> TESTS.keySet().stream().anyMatch(test -> plants(test, Path.of(patch))));
     }
 
-    /** A test of the same module plants a bug if it names the bug, or lists the folder of the bug. */
     private static boolean plants(final String test, final Path patch) {
-        final String source = TESTS.getOrDefault(test, "");
-        final String name = patch.getFileName().toString().replace(".patch", "");
-        final Path folder = patch.subpath(1, patch.getNameCount() - 1);
         return test.startsWith(patch.getName(0) + "/")
-                && source.contains("new Mutant(")
-                && (Pattern.compile("[\"/]" + name + "[,.\"]").matcher(source).find()
-                        || source.contains("Path.of(\"" + folder + "\")"))
+                && TESTS.getOrDefault(test, "").contains("PlantedBug.all(")
                 && !longRunsOf(test).isEmpty();
     }
 

@@ -67,7 +67,6 @@ final class FakeCheckout {
         write(".gitignore", "target/");
         write("core/pom.xml", "");
         write("core/src/test/java/io/balsa/core/PlainTest.java", "");
-        write("simulator/src/test/mutations/nodes/found.txt", "");
         write("bench/faults/target/test-classpath.txt", "");
         for (final String release : List.of("2104c0d", "c8d1c88", "237dc85", "6353196", "6353196-ranges")) {
             write("target/releases/" + release + ".jar", "");
@@ -79,10 +78,13 @@ final class FakeCheckout {
         for (final String script : List.of("bench", "simulate", "site", "faults")) {
             program("scripts/" + script, "");
         }
-        for (final String script : List.of("dist/try", "site/try", "examples/projects/try", "dist/rehearsal/run", "dist/rehearsal/from-etcd")) {
+        for (final String script : List.of(
+                "dist/try", "site/try", "examples/projects/try", "dist/rehearsal/run", "dist/rehearsal/from-etcd")) {
             program(script, "");
         }
-        for (final String tool : "shellcheck actionlint gradle mkdocs python3 curl openssl kube-apiserver ip nft mkfs.ext4".split(" ", -1)) {
+        for (final String tool :
+                "shellcheck actionlint gradle mkdocs python3 curl openssl kube-apiserver ip nft mkfs.ext4"
+                        .split(" ", -1)) {
             program("../tools/" + tool, "");
         }
         program("../tools/mvn", MAVEN);

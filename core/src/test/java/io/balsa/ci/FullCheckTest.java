@@ -74,7 +74,6 @@ class FullCheckTest {
     void shouldKeepAProofWhenOnlyCommitsAndRecordsChange() throws Exception {
         checkout.write("core/New.java", "");
         checkout.succeed(".ci/full allocation long-core && .ci/record");
-        checkout.write("simulator/src/test/mutations/nodes/found.txt", "another seed");
         checkout.commit(1);
 
         assertThat(checkout.succeed(".ci/full").callsOf("bench alloc")).isEmpty();
@@ -177,7 +176,9 @@ class FullCheckTest {
     void shouldRecordTheSecondsOfPassedStages() throws Exception {
         checkout.write(".ci/seconds", "# head\nlong 1.0 " + LOG_TEST + "\nlong 2.0 core/GoneTest.java");
         checkout.write("simulator/src/test/mutations/nodes/lost.patch", "");
-        checkout.program("scripts/simulate", "echo 'lost | calm | 1 | 3 | durability (0.4 s)'");
+        checkout.program(
+                "scripts/simulate",
+                "echo 'lost    plan calm: found by 1 of 1 seeds, first by seed 1: durability (0.4 s)'");
 
         final Outcome outcome =
                 checkout.succeed(".ci/full simulation-bugs long-core >/dev/null; .ci/record; cat .ci/seconds");

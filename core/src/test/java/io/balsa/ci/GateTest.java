@@ -216,24 +216,16 @@ class GateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0, 3, Log.java, 0, left to .ci/full",
-        "0, 3, torn.patch, 1, FAILED",
-        "0, 1, Log.java, 1, FAILED",
-        "1, 3, Log.java, 1, FAILED"
-    })
-    void shouldLeaveOnlyTheSearchForAnUnchangedBugToTheFullCheck(
-            final int ofSeeds, final int ofBugs, final String changed, final int exitCode, final String verdict)
-            throws Exception {
-        checkout.write(changed.endsWith(".java") ? LOG : BUGS + changed, "changed");
-        checkout.program(
-                "scripts/simulate",
-                "[ $1 != --seed ] || exit %d; echo 'torn: UNDECIDED'; exit %d".formatted(ofSeeds, ofBugs));
+    @CsvSource({"0, 0, 0, passed", "0, 1, 1, FAILED", "0, 3, 1, FAILED", "1, 0, 1, FAILED"})
+    void shouldPassTheSimulationOnlyIfAllSeedsAreCleanAndAllBugsAreCaught(
+            final int ofSeeds, final int ofBugs, final int exitCode, final String verdict) throws Exception {
+        checkout.write(LOG, "changed");
+        checkout.program("scripts/simulate", "[ $1 != --seed ] || exit %d; exit %d".formatted(ofSeeds, ofBugs));
 
         final Outcome gate = checkout.run("BASE=HEAD .ci/run simulation");
 
         assertThat(gate.exitCode()).isEqualTo(exitCode);
-        assertThat(gate.output()).containsPattern("\nsimulation +\\d+ s .*" + verdict);
+        assertThat(gate.output()).containsPattern("\nsimulation +\\d+ s +" + verdict + "\n");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static io.balsa.rocksdb.DrivenMachine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.consensus.explorer.Mutant;
 import io.balsa.statemachine.DiskStateMachine;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -168,18 +167,6 @@ class TuningsTest {
             return;
         }
         shouldKeepAllKeys(tuning);
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
-    void shouldFindThePlantedBug() throws IOException, ReflectiveOperationException {
-        final Method run = new Mutant(
-                        Path.of("src/test/mutations/prefix-filter-drops-keys.patch"), Path.of("src/main/java"))
-                .load(getClass().getName())
-                .getDeclaredMethod("useShared", Consumer.class, Path.class);
-        run.setAccessible(true);
-
-        assertThatThrownBy(() -> run.invoke(null, PREFIXES, folder)).hasCauseInstanceOf(AssertionError.class);
     }
 
     private static void useShared(final Consumer<Options> tuning, final Path folder) throws IOException {

@@ -107,7 +107,7 @@
  *
  * <p>Faults are drawn first, and each purpose has its own {@link io.balsa.simulation.SimRandom}. So removing a fault does not change the
  * other faults, and {@link io.balsa.simulation.run.Shrinker} finds the few that matter. {@link io.balsa.simulation.command.MutantHunt} plants bugs that
- * the simulator must find. Their patches are in {@code src/test/mutations/nodes}, next to the table of the runs that find them.
+ * the simulator must find. Their patches are in {@code src/test/mutations/nodes}, and each names the plan that finds it.
  *
  * <p>{@link io.balsa.simulation.RunTrace} gets all events of a run. {@link io.balsa.simulation.trace.SpaceTimePage} shows them as a page, and
  * {@link io.balsa.simulation.command.ShowCases} uses it to explain Raft. {@link io.balsa.simulation.trace.TlaTrace} writes them for a specification.

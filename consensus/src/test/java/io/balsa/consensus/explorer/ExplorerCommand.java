@@ -3,10 +3,10 @@ package io.balsa.consensus.explorer;
 import io.balsa.testing.ScriptProgram;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The command-line program of the explorer. */
@@ -104,21 +104,20 @@ public final class ExplorerCommand {
     }
 
     /** Runs this program again with a core that contains a planted bug. */
-    private int exploreMutant(final String[] arguments)
-            throws IOException, ReflectiveOperationException, InvocationTargetException {
+    private int exploreMutant(final String[] arguments) throws IOException, ReflectiveOperationException {
         final List<String> rest = new ArrayList<>(List.of(arguments));
         final int at = rest.indexOf("--mutation");
         rest.subList(at, at + 2).clear();
         final Path home = Path.of(System.getProperty("balsa.home", "."));
         final Mutant mutant;
         try {
-            mutant = new Mutant(Mutant.patchOf(home, mutation), home.resolve("consensus/src/main/java"));
+            mutant = new PlantedBug(home, mutation).plant();
         } catch (final IllegalArgumentException e) {
             System.err.println("explore: " + e.getMessage() + "; see scripts/explore --help");
             return 2;
         }
-        return (int) mutant.load(ExplorerCommand.class.getName())
-                .getMethod("run", String[].class)
-                .invoke(null, (Object) rest.toArray(new String[0]));
+        final Object others = rest.toArray(new String[0]);
+        return (int) Objects.requireNonNull(
+                mutant.probe(ExplorerCommand.class, "run").call(others));
     }
 }

@@ -1,21 +1,13 @@
 package io.balsa.log.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.consensus.explorer.Mutant;
-import io.balsa.disk.FileDisk;
 import io.balsa.disk.SimDisk;
 import io.balsa.log.SyncPolicy;
-import io.balsa.testing.Thorough;
 import java.io.IOException;
-import java.lang.reflect.Method;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class SharedLogCrashTest {
     private static final boolean IS_THOROUGH = Boolean.getBoolean("balsa.thorough");
@@ -47,28 +39,7 @@ class SharedLogCrashTest {
     @ParameterizedTest
     @EnumSource
     void shouldKeepWhatWasReportedAfterManyCrashes(final SyncPolicy policy) throws IOException {
-        crashOften(policy.name(), IS_THOROUGH ? 600 : 40);
-    }
-
-    @Thorough
-    @ParameterizedTest
-    @MethodSource("plantedBugs")
-    void shouldFindAPlantedBug(final Path patch) throws IOException, ReflectiveOperationException {
-        final Method run = new Mutant(patch, Path.of("src/main/java"))
-                .load(getClass().getName())
-                .getDeclaredMethod("crashOften", String.class, int.class);
-        run.setAccessible(true);
-
-        assertThatThrownBy(() -> run.invoke(null, SyncPolicy.NEVER.name(), 3_000))
-                .hasCauseInstanceOf(AssertionError.class);
-    }
-
-    static List<Path> plantedBugs() throws IOException {
-        return new FileDisk().list(Path.of("src/test/mutations/log"));
-    }
-
-    private static void crashOften(final String policyName, final int crashes) throws IOException {
-        final SyncPolicy policy = SyncPolicy.valueOf(policyName);
+        final int crashes = IS_THOROUGH ? 600 : 40;
         final Random random = new Random(SEED);
         final SharedLogModel model = new SharedLogModel(SEED, policy);
         SimDisk disk = new SimDisk();

@@ -84,7 +84,7 @@ class ModelTest {
     }
 
     /** Random runs rarely merge a range between a read and its prepare. Returns the number of ranges at the end. */
-    static int mergeAfterARead(final boolean isLeftOlder) {
+    private static int mergeAfterARead(final boolean isLeftOlder) {
         final ModelRun run = new ModelRun(2);
         final Key right = Key.FIRST.next();
         final Steps steps = run.caller(0).steps();
@@ -160,6 +160,28 @@ class ModelTest {
         run.scheduler().runUntil(run.scheduler().nowNs() + 2 * SECOND_NS);
 
         assertThat(other).isCompleted();
+    }
+
+    /** The later commit drops the value, because no pin needs it. The long values replace it on the heap. */
+    @Test
+    void shouldFailTheReadOfASnapshotThatAnOperatorHasEnded() {
+        final ModelRun run = new ModelRun(1);
+        final Caller caller = run.caller(0);
+        caller.put(Key.FIRST, 1);
+        run.scheduler().runUntil(SECOND_NS);
+        final CompletableFuture<?> snapshot = caller.readSnapshot(2 * SECOND_NS);
+        run.scheduler().runUntil(3 * SECOND_NS / 2);
+        Futures.ignore(caller.endSnapshots(1));
+        run.scheduler().runUntil(2 * SECOND_NS);
+
+        IntStream.range(0, 10).forEach(i -> {
+            caller.put(Key.FIRST, 4_000);
+            run.scheduler().runUntil(run.scheduler().nowNs() + SECOND_NS / 20);
+        });
+        run.scheduler().runUntil(4 * SECOND_NS);
+
+        assertThat(snapshot).isDone();
+        assertThatThrownBy(snapshot::join).hasMessageContaining("no longer stored");
     }
 
     /** The range is too large all the time, and no search finds a key to split it at. */

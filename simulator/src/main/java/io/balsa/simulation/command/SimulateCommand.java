@@ -128,8 +128,7 @@ public final class SimulateCommand {
             return "planted bugs are looked for in the plans as they are: --mutations takes no --intensity";
         }
         if (mutations && oneSeed) {
-            return "planted bugs are looked for from seed 1 on, so that the table tells how many it takes: --mutations"
-                    + " takes no --seed";
+            return "planted bugs are looked for from seed 1 on: --mutations takes no --seed";
         }
         if (faults != null && (!oneSeed || plans.size() != 1)) {
             return "which faults there are follows from seed and plan: --faults needs --seed and --plan";
@@ -331,11 +330,15 @@ public final class SimulateCommand {
     }
 
     private int huntMutants() throws IOException, ReflectiveOperationException {
-        final long most = seedCount == Long.MAX_VALUE ? MutantHunt.MOST_RUNS : seedCount * plans.size();
+        final MutantHunt.Count count = new MutantHunt.Count(
+                seedCount == Long.MAX_VALUE ? SeedSearch.MOST_SEEDS : seedCount,
+                plans.size() == 1 ? plans.get(0) : null,
+                nodes,
+                this::hasTime);
         try {
             final Path home = Path.of(System.getProperty("balsa.home", "."));
-            final MutantHunt.Limits limits = new MutantHunt.Limits(most, this::hasTime);
-            return new MutantHunt(home, out, plans, nodes, limits, afresh, watchdog).run(mutation).exitCode;
+            return new MutantHunt(home, out, afresh ? count : null, watchdog, spec -> spec.run(RunTrace.NONE))
+                    .run(mutation);
         } catch (final IllegalArgumentException e) {
             return refuse(e.getMessage());
         }

@@ -62,7 +62,7 @@ class SimulationTest {
 
     /**
      * Each of these seeds once showed a bug. When plans change, the faults of a seed change, too. So each bug is also planted for
-     * {@code MutantHunt}. The bug of storm 1001 would need too many seeds and has a test of {@code LogRepair} instead.
+     * {@code MutantHunt}, or has a test of its own.
      */
     @ParameterizedTest
     @CsvSource({
