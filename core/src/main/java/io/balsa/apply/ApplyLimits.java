@@ -27,13 +27,7 @@ public record ApplyLimits(
     /** Returns the limits of many agents, which borrow memory only while they have work. Each may queue {@code readQueueBytes}. */
     public static ApplyLimits pooled(final int batchLimit, final int maxResponseLength, final int readQueueBytes) {
         return new ApplyLimits(
-                batchLimit,
-                maxResponseLength,
-                ApplyMemory.GROUPS_PER_POOL * readQueueBytes,
-                128 << 10,
-                8,
-                false,
-                false);
+                batchLimit, maxResponseLength, ApplyMemory.heapPoolBytes(readQueueBytes), 128 << 10, 8, false, false);
     }
 
     boolean reservesMemory() {

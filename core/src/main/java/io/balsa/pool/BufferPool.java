@@ -45,6 +45,16 @@ public final class BufferPool {
         }
     }
 
+    /**
+     * Returns the limit of a pool for several groups. It is lower if the process has little memory, but always serves two groups.
+     *
+     * @param groupBytes the most that one group takes
+     * @param memoryBytes the part of the memory that the lent buffers may take; the kept ones can take as much again
+     */
+    public static long limitFor(final long groupCount, final long groupBytes, final long memoryBytes) {
+        return Math.max(2 * groupBytes, Math.min(groupCount * groupBytes, memoryBytes));
+    }
+
     /** Returns whether the lent buffers have reached the limit. The caller must then put off work that would need another one. */
     public boolean isExhausted() {
         return lentBytes.getAcquire() >= limitBytes;

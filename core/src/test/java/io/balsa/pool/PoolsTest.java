@@ -11,6 +11,13 @@ import org.junit.jupiter.api.Test;
 
 class PoolsTest {
     @Test
+    void shouldFitALimitIntoTheMemoryButServeTwoGroups() {
+        assertThat(BufferPool.limitFor(16, 4, 1000)).isEqualTo(64);
+        assertThat(BufferPool.limitFor(16, 4, 20)).isEqualTo(20);
+        assertThat(BufferPool.limitFor(16, 4, 5)).isEqualTo(8);
+    }
+
+    @Test
     void shouldGrantPermitsInTheOrderOfRequests() {
         final Permits permits = new Permits(1);
         final List<Integer> woken = new ArrayList<>();

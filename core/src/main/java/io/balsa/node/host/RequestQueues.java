@@ -38,6 +38,8 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
     private static final int SHARE_BYTES = 64 << 10;
     /** All queues together may take this many times the limit of one. */
     private static final long QUEUES_PER_POOL = 16;
+    /** The queues of all loops take at most this part of the heap. */
+    private static final int HEAP_SHARE = 8;
     /** Each group raises the limit of all queues by this much, so that all can have a short request waiting. */
     private static final long BYTES_PER_GROUP = 512;
 
@@ -49,6 +51,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
     private final Executor portThread;
     private final BufferPool pool;
     private final int limitBytes;
+    private final long poolBytes;
     private final int batch;
     private final int sweepTicks;
     private final RecordQueue kept;
@@ -67,14 +70,18 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
         // The buffer of a queue can be three times as long as its records.
         limitBytes = Math.min(config.getInt(NodeSetting.INGRESS_RING_BYTES), Integer.MAX_VALUE / 4);
         batch = config.getInt(NodeSetting.INGRESS_BATCH);
-        pool = new BufferPool(QUEUES_PER_POOL * limitBytes);
+        poolBytes = BufferPool.limitFor(
+                QUEUES_PER_POOL,
+                limitBytes,
+                Runtime.getRuntime().maxMemory() / HEAP_SHARE / config.get(NodeSetting.HOST_LOOPS));
+        pool = new BufferPool(poolBytes);
         kept = new RecordQueue(pool);
         sweepTicks = config.getInt(NodeSetting.ELECTION_TICKS);
     }
 
     /** Empties the ring, so that no request stays behind those of a group that floods. Returns the number of requests. */
     int takeIn() {
-        final long mostBytes = QUEUES_PER_POOL * limitBytes + BYTES_PER_GROUP * replicas.size();
+        final long mostBytes = poolBytes + BYTES_PER_GROUP * replicas.size();
         if (pool.lentBytes() > mostBytes) {
             shedQueues(mostBytes / 4 * 3);
         }
