@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * already sent. Without these answers, the client would not know whether the commands were appended. It would resend them. If the node then
  * rejected them for lack of room, their result would stay unknown.
  *
- * <p>A leader without room for a reply <em>defers</em> the command, and all later ones of that connection. The client waits for its
+ * <p>If a leader has no room for a command or for its reply, it <em>defers</em> all later commands of that connection. The client waits for its
  * answers, and then sends the deferred commands again. It may use the same connection: the oldest command of a client never follows a gap.
  *
  * <p>Threading: one owner. Allocates memory when a connection slot is used for the first time.
@@ -68,7 +68,7 @@ public final class CommandOrder {
         return stream.isDeferring && sequence > stream.acked + 1;
     }
 
-    /** Records that a command was deferred. */
+    /** Records that a command was deferred, or rejected for lack of room. */
     public void onDeferred(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
         stream.last = Math.max(stream.last, sequence);

@@ -12,7 +12,7 @@ public final class Replies implements ReplyHandler {
     /** A reply. */
     public record Told(ResponseStatus status, String body) {}
 
-    final Map<Long, Told> commands = new HashMap<>();
+    public final Map<Long, Told> commands = new HashMap<>();
     public final Map<Long, Told> queries = new HashMap<>();
 
     /** Sequences of commands in the order of their results. */

@@ -263,7 +263,13 @@ public final class ClientRequests implements IngressHandler {
         if (!egress.offerCommandRefusal(connectionId, sessionId, sequence, status.code())) {
             return false;
         }
-        order.onRefused(connectionId, sessionId, sequence);
+        if (status == ResponseStatus.DISK_FULL) {
+            // The client can stay. On a new connection, it would repeat the commands that this leader has accepted. If
+            // the leader then rejected such a copy, the outcome of the command would be unknown.
+            order.onDeferred(connectionId, sessionId, sequence);
+        } else {
+            order.onRefused(connectionId, sessionId, sequence);
+        }
         clock.onRefused();
         return true;
     }
