@@ -30,6 +30,8 @@ class FullCheckTest {
                 "consensus/consensus/Vote",
                 "core/node/Node",
                 "core/upgrade/OldBuilds",
+                "core/upgrade/OldHosts",
+                "ranges/upgrade/OldStore",
                 "etcd/etcd/PortFuzz",
                 "compare/compare/PlainJmh",
                 "bench/bench/PlantedSlowdowns",
@@ -186,6 +188,19 @@ class FullCheckTest {
         assertThat(outcome.output())
                 .contains("# head\nbug 0.4 simulator/src/test/mutations/nodes/lost.patch\n", "long 7.5 " + LOG_TEST)
                 .doesNotContain("long 1.0", "GoneTest");
+    }
+
+    @Test
+    void shouldCompareTheApiOfEachReleaseAndNameTheBrokenOne() throws Exception {
+        checkout.program("../jdk/bin/java", "[[ $* != */237dc85/* ]]");
+
+        final Outcome outcome = checkout.run(".ci/full api");
+
+        assertThat(outcome.exitCode()).isOne();
+        assertThat(outcome.output()).containsOnlyOnce("may break").contains("may break: commit=237dc85");
+        assertThat(outcome.callsOf("--error-on-binary-incompatibility"))
+                .zipSatisfy(FakeCheckout.RELEASES, (call, release) -> assertThat(call)
+                        .contains("/" + release + "/balsa-core-1.jar", ";io.balsa.node.RaftNode;"));
     }
 
     @Test

@@ -30,7 +30,9 @@ class OldBuildsTest {
         "c8d1c88, 5, io.balsa.upgrade.FeatureLoad, 1000000",
         "237dc85, 6, io.balsa.upgrade.FeatureLoad, 0",
         "6353196, 7, io.balsa.upgrade.FeatureLoad, 0",
-        "6353196, 7, io.balsa.upgrade.FeatureLoad, 1000000"
+        "6353196, 7, io.balsa.upgrade.FeatureLoad, 1000000",
+        "b8cd5d4, 7, io.balsa.upgrade.FeatureLoad, 0",
+        "b8cd5d4, 7, io.balsa.upgrade.FeatureLoad, 1000000"
     })
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldUpgradeAndGoBackUnderLoad(

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @ParameterizedClass
-@ValueSource(strings = {"237dc85", "6353196"})
+@ValueSource(strings = {"237dc85", "6353196", "b8cd5d4"})
 class OldHostsTest {
     private static final Path TODAY = Path.of("target/balsa.jar");
     private static final int IDLE_TIMEOUTS = 10;

@@ -29,19 +29,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Upgrades a store of the first release host by host, under clients of both releases. {@code .ci/full upgrade} builds the jar. */
+/** Upgrades a store of an earlier release host by host, under clients of both releases. {@code .ci/full upgrade} builds the jars. */
 @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class OldStoreTest {
     private static final List<Path> TODAY = List.of();
-    private static final List<Path> OLD =
-            List.of(Path.of(System.getProperty("balsa.releases", ""), "6353196-ranges.jar"));
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -111,23 +110,30 @@ class OldStoreTest {
         }
     }
 
-    @Test
-    void shouldUpgradeHostByHostUnderLoad() throws Exception {
-        final List<Child> hosts = List.of(host(OLD, 1), host(OLD, 2), host(OLD, 3));
+    /** @param canAdd whether the old release has the command {@code add} */
+    @ParameterizedTest
+    @CsvSource({"6353196, false", "b8cd5d4, true"})
+    void shouldUpgradeHostByHostUnderLoad(final String commit, final boolean canAdd) throws Exception {
+        final List<Path> old = List.of(Path.of(System.getProperty("balsa.releases"), commit + "-ranges.jar"));
+        final List<Child> hosts = List.of(host(old, 1), host(old, 2), host(old, 3));
         awaitHealthUnderLoad();
-        for (final List<Path> path : List.of(OLD, TODAY)) {
+        for (final List<Path> path : List.of(old, TODAY)) {
             clients.add(java(path, Transfers.class, addresses));
         }
         awaitHealthUnderLoad();
         final Path backup = folder.resolve("backup");
-        java(OLD, RangesCommand.class, "backup", backup.toString(), "--at", addresses)
+        java(old, RangesCommand.class, "backup", backup.toString(), "--at", addresses)
                 .awaitSuccess(PATIENCE);
         assertThat(RangeBackup.verify(backup, line -> {}).keys()).isPositive();
         try (RangeStore store = RangeStore.open(addresses);
                 Snapshot before = store.snapshot()) {
             final List<String> content = texts(before.scan(new byte[0], null, Integer.MAX_VALUE));
             for (int id = 1; id <= 3; id++) {
-                assertThatThrownBy(() -> addOne(store)).hasMessageContaining("upgrade the hosts");
+                if (canAdd) {
+                    addOne(store);
+                } else {
+                    assertThatThrownBy(() -> addOne(store)).hasMessageContaining("upgrade the hosts");
+                }
                 hosts.get(id - 1).terminate().awaitSuccess(PATIENCE);
                 host(TODAY, id);
                 awaitHealthUnderLoad();
@@ -136,7 +142,7 @@ class OldStoreTest {
             addOne(store);
             awaitHealthUnderLoad();
 
-            assertThat(Transaction.numberOf(store.get(bytes("count")))).isOne();
+            assertThat(Transaction.numberOf(store.get(bytes("count")))).isEqualTo(canAdd ? 4 : 1);
             assertThat(texts(before.scan(new byte[0], null, Integer.MAX_VALUE))).isEqualTo(content);
             assertThat(store.ranges()).hasSizeGreaterThan(1);
         }
