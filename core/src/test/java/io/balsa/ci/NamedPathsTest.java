@@ -33,12 +33,13 @@ class NamedPathsTest {
         assertThat(missingPathsIn("""
                 changed '^(core/(pom\\.xml|gone/)|bench/(rig|moved)/[^/]*)' && site/lost "core/target/$jar"
                 awk '{ if (/^etcd\\/old\\//) print }'
-                """))
-                .containsExactlyInAnyOrder("core/gone", "bench/moved", "site/lost", "etcd/old");
+                """)).containsExactlyInAnyOrder("core/gone", "bench/moved", "site/lost", "etcd/old");
     }
 
     private static List<String> missingPathsIn(final String script) {
-        return Stream.of(script.replace("\\", "").replaceAll("\\(/(\\^\\S*)/\\)", " $1 ").split("[\\s'\";]+"))
+        return Stream.of(script.replace("\\", "")
+                        .replaceAll("\\(/(\\^\\S*)/\\)", " $1 ")
+                        .split("[\\s'\";]+"))
                 .flatMap(NamedPathsTest::branchesOf)
                 .map(PATH::matcher)
                 .filter(Matcher::matches)
