@@ -16,6 +16,7 @@ import io.balsa.simulation.SimScheduler;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -106,9 +107,7 @@ final class CountedGroups implements Groups, AutoCloseable {
     }
 
     <T> T await(final CompletableFuture<T> future) {
-        while (!future.isDone()) {
-            scheduler.runUntil(scheduler.nowNs() + COMMAND_NS);
-        }
+        Spin.stepUntil(() -> scheduler.runUntil(scheduler.nowNs() + COMMAND_NS), future::isDone);
         return future.join();
     }
 
