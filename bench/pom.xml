@@ -99,6 +99,25 @@
         </configuration>
       </plugin>
 
+      <!-- A jar of these samples would be missing in a build with -Dmaven.test.skip. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>samples</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${project.home}/compare/src/test/shared</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <!-- A test that counts what a benchmark allocates measures no time, so that other benchmarks may run beside it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -2,13 +2,13 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outcome;

@@ -2,11 +2,11 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.RegressionFlames;
 import io.balsa.compare.verdict.Margin;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.bench.cluster.ClusterSource;
-import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileException;
@@ -13,6 +12,7 @@ import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.run.BenchRun;
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.kv.tools.NodeProfile;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,13 +2,13 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.bench.compare.SampleForks;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.SampleRun;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
+import io.balsa.compare.comparison.SampleForks;
 import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkRecord;
 import java.io.IOException;

@@ -3,11 +3,12 @@ package io.balsa.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.compare.comparison.Baseline;
 import io.balsa.compare.comparison.HardwareMismatchException;
+import io.balsa.compare.comparison.SampleForks;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkHelpers;
 import java.io.IOException;

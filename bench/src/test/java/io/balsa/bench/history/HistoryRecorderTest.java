@@ -2,7 +2,6 @@ package io.balsa.bench.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.SampleRun;
@@ -10,6 +9,7 @@ import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.history.HistoryFile;

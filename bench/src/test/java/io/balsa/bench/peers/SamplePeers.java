@@ -1,6 +1,5 @@
 package io.balsa.bench.peers;
 
-import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.bench.peers.PeersRecord.Missing;
 import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.StoreLoad;
@@ -15,6 +14,7 @@ import io.balsa.bench.probe.StallProbe;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
+import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.fork.LatencyHistogram;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.balsa.bench.tune;
 
-import io.balsa.bench.environment.SampleEnvironment;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.tune.TuneRun.TuneRequest;
+import io.balsa.compare.environment.SampleEnvironment;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
