@@ -17,17 +17,17 @@ final class JdkLogging {
     private volatile Level formerLevel = Level.OFF;
 
     void write(final LogLine line) {
-        line.write();
+        final LogRecord record =
+                new LogRecord(Level.parse(String.valueOf(line.level().getSeverity())), line.text());
+        record.setLoggerName(line.logger().getName());
+        // Formatters then show the name of the logger. Otherwise they would show this class as the source of each line.
+        record.setSourceClassName(null);
+        record.setParameters(line.values().toArray());
+        record.setThrown(line.thrown());
+        final Logger logger = Logger.getLogger(record.getLoggerName());
+        logger.log(record);
         // Checked after the write, so that a race repeats a line instead of losing it.
-        if (!rememberLevel()
-                && line.level().getSeverity() >= formerLevel.intValue()
-                && !hasHandler(Logger.getLogger(line.logger().getName()))) {
-            final LogRecord record =
-                    new LogRecord(Level.parse(String.valueOf(line.level().getSeverity())), line.text());
-            record.setLoggerName(line.logger().getName());
-            record.setSourceClassName(null);
-            record.setParameters(line.values().toArray());
-            record.setThrown(line.thrown());
+        if (!rememberLevel() && line.level().getSeverity() >= formerLevel.intValue() && !hasHandler(logger)) {
             final ConsoleHandler console = new ConsoleHandler();
             console.setLevel(Level.ALL);
             console.publish(record);

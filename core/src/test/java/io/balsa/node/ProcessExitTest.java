@@ -70,6 +70,12 @@ class ProcessExitTest {
         assertThat(run(CODE, "node", "main")).contains("node 1 closed");
     }
 
+    /** The default format would otherwise name the class that has passed the line on. */
+    @Test
+    void shouldNameTheLoggerAsTheSourceOfEachLine() throws Exception {
+        assertThat(run(CODE, "node", "main")).contains(" io.balsa.node").doesNotContain("io.balsa.monitoring");
+    }
+
     @Thorough
     @ParameterizedTest
     @CsvSource({"host, main", "invoker, main", "node, callback"})
