@@ -81,6 +81,7 @@ public final class AppliedSnapshot implements AutoCloseable {
 
     /** Writes the next part of the snapshot. Returns whether more bytes follow. */
     public boolean write(final SnapshotSink sink) throws IOException {
+        brake.onWrite();
         if (clock != null) {
             if (!clock.write(sink)) {
                 closeClock();

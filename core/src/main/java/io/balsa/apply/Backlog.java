@@ -6,6 +6,8 @@ package io.balsa.apply;
  * <p>A client cannot see the requests of other clients. If a service suddenly becomes slow, those may take longer than a timeout. Without
  * this notice, the client would give up on commands that a healthy cluster applies later. A state machine that hangs sends no notice.
  *
+ * <p>The earlier work may be entries, queries, {@link LateAnswers}, or a snapshot for which a {@link SnapshotBrake} holds the entries back.
+ *
  * <p>Threading: the duty cycle.
  */
 public final class Backlog {
@@ -37,8 +39,11 @@ public final class Backlog {
         }
         final long appliedIndex = applier.progress.appliedIndex();
         final long done = appliedIndex + applier.queryCount();
-        if (done != doneCount
-                && (wasHeldBack || appliedIndex < awaitedIndex || applier.reads.hasQueryBefore(awaitedReadPosition))) {
+        final boolean isBehind =
+                wasHeldBack || appliedIndex < awaitedIndex || applier.reads.hasQueryBefore(awaitedReadPosition);
+        final LateAnswers late = applier.lateAnswers();
+        final boolean isExecutorBehind = late != null && late.look();
+        if (applier.entries.lookAtBrake() || isExecutorBehind || (isBehind && done != doneCount)) {
             // A full ring means that the clients get answers anyway.
             applier.reply.egress().offerBacklog();
         }

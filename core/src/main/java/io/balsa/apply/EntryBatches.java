@@ -99,6 +99,12 @@ final class EntryBatches {
         return open != null && open.isHolding();
     }
 
+    /** See {@link SnapshotBrake#look}. */
+    boolean lookAtBrake() {
+        final SnapshotBrake open = brake;
+        return open != null && open.look();
+    }
+
     boolean wasLastCommandMarked() {
         return commandEntries.wasMarked();
     }

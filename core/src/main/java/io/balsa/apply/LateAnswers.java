@@ -8,6 +8,7 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.ResponseWriter;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If other groups have exhausted the pool, a group still starts one answer at a time. That answer takes its buffer only when it runs.
  *
- * <p>Threading: the duty cycle calls {@link #send} and {@link #tick}. Any thread may call {@link #silentTicks}. The
+ * <p>Threading: the duty cycle calls {@link #send}, {@link #tick} and {@link #look}. Any thread may call {@link #silentTicks}. The
  * owner of the state calls the other methods.
  */
 final class LateAnswers implements AutoCloseable {
@@ -45,6 +46,8 @@ final class LateAnswers implements AutoCloseable {
     private final AtomicLong finishedCount = new AtomicLong();
     private long finishedCountAtTick;
     private final AtomicLong silentTicks = new AtomicLong();
+    private final AtomicLong lookCount = new AtomicLong();
+    private final AtomicBoolean hasWaited = new AtomicBoolean();
 
     private volatile boolean isClosed;
 
@@ -101,6 +104,7 @@ final class LateAnswers implements AutoCloseable {
         answer.connectionId = deferral.connectionId();
         answer.correlationId = deferral.correlationId();
         answer.appliedIndex = deferral.appliedIndex();
+        answer.deferredAtLook = deferral.lookCount();
         answer.memory = pool.isExhausted() ? BufferPool.NONE : pool.take(maxResponseLength);
         unsentCount.incrementAndGet();
         answer.writer.set(deferral.writer());
@@ -127,6 +131,19 @@ final class LateAnswers implements AutoCloseable {
     /** Returns for how many ticks no started answer has finished. The age of the oldest answer would mistake a long queue for a hang. */
     long silentTicks() {
         return silentTicks.getAcquire();
+    }
+
+    /**
+     * Returns whether an answer has begun to run since the last call, after it had waited from one call to the next. The age of the oldest
+     * answer would mistake a hang for a long queue.
+     */
+    boolean look() {
+        lookCount.incrementAndGet();
+        return hasWaited.getAndSet(false);
+    }
+
+    long lookCount() {
+        return lookCount.get();
     }
 
     /** Sends the written answers until the ring is full. Returns their number. */
@@ -176,6 +193,7 @@ final class LateAnswers implements AutoCloseable {
         private long connectionId;
         private long correlationId;
         private long appliedIndex;
+        private long deferredAtLook;
         private final AtomicReference<@Nullable Consumer<ResponseWriter>> writer = new AtomicReference<>();
         private ResponseStatus status = ResponseStatus.OK;
         private @Nullable Throwable thrown;
@@ -185,6 +203,9 @@ final class LateAnswers implements AutoCloseable {
             final Consumer<ResponseWriter> task = writer.getAndSet(null);
             if (task == null) {
                 return;
+            }
+            if (lookCount() > deferredAtLook + 1) {
+                hasWaited.set(true);
             }
             if (tryGetMemory()) {
                 write(task);

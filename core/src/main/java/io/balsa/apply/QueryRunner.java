@@ -305,8 +305,14 @@ final class QueryRunner {
             answers = new LateAnswers(calls, memory, wakeCycle);
             late = answers;
         }
-        answers.add(
-                new Deferral(runningConnectionId, runningCorrelationId, runningIndex, runningLength, executor, answer));
+        answers.add(new Deferral(
+                runningConnectionId,
+                runningCorrelationId,
+                runningIndex,
+                runningLength,
+                answers.lookCount(),
+                executor,
+                answer));
         isDeferred = true;
     }
 }

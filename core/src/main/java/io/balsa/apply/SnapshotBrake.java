@@ -1,6 +1,7 @@
 package io.balsa.apply;
 
 import io.balsa.statemachine.StateSnapshot;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Keeps a replica within its memory while a snapshot is written. The view of the state keeps the old version of all that changes meanwhile,
@@ -24,6 +25,7 @@ public final class SnapshotBrake {
 
     private final MemoryGauge memory;
     private final StateSnapshot view;
+    private final AtomicBoolean hasWritten = new AtomicBoolean();
     private int entryCount;
     private volatile boolean isUrgent;
     private volatile boolean hasHeld;
@@ -66,6 +68,16 @@ public final class SnapshotBrake {
     /** Returns whether entries wait now. */
     boolean isHolding() {
         return hasHeld && !isReleased;
+    }
+
+    /** Called before each part of the snapshot is written. */
+    void onWrite() {
+        hasWritten.setRelease(true);
+    }
+
+    /** Returns whether entries wait for a snapshot that has made progress since the last call. */
+    boolean look() {
+        return hasWritten.getAndSet(false) && isHolding();
     }
 
     /** Called when the view has given its memory back. */

@@ -24,12 +24,17 @@ final class WaitingAnswers {
     /** What an answer holds besides its query, roughly. */
     private static final int ANSWER_BYTES = 256;
 
-    /** A call of {@link ResponseWriter#later}, with its query. */
+    /**
+     * A call of {@link ResponseWriter#later}, with its query.
+     *
+     * @param lookCount the {@link LateAnswers#lookCount} at that call
+     */
     record Deferral(
             long connectionId,
             long correlationId,
             long appliedIndex,
             int queryLength,
+            long lookCount,
             Executor executor,
             Consumer<ResponseWriter> writer) {}
 

@@ -240,8 +240,8 @@ class SharedApplyTest {
             groups.add(late);
             started.clear();
             for (; late.hasRoom(); taken++) {
-                late.add(
-                        new WaitingAnswers.Deferral(1, 1, 0, queryBytes, started::add, response -> response.length(8)));
+                late.add(new WaitingAnswers.Deferral(
+                        1, 1, 0, queryBytes, 0, started::add, response -> response.length(8)));
             }
             assertThat(started).isNotEmpty();
         }

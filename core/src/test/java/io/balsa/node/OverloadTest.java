@@ -7,6 +7,7 @@ import io.balsa.node.StrainedServer.Client;
 import io.balsa.node.StrainedServer.Front;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -55,6 +56,49 @@ class OverloadTest {
             run(server, clients, areQueries, 1000, 8, 4000);
 
             assertThat(server.takeMostUnapplied()).isLessThan(500);
+        }
+    }
+
+    /** The first windows of four clients fill the executor for 18 s. */
+    @ParameterizedTest
+    @EnumSource
+    void shouldFailNoQueryThatWaitsForAnExecutor(final Front front) {
+        try (StrainedServer server = new StrainedServer(front, config -> config)) {
+            server.answersLate = true;
+
+            run(server, server.connect(6), true, 100, 8, 70_000);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldFailAQueryThatHangsWhileOthersAreAnswered(final Front front) {
+        try (StrainedServer server = new StrainedServer(front, config -> config)) {
+            server.answersLate = true;
+            final List<Client> clients = server.connect(2);
+            final Client stuck = clients.get(0);
+            final Client other = clients.get(1);
+            stuck.send(true, 1, 8, StrainedServer.HANGS);
+
+            for (int round = 0; round < 200 && !stuck.isDone(); round++) {
+                other.send(true, 2, 8, 50_000);
+                server.runUntil(other::isDone);
+            }
+
+            assertThat(stuck.results).containsOnlyKeys(ResponseStatus.OUTCOME_UNKNOWN);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldFailNoCommandThatWaitsForASnapshot(final Front front) {
+        try (StrainedServer server =
+                new StrainedServer(front, config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 100))) {
+            server.snapshotNs = TimeUnit.SECONDS.toNanos(25);
+
+            run(server, server.connect(1), false, 1000, 8, 0);
+
+            assertThat(server.snapshotNs).isZero();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.apply.MemoryGauge;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.PipelinedClient;
 import io.balsa.client.ReplyHandler;
@@ -7,19 +8,23 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.client.SteppedClients;
 import io.balsa.disk.SimDisk;
 import io.balsa.rig.Ports;
+import io.balsa.snapshot.SnapshotSink;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
+import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -27,6 +32,7 @@ import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node, or a host with one group, and its greedy clients, all on the test's thread. Each request says how long its reply is, and how much
@@ -38,7 +44,11 @@ final class StrainedServer implements AutoCloseable {
         HOST
     }
 
+    /** The work of a late answer that never ends. */
+    static final int HANGS = -1;
+
     private static final long STEP_NS = 20_000;
+    private static final long SNAPSHOT_PIECE_NS = 10_000_000;
     private static final int REPLY_OFFSET = 0;
     private static final int WORK_OFFSET = 4;
     private static final int NUMBER_OFFSET = 8;
@@ -46,7 +56,12 @@ final class StrainedServer implements AutoCloseable {
     final List<SessionEnd> sessionEnds = new ArrayList<>();
     /** Number of commands that were applied before an earlier one of their session, or twice. */
     int outOfOrder;
+    /** Whether queries get late answers, from an executor that runs one in each step. */
+    boolean answersLate;
+    /** Time that the next snapshot takes, during which the heap is short. With 0, the service takes no snapshots. */
+    long snapshotNs;
 
+    private final Queue<Runnable> lateAnswers = new ArrayDeque<>();
     private final AtomicLong nowNs = new AtomicLong(1);
     private final List<Client> clients = new ArrayList<>();
     private final ClientConfig.Builder clientConfig = ClientConfig.builder();
@@ -66,7 +81,12 @@ final class StrainedServer implements AutoCloseable {
                         .set(NodeSetting.APPLY_THREAD, 0)
                         .threadingMode(ThreadingMode.INVOKER))
                 .build();
-        final MachineEnvironment machine = new MachineEnvironment(new SimDisk(), nowNs::get);
+        final MachineEnvironment machine = new MachineEnvironment(new SimDisk(), nowNs::get) {
+            @Override
+            public MemoryGauge memory() {
+                return new MemoryGauge(0, () -> 1, () -> true);
+            }
+        };
         clientConfig.members(self.clientAddress());
         if (front == Front.NODE) {
             final SteppedNode node = SteppedNode.launch(machine, config, new Service(), FatalErrorPolicy.log());
@@ -104,6 +124,9 @@ final class StrainedServer implements AutoCloseable {
             nowNs.addAndGet(STEP_NS);
             clients.forEach(Client::step);
             work.getAsInt();
+            if (!lateAnswers.isEmpty()) {
+                lateAnswers.remove().run();
+            }
             if (!clients.isEmpty()) {
                 mostReplyBytes = Math.max(
                         mostReplyBytes,
@@ -205,8 +228,37 @@ final class StrainedServer implements AutoCloseable {
 
         @Override
         public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
-            nowNs.addAndGet(1000L * query.getInt(offset + WORK_OFFSET));
-            response.length(query.getInt(offset + REPLY_OFFSET));
+            final int workMicros = query.getInt(offset + WORK_OFFSET);
+            final int replyBytes = query.getInt(offset + REPLY_OFFSET);
+            if (answersLate) {
+                response.later(
+                        workMicros == HANGS ? task -> {} : lateAnswers::add,
+                        late -> answer(workMicros, replyBytes, late));
+            } else {
+                answer(workMicros, replyBytes, response);
+            }
+        }
+
+        private void answer(final int workMicros, final int replyBytes, final ResponseWriter response) {
+            nowNs.addAndGet(1000L * workMicros);
+            response.length(replyBytes);
+        }
+
+        @Override
+        public @Nullable StateSnapshot beginSnapshot() {
+            return snapshotNs == 0
+                    ? null
+                    : new StateSnapshot() {
+                        @Override
+                        public boolean write(final SnapshotSink sink) {
+                            nowNs.addAndGet(SNAPSHOT_PIECE_NS);
+                            snapshotNs = Math.max(0, snapshotNs - SNAPSHOT_PIECE_NS);
+                            return snapshotNs > 0;
+                        }
+
+                        @Override
+                        public void close() {}
+                    };
         }
 
         @Override
