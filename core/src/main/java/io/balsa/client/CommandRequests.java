@@ -78,7 +78,7 @@ final class CommandRequests {
         this.nowNs = nowNs;
         requests =
                 new OutstandingRequests(config.maxOutstanding(), config.retainedBytes(), 1, leader.wiring.isShared());
-        window = new RequestWindow(config.maxOutstanding(), config.requestTimeoutNs());
+        window = RequestWindow.forCommands(config.maxOutstanding(), config.requestTimeoutNs());
     }
 
     /** Returns the number of unanswered commands. */

@@ -85,7 +85,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         reader = readers.isEmpty() ? null : new ReaderConnection(config, readers, wiring, this, nowNs);
         requests = new OutstandingRequests(
                 config.maxOutstanding(), config.retainedBytes(), firstSequence, wiring.isShared());
-        window = new RequestWindow(config.maxOutstanding(), config.requestTimeoutNs());
+        window = RequestWindow.forQueries(config.maxOutstanding(), config.requestTimeoutNs());
     }
 
     /** Returns the number of unanswered queries. */
@@ -232,6 +232,11 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     @Override
     public void onBacklog(final long currentNs) {
+        window.onBacklog(currentNs);
+        onProgress(currentNs);
+    }
+
+    private void onProgress(final long currentNs) {
         requests.postponeDeadlines(currentNs + config.requestTimeoutNs());
     }
 
@@ -383,7 +388,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
                 }
                 window.onAnswer(sequence, bodyLength, from.nowNs());
                 if (sequence == requests.oldest()) {
-                    onBacklog(from.nowNs());
+                    onProgress(from.nowNs());
                 }
                 tell(sequence, status, buffer, bodyOffset, bodyLength);
             }

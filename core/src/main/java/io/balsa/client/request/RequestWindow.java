@@ -7,7 +7,8 @@ package io.balsa.client.request;
  *
  * <ul>
  *   <li><b>Slow answers.</b> The window holds what the node answers in half a second more than its quickest round trip. More requests would
- *       only wait in the node, where they delay other clients, and where a failure leaves their outcome unknown.
+ *       only wait in the node, where they delay other clients, and where a failure leaves their outcome unknown. Slow queries may
+ *       also run side by side without waiting. So this rule applies to queries only while the node reports a backlog.
  *   <li><b>Long answers.</b> A node disconnects a client that has too many unread answers. If the client then sent all its requests again,
  *       the node would disconnect it again.
  *   <li><b>A node without room.</b> The window halves, and then grows slowly.
@@ -30,6 +31,8 @@ public final class RequestWindow {
     private static final int LEAST_SLOW_SIZE = 16;
 
     private static final long WAIT_NS = 500_000_000L;
+    /** A node reports a backlog at least once in this time. */
+    private static final long BACKLOG_NS = 4 * WAIT_NS;
     /** The mean length of answers follows about this many of them. */
     private static final int MEAN_ANSWERS = 16;
     /** After an overload, the window grows by one request for this many answers. */
@@ -37,6 +40,7 @@ public final class RequestWindow {
 
     private static final long NO_ROUND = 0;
 
+    private final boolean isForQueries;
     private final int mostSize;
     private final long mostRoundNs;
     private int size;
@@ -60,12 +64,25 @@ public final class RequestWindow {
 
     private long quickestNs = Long.MAX_VALUE - WAIT_NS;
 
-    /** @param timeoutNs timeout of a request; a round may take at most half of it */
-    public RequestWindow(final int mostSize, final long timeoutNs) {
+    private boolean hasBacklog;
+    private long backlogNs;
+
+    private RequestWindow(final boolean isForQueries, final int mostSize, final long timeoutNs) {
+        this.isForQueries = isForQueries;
         this.mostSize = mostSize;
         mostRoundNs = timeoutNs / 2;
         size = Math.min(FIRST_SIZE, mostSize);
         timelySize = mostSize;
+    }
+
+    /** @param timeoutNs timeout of a request; a round may take at most half of it */
+    public static RequestWindow forCommands(final int mostSize, final long timeoutNs) {
+        return new RequestWindow(false, mostSize, timeoutNs);
+    }
+
+    /** See {@link #forCommands}. */
+    public static RequestWindow forQueries(final int mostSize, final long timeoutNs) {
+        return new RequestWindow(true, mostSize, timeoutNs);
     }
 
     /** Returns the limit for requests that are sent but not answered yet; at least 1. */
@@ -93,7 +110,14 @@ public final class RequestWindow {
         }
     }
 
+    /** Called when the node reports that requests wait for long. */
+    public void onBacklog(final long nowNs) {
+        hasBacklog = true;
+        backlogNs = nowNs;
+    }
+
     public void onAnswer(final long sequence, final int lengthBytes, final long nowNs) {
+        hasBacklog &= nowNs - backlogNs < BACKLOG_NS;
         if (roundSequence != NO_ROUND) {
             time(sequence, Math.max(1, nowNs - roundStartNs));
         }
@@ -113,10 +137,11 @@ public final class RequestWindow {
         if (roundAnswers++ == 0 && isRoundFirst) {
             quickestNs = Math.min(quickestNs, roundNs);
         }
-        final long allowedNs = Math.min(quickestNs + WAIT_NS, mostRoundNs);
+        final boolean mayWait = hasBacklog || !isForQueries;
+        final long allowedNs = mayWait ? Math.min(quickestNs + WAIT_NS, mostRoundNs) : mostRoundNs;
         final boolean isLate = roundNs > allowedNs;
         if (isLate || sequence >= roundSequence) {
-            isSlow = isLate || roundNs > quickestNs + WAIT_NS / 2;
+            isSlow = isLate || (mayWait && roundNs > quickestNs + WAIT_NS / 2);
             // A quick round with few requests is no reason to send fewer.
             final int leastSize = Math.max(LEAST_SLOW_SIZE, isLate ? 0 : size);
             timelySize = (int) Math.max(leastSize, Math.min(mostSize, (double) roundAnswers * allowedNs / roundNs));

@@ -8,7 +8,8 @@ class RequestWindowTest {
     private static final int MOST = 4096;
     private static final long MS = 1_000_000;
 
-    private final RequestWindow window = new RequestWindow(MOST, 10_000 * MS);
+    private RequestWindow window = RequestWindow.forCommands(MOST, 10_000 * MS);
+    private boolean hasBacklog;
     private long nowNs;
     private long sequence;
 
@@ -19,7 +20,7 @@ class RequestWindowTest {
         assertThat(rounds(5, MS, 0, 8)).isEqualTo(MOST);
     }
 
-    /** The time of a distant cluster, or of queries that run side by side, does not depend on their number. */
+    /** The time of a distant cluster does not depend on their number. */
     @Test
     void shouldOpenFullyWhenEachRoundTripIsLong() {
         assertThat(rounds(40, 2000 * MS, 0, 8)).isEqualTo(MOST);
@@ -36,6 +37,29 @@ class RequestWindowTest {
         assertThat(rounds(3, 0, 1000 * MS, 8)).isEqualTo(16);
         assertThat(rounds(10, MS, 0, 8)).isEqualTo(MOST);
         assertThat(window.accepts(MOST)).isTrue();
+    }
+
+    @Test
+    void shouldKeepSlowQueriesComingUnlessTheyWaitInTheNode() {
+        window = RequestWindow.forQueries(MOST, 10_000 * MS);
+        rounds(10, MS, 0, 8);
+
+        assertThat(rounds(5, 700 * MS, 0, 8)).isEqualTo(MOST);
+        assertThat(window.accepts(MOST)).isTrue();
+
+        hasBacklog = true;
+        assertThat(rounds(3, 0, 5 * MS, 8)).isBetween(100, 101);
+
+        hasBacklog = false;
+        assertThat(rounds(15, 700 * MS, 0, 8)).isEqualTo(MOST);
+    }
+
+    /** A node of an earlier release reports no backlog. */
+    @Test
+    void shouldHoldTheQueriesOfHalfATimeoutAtMost() {
+        window = RequestWindow.forQueries(MOST, 10_000 * MS);
+
+        assertThat(rounds(20, 0, 10 * MS, 8)).isEqualTo(500);
     }
 
     @Test
@@ -63,6 +87,9 @@ class RequestWindowTest {
             nowNs += tripNs;
             while (sequence < last) {
                 nowNs += workNs;
+                if (hasBacklog) {
+                    window.onBacklog(nowNs);
+                }
                 window.onAnswer(++sequence, answerBytes, nowNs);
             }
         }
