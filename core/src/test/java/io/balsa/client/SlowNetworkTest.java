@@ -6,8 +6,10 @@ import io.balsa.link.Link;
 import io.balsa.link.MemberAddress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,26 @@ class SlowNetworkTest {
 
         assertThat(replies.commandStatus(1)).isEqualTo(ResponseStatus.OK);
         assertThat(client.leadersFound()).isEqualTo(1);
+    }
+
+    /** The node answers each hello only after three connect timeouts. */
+    @Test
+    void shouldWaitLongerForTheWelcomeOfANodeThatIsFarAway() {
+        final PipelinedClient client = driver.open(ClientConfig.builder()
+                .members(cluster.members())
+                .connectTimeout(Duration.ofSeconds(1))
+                .build());
+
+        for (int attempt = 0; attempt < 100 && !client.isConnected(); attempt++) {
+            IntStream.range(0, 10).forEach(i -> driver.pollOnce());
+            driver.clock().advanceMillis(3_000);
+            driver.pollOnce();
+            IntStream.range(0, 10).forEach(i -> cluster.step());
+            driver.clock().advanceMillis(500);
+            driver.pollOnce();
+        }
+
+        assertThat(client.isConnected()).isTrue();
     }
 
     private record SlowPort(LocalPort port) implements LocalPort {

@@ -116,6 +116,27 @@ class RestingGroupsTest extends SteppedHosts {
         }
     }
 
+    /** No snapshot has the change, and the replica does not apply it again. */
+    @Test
+    void shouldStartWithTheMembersOfItsStateOnDisk() {
+        IntStream.of(1, 2, 3).forEach(this::startOnDisk);
+        create(1, 1, 2, 3);
+        ticksUntil(this::areAllLed);
+        final MembershipChange change = MembershipChange.of(Operation.ADD_LEARNER, leaderId(0) % 3 + 1);
+        final CompletableFuture<Membership> changed =
+                hosts.get(leaderId(0)).group(0).changeMembership(change);
+        ticksUntil(changed::isDone);
+        try (Client client = new Client()) {
+            client.send(Kind.ADD, 1);
+            run(ELECTION_TICKS);
+        }
+
+        startOnDisk(1);
+        run(ELECTION_TICKS);
+
+        assertThat(hosts.get(1).group(0).status().membership()).isEqualTo(changed.join());
+    }
+
     private long highestTerm() {
         return IntStream.range(0, groupCount)
                 .boxed()

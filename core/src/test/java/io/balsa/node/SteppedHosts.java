@@ -190,6 +190,7 @@ abstract class SteppedHosts {
             // A connected client would wait for the end of its session.
             stopAll();
             client.close();
+            otherWork = () -> 0;
         }
     }
 
