@@ -521,6 +521,10 @@
         <configuration>
           <!-- balsa.checks: borrowed views are unwrapped after each callback, so that late use throws. -->
           <argLine>${jvm.flags} ${jvm.descriptors} ${test.jvm.flags} -Dbalsa.checks=true -Dagrona.disable.bounds.checks=false</argLine>
+          <environmentVariables>
+            <!-- The profiler unpacks itself there. The default is in the home folder, which some users lack. -->
+            <XDG_DATA_HOME>${project.build.directory}/user-data</XDG_DATA_HOME>
+          </environmentVariables>
           <useModulePath>false</useModulePath>
           <!-- That jar would be started by its real path, and Java splits a path at a colon. -->
           <useManifestOnlyJar>false</useManifestOnlyJar>
