@@ -136,8 +136,9 @@ class FullCheckTest {
         final String report = "REPORT='<skipped message=\"System property [balsa.slowdowns] does not exist\"/>'";
 
         assertThat(checkout.run(report + " .ci/full long-suite").exitCode()).isZero();
-        assertThat(checkout.run(report + " SKIPPED=1 .ci/full long-suite").exitCode())
-                .isOne();
+        final Outcome allSkipped = checkout.run(report + " SKIPPED=1 .ci/full long-suite");
+        assertThat(allSkipped.exitCode()).isOne();
+        assertThat(allSkipped.output()).containsPattern("tests: 0 passed, 0 failed, [1-9]\\d* skipped");
     }
 
     @Test
