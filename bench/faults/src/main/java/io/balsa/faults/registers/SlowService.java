@@ -1,8 +1,14 @@
 package io.balsa.faults.registers;
 
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -11,12 +17,19 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.io.DirectBufferInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes each command and query of a state machine wait, as for a database. It answers the requests of greedy clients itself, and they change
  * nothing. It is a proxy, because a node treats a state machine according to its interfaces.
+ *
+ * <p>It also compresses the records of a state on disk, which contain the replies. The stand-in for a database keeps them on the heap, where
+ * they would count as the host's memory.
  *
  * <pre>
  *   0      8            12
@@ -62,12 +75,34 @@ record SlowService(StateMachine machine) implements InvocationHandler {
                                 (Integer) arguments[at + 2],
                                 (ResponseWriter) arguments[at + 3]);
                     }
+                    case "writeBatch" -> {
+                        final byte[] record =
+                                compress((DirectBuffer) arguments[1], (Integer) arguments[2], (Integer) arguments[3]);
+                        ((DiskStateMachine) machine)
+                                .writeBatch((Long) arguments[0], new UnsafeBuffer(record), 0, record.length);
+                        yield true;
+                    }
                     default -> false;
                 };
         try {
-            return isAnswered ? null : method.invoke(machine, arguments);
+            final Object result = isAnswered ? null : method.invoke(machine, arguments);
+            return method.getName().equals("readRecord") && result instanceof byte[] record ? expand(record) : result;
         } catch (final InvocationTargetException e) {
             throw e.getCause();
+        }
+    }
+
+    private static byte[] compress(final DirectBuffer buffer, final int offset, final int length) throws IOException {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(bytes)) {
+            new DirectBufferInputStream(buffer, offset, length).transferTo(out);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static byte[] expand(final byte[] record) throws IOException {
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(record))) {
+            return in.readAllBytes();
         }
     }
 
