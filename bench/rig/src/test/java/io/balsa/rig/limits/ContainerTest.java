@@ -40,7 +40,7 @@ class ContainerTest {
                     + ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
                             .getTotalMemorySize());
             final List<byte[]> kept = new ArrayList<>();
-            while (kept.size() < 2 * MEMORY_BYTES >> 20) {
+            while (kept.size() < (2 * MEMORY_BYTES) >> 20) {
                 kept.add(new byte[1 << 20]);
             }
             System.out.println(System.in.read() + kept.size());
