@@ -44,6 +44,11 @@ final class WorkLimit {
         maxNs = newMaxNs;
     }
 
+    /** Returns the time. Any thread may call this. */
+    long nowNs() {
+        return clock.nanoTime();
+    }
+
     /** Starts a batch. */
     void begin() {
         end();

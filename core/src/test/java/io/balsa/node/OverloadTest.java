@@ -102,6 +102,23 @@ class OverloadTest {
         }
     }
 
+    /** Even the least windows of these clients take five seconds. */
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepTheCommandsOfManyClientsOutOfTheLogOnlyWhileTheServiceIsSlow(final Front front) {
+        try (StrainedServer server = new StrainedServer(front, config -> config)) {
+            final List<Client> clients = server.connect(16);
+            run(server, clients, false, 20, 8, 20_000);
+            server.takeMostUnapplied();
+
+            run(server, clients, false, 20, 8, 20_000);
+            assertThat(server.takeMostUnapplied()).isLessThan(50);
+
+            run(server, clients, false, 1000, 8, 50);
+            assertThat(server.takeMostUnapplied()).isGreaterThan(500);
+        }
+    }
+
     /** The windows of the clients ask for 60 times the limit. */
     @ParameterizedTest
     @EnumSource

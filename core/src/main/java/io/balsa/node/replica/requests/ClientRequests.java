@@ -230,7 +230,8 @@ public final class ClientRequests implements IngressHandler {
                         state.sessions(), sessionId, sequence, order.ackedSequence(connectionId, sessionId))) {
             return defer(connectionId, sessionId, sequence);
         }
-        if (ReplyRoom.mustWait(state.sessions(), log.lastIndex() - apply.appliedIndex())) {
+        final long unappliedCount = log.lastIndex() - apply.appliedIndex();
+        if (apply.backlog().isFull(unappliedCount) || ReplyRoom.mustWait(state.sessions(), unappliedCount)) {
             apply.backlog().onHeldBack();
             return false;
         }
