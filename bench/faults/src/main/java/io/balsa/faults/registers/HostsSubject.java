@@ -2,6 +2,9 @@ package io.balsa.faults.registers;
 
 import io.balsa.client.ClientException;
 import io.balsa.client.GroupClient;
+import io.balsa.client.HostSurvey;
+import io.balsa.client.Impairment;
+import io.balsa.client.ReplicaReport;
 import io.balsa.faults.hard.GreedyClient;
 import io.balsa.faults.hard.Term;
 import io.balsa.faults.run.Fault;
@@ -13,8 +16,10 @@ import io.balsa.rig.Background;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.groups.RangeMachine;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -102,7 +107,7 @@ public final class HostsSubject extends RegisterSubject {
 
     /** Any one disk may be lost, so the groups must have recovered from the loss before. They invite the emptied host. */
     private boolean wipe(final Server target, final long ms) throws IOException {
-        awaitHealth();
+        awaitCopies();
         for (final Server server : site.servers()) {
             server.onRecovered();
         }
@@ -111,6 +116,29 @@ public final class HostsSubject extends RegisterSubject {
         target.start(this);
         target.awaitStart();
         return true;
+    }
+
+    /**
+     * Waits until each group has had all its copies once. Under hard conditions, some group is always moving. A replica whose state machine
+     * lags has its copy, and a disk may be lost beside it.
+     */
+    private void awaitCopies() {
+        final Set<Integer> recovered = new HashSet<>();
+        Patience.await("each group has had all its copies", () -> {
+            final HostSurvey survey = operator.survey();
+            survey.groups().forEach((groupId, replicas) -> {
+                if (survey.silentHosts().isEmpty()
+                        && survey.problemOf(groupId, Set.of()).isEmpty()
+                        && replicas.stream()
+                                .map(ReplicaReport::impairment)
+                                .allMatch(found -> found == null || found.cause() == Impairment.Cause.SLOW_STATE_MACHINE)) {
+                    recovered.add(groupId);
+                }
+            });
+            return recovered.containsAll(survey.groups().keySet()) && survey.silentHosts().isEmpty()
+                    ? ""
+                    : HostOperator.problemOf(survey);
+        });
     }
 
     private void awaitHealth() {
