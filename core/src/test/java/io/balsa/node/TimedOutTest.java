@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.Arrays;
 
 /** Lets JUnit end a test at its timeout, and checks what the next test would find. */
 @ExtendWith(TimedOutTest.ExpectedTimeout.class)
@@ -45,7 +45,8 @@ class TimedOutTest {
                 Spin.until(() -> cluster.host(1).groups().length > 0);
             } finally {
                 // The cluster closes as late as possible: when JUnit waits for that, or has gone on.
-                Spin.poll(() -> isChecked || Arrays.toString(junit.getStackTrace()).contains("FailedTests"));
+                Spin.poll(() ->
+                        isChecked || Arrays.toString(junit.getStackTrace()).contains("FailedTests"));
             }
         }
     }

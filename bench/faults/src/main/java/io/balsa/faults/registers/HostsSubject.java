@@ -131,11 +131,13 @@ public final class HostsSubject extends RegisterSubject {
                         && survey.problemOf(groupId, Set.of()).isEmpty()
                         && replicas.stream()
                                 .map(ReplicaReport::impairment)
-                                .allMatch(found -> found == null || found.cause() == Impairment.Cause.SLOW_STATE_MACHINE)) {
+                                .allMatch(found ->
+                                        found == null || found.cause() == Impairment.Cause.SLOW_STATE_MACHINE)) {
                     recovered.add(groupId);
                 }
             });
-            return recovered.containsAll(survey.groups().keySet()) && survey.silentHosts().isEmpty()
+            return recovered.containsAll(survey.groups().keySet())
+                            && survey.silentHosts().isEmpty()
                     ? ""
                     : HostOperator.problemOf(survey);
         });
