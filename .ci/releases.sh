@@ -4,6 +4,8 @@ RELEASES=$PWD/target/releases
 RELEASED_API=.ci/released-api.txt
 # The modules whose classes are promised. See docs/reference/versions.md.
 LIBRARIES="consensus core codecs micrometer protobuf rocksdb ranges etcd testkit"
+# The promised part of bench.
+WORKLOADS=bench/src/main/java/io/balsa/bench/workload
 JAPICMP=0.23.1
 
 released_commits() {
@@ -15,10 +17,16 @@ offered_by() {
   awk -v commit="$1" '/^\[/ { holds = index($0, commit) } holds && /^io\./' $RELEASED_API
 }
 
-# library_jars: prints the plain jars of the libraries that were built in this folder.
+# library_jars: prints the plain jars of the libraries that were built in this folder. An earlier release lacks some of them.
 library_jars() {
   local module
-  for module in $LIBRARIES; do compgen -G "$module/target/balsa-$module-*.jar"; done | grep -vE -- '-(sources|javadoc|tests)\.jar$'
+  for module in $LIBRARIES bench; do compgen -G "$module/target/balsa-$module-*.jar" || true; done | grep -vE -- '-(sources|javadoc|tests)\.jar$'
+}
+
+# build_workloads: compiles that part alone, because all of bench takes long.
+build_workloads() {
+  "$JAVA_HOME/bin/javac" -proc:none -encoding UTF-8 -cp core/target/balsa.jar -d bench/target/workloads $WORKLOADS/[[:upper:]]*.java &&
+    "$JAVA_HOME/bin/jar" cf bench/target/balsa-bench-workloads.jar -C bench/target/workloads .
 }
 
 # build_release COMMIT: creates COMMIT.jar, COMMIT-ranges.jar and the folder COMMIT with the jars of the libraries, unless they are there.
@@ -32,6 +40,7 @@ build_release() (
   trap 'rm -rf "$place" "$jars"' EXIT
   git archive "$1" | tar -x -C "$place" && cd "$place" &&
     "${LIMIT[@]}" "$MAVEN" -B -ntp -q -pl "$modules" -am package -Dmaven.test.skip=true || exit
+  [ ! -d $WORKLOADS ] || build_workloads || exit
   [ ! -d ranges ] || mv ranges/target/ranges.jar "$RELEASES/$1-ranges.jar" || exit
   mv core/target/balsa.jar "$RELEASES/$1.jar" && library_jars | xargs -I {} cp {} "$jars" && mv "$jars" "$RELEASES/$1"
 )

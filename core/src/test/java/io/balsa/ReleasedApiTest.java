@@ -33,14 +33,14 @@ class ReleasedApiTest {
     private static final Path RECORDS = ROOT.resolve(".ci/released-records.txt");
     private static final Path CLASSES = ROOT.resolve(".ci/released-api.txt");
     private static final Pattern DOCUMENTED = Pattern.compile("<include>(io/balsa/.+\\.java)</include>");
+    private static final Pattern PROMISED_PACKAGE = Pattern.compile("the package `([\\w.]+)`");
 
     /** The POMs of these modules list the classes of their Javadoc. */
     private static final List<String> LISTING_MODULES = List.of("consensus", "core", "simulator", "bench");
 
     /** The API of the other libraries, as {@code docs/reference/versions.md} names it. */
     private static final List<String> OTHER_SOURCES = List.of(
-            "{codecs,micrometer,protobuf,rocksdb,testkit}/src/main/java/**",
-            "etcd/src/main/java/io/balsa/etcd/*",
+            "{codecs,etcd,micrometer,protobuf,rocksdb,testkit}/src/main/java/**",
             "ranges/src/main/java/io/balsa/ranges/*");
 
     @Test
@@ -52,6 +52,20 @@ class ReleasedApiTest {
         assertThat(publicRecordsIn(sourcesOfTheApi()))
                 .as("a released record keeps its components; add the line of a new record to %s", RECORDS)
                 .containsExactlyInAnyOrderElementsOf(pinned);
+    }
+
+    @Test
+    void shouldCompareEachPromisedPackageWithTheReleases() throws IOException {
+        final List<String> compared = Files.readAllLines(CLASSES);
+
+        assertThat(PROMISED_PACKAGE
+                        .matcher(Files.readString(ROOT.resolve("docs/reference/versions.md")))
+                        .results()
+                        .map(promise -> promise.group(1)))
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(compared.stream().anyMatch(line -> line.startsWith(name)))
+                        .as("%s must list the API of %s", CLASSES, name)
+                        .isTrue());
     }
 
     @Test

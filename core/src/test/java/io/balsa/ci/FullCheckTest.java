@@ -54,6 +54,22 @@ class FullCheckTest {
         assertThat(rest.calls()).contains("try ", "simulate --mutations");
     }
 
+    /** A new clone has no built release. The first one has only one of today's libraries. */
+    @Test
+    void shouldBuildAReleaseFromTheHistory() throws Exception {
+        checkout.write(".ci/released-api.txt", "[first]\nio.balsa.Old");
+        checkout.program("../tools/mvn", """
+            [ "$1" != -version ] || exec echo Apache Maven 3.9.0
+            mkdir -p core/target && touch core/target/balsa.jar core/target/balsa-core-1.jar
+            """);
+
+        final Outcome outcome =
+                checkout.succeed("git rm -qr ranges && git commit -qm first && git tag first && .ci/full api");
+
+        assertThat(outcome.output()).contains("building first", "the API of first is kept");
+        assertThat(outcome.callsOf("--old")).singleElement().asString().contains("releases/first/balsa-core-1.jar");
+    }
+
     @Thorough
     @ParameterizedTest
     @ValueSource(
