@@ -147,6 +147,13 @@ final class MutantHunt {
         Logger.getLogger("io.balsa").setLevel(Level.OFF);
         final SimViolation violation =
                 RunSpec.of(seed, FaultPlan.of(plan), nodes).run(RunTrace.NONE).violation();
+        for (Throwable cause = violation; cause != null; cause = cause.getCause()) {
+            // Only the patched files are compiled. Such an error ends every run, so it proves nothing about the plan.
+            if (cause instanceof IncompatibleClassChangeError) {
+                throw new IllegalArgumentException(
+                        "a patch does not fit the other classes: cause=" + cause + "; patch its callers, too", cause);
+            }
+        }
         return violation == null ? null : violation.property();
     }
 }

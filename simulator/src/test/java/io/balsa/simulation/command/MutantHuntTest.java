@@ -13,13 +13,16 @@ import io.balsa.simulation.run.RunSpec;
 import io.balsa.testing.QuietNodes;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code scripts/simulate --mutations} plants all bugs. These tests plant one. */
 @ExtendWith(QuietNodes.class)
@@ -27,11 +30,12 @@ class MutantHuntTest {
     private static final String QUICKLY_FOUND = "ack-before-sync";
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private Path home = Path.of("..");
     private Function<RunSpec, RunResult> original = spec -> spec.run(RunTrace.NONE);
 
     private int hunt(final String bugs, final @Nullable Count count) throws Exception {
         final PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
-        return new MutantHunt(Path.of(".."), printed, count, new Watchdog(), original).run(bugs);
+        return new MutantHunt(home, printed, count, new Watchdog(), original).run(bugs);
     }
 
     private String printed() {
@@ -63,6 +67,32 @@ class MutantHuntTest {
         assertThat(hunt(QUICKLY_FOUND, new Count(2, FaultPlan.of("log"), 0, () -> true)))
                 .isOne();
         assertThat(printed()).contains("plan log: NOT CAUGHT, found by 0 of 2 seeds");
+    }
+
+    /** Only the patched file is compiled. Its callers then miss a method, which any plan would notice. */
+    @Thorough
+    @Test
+    void shouldRefuseAPatchThatDoesNotFitTheOtherClasses(@TempDir final Path checkout) throws Exception {
+        final String source = "io/balsa/consensus/Persistence.java";
+        final String path = "consensus/src/main/java/" + source;
+        write(checkout.resolve(path), Files.readString(home.resolve(path)));
+        write(checkout.resolve("simulator/src/test/mutations/retired.txt"), "");
+        write(checkout.resolve("simulator/src/test/mutations/nodes/unlinked.patch"), """
+                caught by: plan calm
+                +++ %s
+                -    long persistedIndex() {
+                +    Long persistedIndex() {
+                """.formatted(source));
+        home = checkout;
+
+        assertThatThrownBy(() -> hunt("unlinked", null), "%s", out)
+                .hasStackTraceContaining("a patch does not fit the other classes")
+                .hasRootCauseInstanceOf(NoSuchMethodError.class);
+    }
+
+    private static void write(final Path file, final String content) throws IOException {
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, content);
     }
 
     @Test
