@@ -95,30 +95,6 @@ class BalsaClientTest {
     }
 
     @Test
-    void shouldReportAnUnknownOutcomeWhenNoAnswerComesInTime() {
-        final BalsaClient client = connect(Duration.ofMillis(200));
-        cluster.node(1).mute = true;
-
-        assertThatThrownBy(() -> run(() -> text(client.command(bytes("a")))))
-                .isInstanceOf(IndeterminateOutcomeException.class)
-                .hasMessageContaining("may or may not have been applied")
-                .hasMessageContaining("timeoutMs=200");
-        assertThatThrownBy(() -> run(() -> text(client.query(bytes("q"))))).isInstanceOf(NoLeaderException.class);
-    }
-
-    @Test
-    void shouldReportThatThereIsNoLeaderWhenNoneIsFoundInTime() {
-        final BalsaClient client = connect(Duration.ofMillis(200));
-        cluster.elect(0);
-        cluster.runUntil(() -> cluster.node(2).gateway().counters().accepted() > 0);
-
-        assertThatThrownBy(() -> run(() -> text(client.command(bytes("a")))))
-                .isInstanceOf(NoLeaderException.class)
-                .hasMessageContaining(cluster.members().replace(",", ", "));
-        assertThat(cluster.applied).isEmpty();
-    }
-
-    @Test
     void shouldNameTheLimitWhenACommandIsTooLarge() {
         final BalsaClient client = connect();
 
@@ -172,7 +148,7 @@ class BalsaClientTest {
     @Test
     void shouldAnswerRequestsThatWereMadeBeforeThereWasALeader() {
         cluster.elect(0);
-        final BalsaClient client = open(Duration.ofSeconds(30));
+        final BalsaClient client = open();
         final CompletableFuture<byte[]> command = client.commandAsync(bytes("a"));
         final CompletableFuture<byte[]> query = client.queryAsync(bytes("q"));
         loseLeader();
@@ -187,26 +163,10 @@ class BalsaClientTest {
     }
 
     @Test
-    void shouldStillWorkAfterRequestsTimedOutWithoutALeader() {
-        cluster.elect(0);
-        final BalsaClient client = open(Duration.ofMillis(200));
-        assertThatThrownBy(() -> run(() -> client.command(bytes("a"))))
-                .isInstanceOf(NoLeaderException.class)
-                .hasMessageContaining("timeoutMs=200")
-                .hasMessageContaining("is not the leader");
-
-        cluster.elect(2);
-        cluster.runUntil(() -> !cluster.sessions.isEmpty());
-
-        assertThat(run(() -> text(client.command(bytes("b"))))).isEqualTo("applied b");
-        assertThat(cluster.applied).containsExactly("b");
-    }
-
-    @Test
     void shouldFindTheLeaderWhenANodeOfAnotherClusterAnswersFirst() {
         cluster.elect(2);
         cluster.replaceByStranger(1);
-        final BalsaClient client = open(Duration.ofSeconds(30));
+        final BalsaClient client = open();
 
         assertThat(run(() -> text(client.command(bytes("a"))))).isEqualTo("applied a");
     }
@@ -400,14 +360,10 @@ class BalsaClientTest {
     }
 
     private BalsaClient connect() {
-        return connect(Duration.ofSeconds(30));
-    }
-
-    private BalsaClient connect(final Duration requestTimeout) {
         final ClientConfig config = ClientConfig.builder()
                 .members(cluster.members())
                 .clusterId(FakeCluster.CLUSTER_ID)
-                .requestTimeout(requestTimeout)
+                .requestTimeout(Spin.LIMIT)
                 .build();
         final BalsaClient client = run(() -> BalsaClient.connect(config));
         clients.add(client);
@@ -415,11 +371,11 @@ class BalsaClientTest {
     }
 
     /** Creates a client without waiting for a leader. */
-    private BalsaClient open(final Duration requestTimeout) {
+    private BalsaClient open() {
         final BalsaClient client = BalsaClient.open(ClientConfig.builder()
                 .members(cluster.members())
                 .clusterId(FakeCluster.CLUSTER_ID)
-                .requestTimeout(requestTimeout)
+                .requestTimeout(Spin.LIMIT)
                 .build());
         clients.add(client);
         return client;

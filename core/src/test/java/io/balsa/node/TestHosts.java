@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,8 +25,6 @@ public final class TestHosts implements AutoCloseable {
     public interface Machines {
         StateMachine of(int hostId, int groupId);
     }
-
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(40);
 
     private final Map<Integer, Member> addresses = new TreeMap<>();
     private final Map<Integer, RaftHost> running = new TreeMap<>();
@@ -50,7 +47,8 @@ public final class TestHosts implements AutoCloseable {
     }
 
     public static <T> T await(final CompletableFuture<T> future) {
-        return future.orTimeout(PATIENCE_NS, TimeUnit.NANOSECONDS).join();
+        Spin.until(future::isDone);
+        return future.join();
     }
 
     private Member address(final int hostId) {

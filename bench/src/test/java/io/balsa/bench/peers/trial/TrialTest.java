@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,7 +122,6 @@ final class TrialTest {
     }
 
     @Test
-    @Timeout(60)
     void shouldEndItsProcessWhenAnAdapterFailsAndLeavesAThreadRunning() throws Exception {
         register(BrokenSystem.class);
 

@@ -43,7 +43,7 @@ import picocli.CommandLine;
 
 /** Tests {@code scripts/cluster} with real processes. */
 class LocalClusterTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = Spin.LIMIT;
 
     @TempDir
     Path folder;
