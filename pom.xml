@@ -732,7 +732,7 @@
                 <configuration>
                   <name>surefire.failIfNoSpecifiedTests</name>
                   <value>${session.request.selectedProjects} ${project.basedir}</value>
-                  <regex>^\[(.+?)/?\] .*/\1$</regex>
+                  <regex>^\[(?:\./)?(.+?)/?\] .*/\1$</regex>
                   <replacement>true</replacement>
                   <failIfNoMatch>false</failIfNoMatch>
                 </configuration>
