@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -55,8 +56,8 @@ public final class ReplyPages {
     private final @Nullable Path directory;
     private final NavigableMap<Long, Region> regionByAddress = new TreeMap<>();
     private final Set<Long> addressesWithRoom = new LinkedHashSet<>();
-    private volatile long directBytes;
-    private volatile long overflowBytes;
+    private final AtomicLong directBytes = new AtomicLong();
+    private final AtomicLong overflowBytes = new AtomicLong();
     private long heapBytes;
     private long fileCount;
     private boolean hasFileFailed;
@@ -74,17 +75,17 @@ public final class ReplyPages {
 
     /** Returns how much memory is left before pages go to the disk, in bytes. */
     long freeBytes() {
-        return mostDirectBytes - directBytes;
+        return mostDirectBytes - directBytes.get();
     }
 
     /** Returns whether takers should give back the pages that they do not need. */
     boolean isScarce() {
-        return overflowBytes > 0 || directBytes > mostDirectBytes / 2;
+        return overflowBytes.get() > 0 || directBytes.get() > mostDirectBytes / 2;
     }
 
     /** Returns the length of the pages beyond the limit, in bytes. */
-    public long overflowBytes() {
-        return overflowBytes;
+    long overflowBytes() {
+        return overflowBytes.get();
     }
 
     /**
@@ -120,9 +121,9 @@ public final class ReplyPages {
         if (page.byteArray() != null) {
             heapBytes += page.capacity() > UNCOUNTED_BYTES ? sign * page.capacity() : 0;
         } else if (page.byteBuffer() != null) {
-            directBytes += sign * PAGE_BYTES;
+            directBytes.addAndGet(sign * PAGE_BYTES);
         } else {
-            overflowBytes += sign * PAGE_BYTES;
+            overflowBytes.addAndGet(sign * PAGE_BYTES);
         }
     }
 
