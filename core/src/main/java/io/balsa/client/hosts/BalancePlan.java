@@ -145,7 +145,9 @@ public final class BalancePlan {
                             first.voters().stream(), group.replicas.stream().map(ReplicaReport::hostId))
                     .filter(id -> isRepair || !first.voters().contains(id) || group.mustGo(id))
                     .collect(Collectors.toSet());
-            final String problem = survey.problemOf(first.groupId(), ignored);
+            final String problem = group.lacksSuccessor()
+                    ? "the leader must go, but the state machines of all other voters are behind"
+                    : survey.problemOf(first.groupId(), ignored);
             if (problem.isEmpty()) {
                 groups.add(group);
             } else {

@@ -1,5 +1,6 @@
 package io.balsa.client.hosts;
 
+import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.hosts.GroupWeights.Weight;
 import java.util.ArrayList;
@@ -62,6 +63,21 @@ final class PlannedGroup {
 
     boolean works(final int hostId) {
         return has(hostId, replica -> replica.problem().isEmpty() && replica.impairment() == null);
+    }
+
+    /** Returns whether only lagging voters could follow a leader that must go. Each of them would hand the leadership back at once. */
+    boolean lacksSuccessor() {
+        final List<Integer> others = now.voters().stream().filter(id -> !mustGo(id)).toList();
+        return now.isLeader()
+                && mustGo(now.hostId())
+                && works(now.hostId())
+                && !others.isEmpty()
+                && others.stream().allMatch(id -> has(id, PlannedGroup::lags));
+    }
+
+    private static boolean lags(final ReplicaReport replica) {
+        final Impairment impairment = replica.impairment();
+        return impairment != null && impairment.cause() == Impairment.Cause.SLOW_STATE_MACHINE;
     }
 
     /** A host cannot take the group while it keeps a replica of it that the plan cannot delete, or that it has just given up. */

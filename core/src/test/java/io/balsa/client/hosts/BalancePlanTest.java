@@ -171,6 +171,21 @@ class BalancePlanTest {
     }
 
     @Test
+    void shouldDrainALeaderOnlyWhenASuccessorHasCaughtUp() {
+        IntStream.rangeClosed(1, 4).forEach(id -> zones.put(id, 0));
+        groups.add(new Group(List.of(1, 2, 3)));
+        List.of(2, 3).forEach(id -> impairments.put(id, new Impairment(Impairment.Cause.SLOW_STATE_MACHINE, 5)));
+
+        final BalancePlan plan = new BalancePlan(survey(), Set.of(1), false);
+
+        assertThat(plan.steps()).isEmpty();
+        assertThat(plan.problems()).singleElement().asString().contains("all other voters are behind");
+        impairments.remove(3);
+        settle(Set.of(1), false);
+        assertThat(voters(1)).isZero();
+    }
+
+    @Test
     void shouldMoveNoVoterToAFullDisk() {
         IntStream.rangeClosed(1, 3).forEach(id -> zones.put(id, 0));
         IntStream.range(0, 9).forEach(id -> groups.add(new Group(List.of(id == 0 ? 1 : 2))));
