@@ -1,5 +1,7 @@
 package io.balsa.apply;
 
+import io.balsa.apply.progress.OpenWork;
+
 /**
  * Notices when requests wait behind earlier work that the state machine is still doing. It tells the clients, and keeps the log short.
  *
@@ -17,6 +19,9 @@ public final class Backlog {
     /** Shorter than the time for which a client waits for a ping's answer, because a node with a full ring reads no pings. */
     private static final long LOOK_NS = 250_000_000L;
 
+    /** A split waits until the followers have worked off their backlog, too. But they may be broken, so the clients wait only this long. */
+    private static final long SPLIT_NS = 30_000_000_000L;
+
     /** The state machine still gets batches, and has work while the next entries are committed. */
     private static final int LEAST_UNAPPLIED = 8;
 
@@ -26,6 +31,9 @@ public final class Backlog {
     private long awaitedIndex;
     private long awaitedReadPosition;
     private long doneCount;
+
+    /** Number of looks for which a split still counts as a backlog. */
+    private int splitLooks;
 
     private long lookedIndex;
     private int mostUnapplied = Integer.MAX_VALUE;
@@ -59,7 +67,9 @@ public final class Backlog {
                 wasHeldBack || appliedIndex < awaitedIndex || applier.reads.hasQueryBefore(awaitedReadPosition);
         final LateAnswers late = applier.lateAnswers();
         final boolean isExecutorBehind = late != null && late.look();
-        if (applier.entries.lookAtBrake() || isExecutorBehind || (isBehind && done != doneCount)) {
+        final boolean isWorking = applier.entries.lookAtBrake() || isExecutorBehind || (isBehind && done != doneCount);
+        splitLooks = isWorking ? (int) (SPLIT_NS / LOOK_NS) : Math.max(0, splitLooks - 1);
+        if (isWorking || (splitLooks > 0 && applier.progress.has(OpenWork.SPLIT))) {
             // A full ring means that the clients get answers anyway.
             applier.reply.egress().offerBacklog();
         }

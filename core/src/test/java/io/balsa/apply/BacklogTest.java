@@ -1,0 +1,73 @@
+package io.balsa.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.apply.progress.OpenWork;
+import io.balsa.client.EgressHandler;
+import io.balsa.client.EgressRing;
+import java.lang.reflect.Proxy;
+import org.junit.jupiter.api.Test;
+
+class BacklogTest {
+    private static final long LOOK_NS = 250_000_000L;
+
+    private final TestLog log = new TestLog();
+    private final EgressRing egress = new EgressRing(4096);
+    private final ApplyAgent agent = new ApplyAgent(
+            log.cursor(),
+            new JournalMachine(),
+            new SessionTable(0),
+            (index, buffer, offset, length) -> {},
+            new ReadQueue(1024, 32),
+            egress,
+            TestLog.GATEWAY_ID,
+            1,
+            100);
+    private long nowNs;
+
+    @Test
+    void shouldSendNoticesOnlyWhileOldEntriesAreApplied() {
+        commitEntries();
+
+        assertThat(noticesIn(5, agent::doWork)).isEqualTo(4);
+        assertThat(noticesIn(5, () -> {})).isZero();
+    }
+
+    @Test
+    void shouldContinueTheNoticesForHalfAMinuteOfASplit() {
+        commitEntries();
+        noticesIn(5, agent::doWork);
+
+        agent.owned.state.progress.mark(OpenWork.SPLIT);
+
+        assertThat(noticesIn(200, () -> {})).isEqualTo(119);
+    }
+
+    @Test
+    void shouldSendNoNoticeForASplitWithoutABacklog() {
+        agent.owned.state.progress.mark(OpenWork.SPLIT);
+
+        assertThat(noticesIn(5, () -> {})).isZero();
+    }
+
+    private void commitEntries() {
+        while (log.lastIndex() < 20) {
+            log.open(1, 100);
+        }
+        agent.onCommit(log.lastIndex());
+    }
+
+    /** The agent sends no replies, so each record on the ring is a notice. */
+    private int noticesIn(final int looks, final Runnable work) {
+        final EgressHandler ignoring = (EgressHandler) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {EgressHandler.class}, (proxy, method, arguments) -> null);
+        int count = 0;
+        for (int look = 0; look < looks; look++) {
+            work.run();
+            nowNs += LOOK_NS;
+            agent.backlog().tick(nowNs);
+            count += egress.poll(ignoring, 10);
+        }
+        return count;
+    }
+}
