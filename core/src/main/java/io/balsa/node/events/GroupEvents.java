@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the loop.
  */
 public final class GroupEvents {
-    private static final int LINES_PER_KIND = 10;
+    /** The fault runs raise this, because they judge each hand-over. */
+    private static final int LINES_PER_KIND = Integer.getInteger("balsa.event.lines", 10);
+
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(10);
     private static final ThreadLocal<@Nullable GroupEvents> CURRENT = new ThreadLocal<>();
 

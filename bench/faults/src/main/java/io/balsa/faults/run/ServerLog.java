@@ -45,7 +45,6 @@ final class ServerLog {
                     line);
             SimViolation.require(!line.contains(OUT_OF_MEMORY), "memory", "%s, log=%s", line, file);
             final Matcher handOver = HAND_OVER.matcher(line);
-            // A line that sums up further events names only the last group.
             if (handOver.find()) {
                 handOvers.add(Integer.valueOf(handOver.group(1)));
             }

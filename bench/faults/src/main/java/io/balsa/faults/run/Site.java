@@ -146,6 +146,8 @@ public final class Site implements AutoCloseable {
                 new ArrayList<>(List.of("-XX:+ExitOnOutOfMemoryError", "-Xlog:disable", "-Djava.io.tmpdir=" + folder));
         if (conditions != null && container != null) {
             flags.addAll(conditions.jvmFlags(container));
+            // The judge needs a line for each hand-over.
+            flags.add("-Dbalsa.event.lines=" + Integer.MAX_VALUE);
             return program.command(flags);
         }
         flags.addAll(List.of("-Xmx256m", "-XX:MaxDirectMemorySize=1g", "-ea", "-Dbalsa.checks=true"));
