@@ -9,6 +9,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvUsers;
+import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.Spin;
@@ -80,6 +81,7 @@ final class ServerTlsTest {
             assertThat(range(node, known).getCount()).isZero();
             assertThatThrownBy(() -> range(node, context(client))).isInstanceOf(StatusRuntimeException.class);
             Spin.poll(() -> isLogged("no certificate from an authority in etcd.tls.authorities"));
+            Logs.flush();
             assertThat(logged).anyMatch(line -> line.contains("address=/127.0.0.1:"));
         }
     }
@@ -214,6 +216,7 @@ final class ServerTlsTest {
     }
 
     private boolean isLogged(final String text) {
+        Logs.flush();
         return logged.stream().anyMatch(line -> line.contains(text));
     }
 

@@ -248,9 +248,14 @@ class ClientStrainTest {
     @Test
     void shouldEndACallAtItsTimeoutWhileARangeIsLost() {
         groups.lostGroupId = Route.FIRST_GROUP;
-        final CompletableFuture<Void> call = Background.run(() ->
-                client.run(CallLimits.within(Duration.ofSeconds(1)), Futures.done(), tx -> tx.get(bytes("first"))));
-        Spin.poll(() -> !groups.lost.isEmpty());
+        final CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        final CompletableFuture<Void> call =
+                Background.run(() -> client.run(CallLimits.within(Duration.ofSeconds(1)), Futures.done(), tx -> {
+                    begun.complete(true);
+                    return tx.get(bytes("first"));
+                }));
+        // The lost request may be that of an earlier transaction, and the timeout begins only with the call.
+        Spin.poll(() -> begun.isDone() && !groups.lost.isEmpty());
 
         groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
 

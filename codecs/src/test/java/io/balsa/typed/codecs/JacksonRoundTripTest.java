@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
+import io.balsa.monitoring.Logs;
 import io.balsa.typed.Codec;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -306,11 +307,13 @@ class JacksonRoundTripTest {
     private static <T> List<String> warningsAbout(final Class<T> type, final T value) {
         final Logger log = Logger.getLogger("io.balsa.typed");
         final List<String> warnings = new ArrayList<>();
+        Logs.flush();
         log.setFilter(line -> !warnings.add(line.getMessage()));
         try {
             final Codec<T> codec = JacksonCodec.of(type);
             codec.encode(value);
             codec.encode(value);
+            Logs.flush();
             return warnings;
         } finally {
             log.setFilter(null);

@@ -67,7 +67,8 @@ final class PlannedGroup {
 
     /** Returns whether only lagging voters could follow a leader that must go. Each of them would hand the leadership back at once. */
     boolean lacksSuccessor() {
-        final List<Integer> others = now.voters().stream().filter(id -> !mustGo(id)).toList();
+        final List<Integer> others =
+                now.voters().stream().filter(id -> !mustGo(id)).toList();
         return now.isLeader()
                 && mustGo(now.hostId())
                 && works(now.hostId())
