@@ -109,7 +109,7 @@ class RequestPumpTest {
             for (int count = 1; count <= requests.size() + 1; count++) {
                 final int applied = count;
                 cluster.runUntil(smallPump::step, () -> cluster.applied.size() == applied);
-                skippedNs -= timeout.toNanos() * 2 / 3;
+                skippedNs = -count * timeout.toNanos() * 2 / 3;
                 cluster.node(1).answerNow();
                 cluster.node(1).slow = true;
             }

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -65,7 +64,7 @@ final class StrainedServer implements AutoCloseable {
     private final AtomicLong nowNs = new AtomicLong(1);
     private final List<Client> clients = new ArrayList<>();
     private final ClientConfig.Builder clientConfig = ClientConfig.builder();
-    private final IntSupplier work;
+    private final Runnable work;
     private final AutoCloseable server;
     private final ReplicaView replica;
     private long mostReplyBytes;
@@ -123,7 +122,7 @@ final class StrainedServer implements AutoCloseable {
         Spin.until(() -> {
             nowNs.addAndGet(STEP_NS);
             clients.forEach(Client::step);
-            work.getAsInt();
+            work.run();
             if (!lateAnswers.isEmpty()) {
                 lateAnswers.remove().run();
             }
