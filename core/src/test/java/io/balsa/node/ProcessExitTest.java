@@ -115,7 +115,7 @@ class ProcessExitTest {
     }
 
     /** Exits in the call with the given name. */
-    private record Program(String exitingCall) implements StateMachine, LeadershipListener {
+    record Program(String exitingCall) implements StateMachine, LeadershipListener {
         private static final Logger BALSA = Logger.getLogger("io.balsa");
 
         public static void main(final String[] arguments) throws InterruptedException {

@@ -43,7 +43,7 @@ class ShortHeapTest {
         assertThat(said).contains("is short of memory");
     }
 
-    private static final class Blocks implements StateMachine {
+    static final class Blocks implements StateMachine {
         private final byte[][] blocks = new byte[BLOCKS][BLOCK_BYTES];
 
         public static void main(final String[] arguments) {
