@@ -65,6 +65,11 @@ public final class CommandOrder {
     /** Returns whether a command would overtake a deferred one. Call this after {@link #mayFollow}. */
     public boolean followsDeferred(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
+        if (stream.last == 0) {
+            // A connection begins with the oldest command of its client. The first release does not say so in that
+            // command.
+            stream.acked = Math.max(stream.acked, sequence - 1);
+        }
         return stream.isDeferring && sequence > stream.acked + 1;
     }
 

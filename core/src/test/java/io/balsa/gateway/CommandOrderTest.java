@@ -37,6 +37,14 @@ class CommandOrderTest {
     }
 
     @Test
+    void shouldTakeTheFirstCommandOfAConnectionForTheOldestOne() {
+        assertThat(order.mayFollow(CONNECTION, SESSION, 0, TERM)).isTrue();
+        assertThat(order.followsDeferred(CONNECTION, SESSION, 40)).isFalse();
+
+        assertThat(order.ackedSequence(CONNECTION, SESSION)).isEqualTo(39);
+    }
+
+    @Test
     void shouldKeepTheHighestAcknowledgementOfAConnection() {
         take(6, 5, TERM);
         take(7, 0, TERM);
