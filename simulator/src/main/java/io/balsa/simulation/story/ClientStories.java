@@ -185,7 +185,8 @@ final class ClientStories {
         cluster.await("the client gives up the connection", () -> !client.isConnected());
         cluster.connectOnly(1);
         clients.awaitResult(abandoned, OUTCOME_UNKNOWN);
-        cluster.await("the client sends the others again", () -> client.leadersFound() == 4);
+        cluster.await(
+                "the client stays on its next connection", () -> client.isConnected() && client.leadersFound() == 3);
         cluster.connectOnly(1, 2, 3);
         clients.awaitResult(first, OK);
         clients.awaitResult(third, OK);
