@@ -171,7 +171,9 @@ stage_javadoc() {
 stage_package() {
   local bare
   need_build || return
-  bare=$(find ./*/target ./bench/*/target -maxdepth 1 -name '*.jar' ! -name '*-javadoc.jar' -exec grep -L META-INF/LICENSE {} + 2>/dev/null)
+  # peers only lists modules. The empty jar that jar:jar makes for it is not shipped.
+  bare=$(find ./*/target ./bench/*/target -maxdepth 1 -name '*.jar' ! -name '*-javadoc.jar' ! -path './peers/*' \
+    -exec grep -L META-INF/LICENSE {} + 2>/dev/null)
   [ -z "$bare" ] || { echo "a jar lacks META-INF/LICENSE: jars=${bare//$'\n'/,}; check project.home in its POM" >&2 && return 1; }
   "${LIMIT[@]}" dist/try
 }
