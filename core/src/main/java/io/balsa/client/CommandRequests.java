@@ -211,8 +211,7 @@ final class CommandRequests {
             isDeferred = false;
             final boolean areFirst = requests.sentCount() == 0;
             // Each frame gets the newest acknowledgement. So the nodes can free the replies that have arrived since it
-            // was
-            // encoded, and no longer apply a command that the client has abandoned since then.
+            // was encoded, and no longer apply a command that the client has abandoned since then.
             if (requests.pump(leader.line, sendLimit(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence()) > 0) {
                 window.onSent(requests.nextToSend() - 1, areFirst, nowNs);
             }

@@ -9,6 +9,7 @@ import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Shell;
 import io.balsa.rig.limits.ControlGroup.Controller;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -140,9 +140,7 @@ class ContainerTest {
             assertThat(group).isDirectory();
         }
 
-        while (Files.exists(group)) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Spin.poll(() -> !Files.exists(group));
     }
 
     private Child startGlutton(final Container container) throws IOException {
