@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -87,7 +86,7 @@ class JobsTest implements TypedEventHandler<Jobs.Job> {
             Stream.generate(() -> client.commandAsync(longest))
                     .limit(120)
                     .toList()
-                    .forEach(CompletableFuture::join);
+                    .forEach(Spin::join);
 
             assertEquals(50, client.query(Jobs.State.WAITING).size());
             assertThrows(ClientException.class, () -> client.command(new Jobs.Add("x".repeat(101), 0)));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,12 +41,11 @@ final class SshHosts implements AutoCloseable {
                 .findFirst();
         assumeTrue(sshd.isPresent(), "needs sshd");
         assumeTrue(
-                shell(
-                                        "ssh -V; \"$1\" -? 2>&1 | grep -q OpenSSH; " + ISOLATED
-                                                + " sh -c 'ip link add type veth && ip link add type bridge'",
-                                        sshd.get().toString())
-                                .onExit()
-                                .join()
+                Spin.join(shell(
+                                                "ssh -V; \"$1\" -? 2>&1 | grep -q OpenSSH; " + ISOLATED
+                                                        + " sh -c 'ip link add type veth && ip link add type bridge'",
+                                                sshd.get().toString())
+                                        .onExit())
                                 .exitValue()
                         == 0,
                 "needs root, a working sshd, ssh, ip and namespaces");
@@ -121,7 +121,7 @@ final class SshHosts implements AutoCloseable {
     private void run(final String script, final String... arguments) throws IOException {
         final Process process = shell(script, arguments);
         final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.onExit().join().exitValue())
+        assertThat(Spin.join(process.onExit()).exitValue())
                 .as("%s: %s", script, output)
                 .isZero();
     }
@@ -138,7 +138,7 @@ final class SshHosts implements AutoCloseable {
     public void close() throws IOException {
         for (final Process holder : holders) {
             holder.getOutputStream().close();
-            holder.onExit().join();
+            Spin.join(holder.onExit());
         }
     }
 }

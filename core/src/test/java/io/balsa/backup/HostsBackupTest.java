@@ -10,6 +10,7 @@ import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.disk.FileDisk;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,7 +138,7 @@ class HostsBackupTest {
                 noticed.complete(null);
             } else if (waitCount.getAndIncrement() > 0) {
                 // The first copy ends at once, so its thread notices the host while the others wait.
-                noticed.completeOnTimeout(null, 5, TimeUnit.SECONDS).join();
+                Spin.join(noticed.completeOnTimeout(null, 5, TimeUnit.SECONDS));
             }
             return copy(groupId, addresses, file);
         };

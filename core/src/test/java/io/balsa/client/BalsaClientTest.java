@@ -46,7 +46,7 @@ class BalsaClientTest {
 
         assertThat(cluster.applied).hasSize(500).first().isEqualTo("c0");
         assertThat(cluster.applied).last().isEqualTo("c499");
-        assertThat(text(futures.get(499).join())).isEqualTo("applied c499");
+        assertThat(text(Spin.join(futures.get(499)))).isEqualTo("applied c499");
     }
 
     @Test
@@ -65,7 +65,7 @@ class BalsaClientTest {
         }
         cluster.runUntil(() -> callers.stream().allMatch(CompletableFuture::isDone));
 
-        assertThat(callers.stream().map(CompletableFuture::join)).contains("applied caller3-24");
+        assertThat(callers.stream().map(Spin::join)).contains("applied caller3-24");
         assertThat(cluster.applied).hasSize(200).doesNotHaveDuplicates();
     }
 
@@ -80,7 +80,7 @@ class BalsaClientTest {
         cluster.elect(2);
         cluster.runUntil(answer::isDone);
 
-        assertThat(text(answer.join())).isEqualTo("applied a");
+        assertThat(text(Spin.join(answer))).isEqualTo("applied a");
         assertThat(cluster.applied).containsExactly("a");
     }
 
@@ -158,8 +158,8 @@ class BalsaClientTest {
         cluster.elect(2);
         cluster.runUntil(() -> command.isDone() && query.isDone());
 
-        assertThat(text(command.join())).isEqualTo("applied a");
-        assertThat(text(query.join())).startsWith("answer to q");
+        assertThat(text(Spin.join(command))).isEqualTo("applied a");
+        assertThat(text(Spin.join(query))).startsWith("answer to q");
     }
 
     @Test
@@ -211,7 +211,7 @@ class BalsaClientTest {
                 .thenApply(response -> Stream.of("b", "c", "d")
                         .map(text -> client.commandAsync(bytes(text)))
                         .toList());
-        cluster.runUntil(() -> asked.isDone() && asked.join().stream().allMatch(CompletableFuture::isDone));
+        cluster.runUntil(() -> asked.isDone() && Spin.join(asked).stream().allMatch(CompletableFuture::isDone));
 
         assertThat(cluster.applied).containsExactly("a", "b", "c", "d");
     }
@@ -227,7 +227,7 @@ class BalsaClientTest {
                 .thenApply(response -> Thread.currentThread().isInterrupted());
         cluster.runUntil(isInterrupted::isDone);
 
-        assertThat(isInterrupted.join()).isFalse();
+        assertThat(Spin.join(isInterrupted)).isFalse();
     }
 
     @Test
@@ -240,7 +240,7 @@ class BalsaClientTest {
         client.close();
 
         assertThat(command).isCompletedExceptionally();
-        assertThatThrownBy(command::join).hasCauseInstanceOf(IndeterminateOutcomeException.class);
+        assertThatThrownBy(() -> Spin.join(command)).hasCauseInstanceOf(IndeterminateOutcomeException.class);
         assertThatThrownBy(() -> client.command(bytes("b")))
                 .isInstanceOf(ClientException.class)
                 .hasMessageContaining("client is closed");
@@ -264,7 +264,7 @@ class BalsaClientTest {
                 client.commandAsync(bytes("a")).thenApply(response -> client.command(bytes("b")));
         cluster.runUntil(chained::isDone);
 
-        assertThatThrownBy(chained::join).hasCauseInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> Spin.join(chained)).hasCauseInstanceOf(IllegalStateException.class);
         run(() -> text(client.command(bytes("c"))));
         assertThat(cluster.applied).containsExactly("a", "c");
     }
@@ -279,8 +279,8 @@ class BalsaClientTest {
             caller.complete(Thread.currentThread());
             return text(client.command(array));
         });
-        cluster.runUntil(() -> caller.isDone() && caller.join().getState() == Thread.State.WAITING);
-        caller.join().interrupt();
+        cluster.runUntil(() -> caller.isDone() && Spin.join(caller).getState() == Thread.State.WAITING);
+        Spin.join(caller).interrupt();
         cluster.runUntil(call::isDone);
 
         array[0] = 'y';
@@ -288,7 +288,7 @@ class BalsaClientTest {
         cluster.elect(1);
         cluster.runUntil(next::isDone);
 
-        assertThatThrownBy(call::join).hasCauseInstanceOf(IndeterminateOutcomeException.class);
+        assertThatThrownBy(() -> Spin.join(call)).hasCauseInstanceOf(IndeterminateOutcomeException.class);
         assertThat(cluster.applied).containsExactly("x", "y");
     }
 
@@ -341,10 +341,10 @@ class BalsaClientTest {
         });
         cluster.runUntil(() -> caller.isDone() && cluster.applied.size() == 1);
 
-        caller.join().interrupt();
+        Spin.join(caller).interrupt();
         cluster.runUntil(call::isDone);
 
-        assertThatThrownBy(call::join).hasCauseInstanceOf(IndeterminateOutcomeException.class);
+        assertThatThrownBy(() -> Spin.join(call)).hasCauseInstanceOf(IndeterminateOutcomeException.class);
     }
 
     /** A null value, which a caller without a null checker may pass. */
@@ -386,7 +386,7 @@ class BalsaClientTest {
         final CompletableFuture<T> result = supply(call);
         cluster.runUntil(result::isDone);
         try {
-            return result.join();
+            return Spin.join(result);
         } catch (final CompletionException e) {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;

@@ -6,6 +6,7 @@ import io.balsa.codec.CommandFrame;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.gateway.ClientGateway;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SelectionKey;
@@ -108,7 +109,7 @@ final class FakeHosts implements AutoCloseable {
             assertThat(steps).isLessThan(100_000);
             step();
         }
-        return future.join();
+        return Spin.join(future);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.balsa.rig.Background;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -325,12 +326,11 @@ class GroupClientTest {
         final BalsaClient client = hosts.client.group(0);
 
         final List<CompletableFuture<byte[]>> calls = new ArrayList<>();
-        Background.run(() -> {
-                    try (BalsaClient own = hosts.client.group(0)) {
-                        calls.add(own.commandAsync(new byte[1]));
-                    }
-                })
-                .join();
+        Spin.join(Background.run(() -> {
+            try (BalsaClient own = hosts.client.group(0)) {
+                calls.add(own.commandAsync(new byte[1]));
+            }
+        }));
         calls.forEach(hosts::await);
         hosts.runFor(Duration.ofSeconds(6));
         assertThat(client.isClosed()).isFalse();

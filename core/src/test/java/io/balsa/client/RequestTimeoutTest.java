@@ -72,7 +72,7 @@ class RequestTimeoutTest {
         final CompletableFuture<byte[]> answer = client.commandAsync(bytes("b"));
         runUntil(answer::isDone);
 
-        assertThat(answer.join()).isEqualTo(bytes("applied b"));
+        assertThat(Spin.join(answer)).isEqualTo(bytes("applied b"));
         assertThat(cluster.applied).containsExactly("b");
     }
 
@@ -100,7 +100,7 @@ class RequestTimeoutTest {
         pump.step();
         skippedNs.addAndGet(Spin.LIMIT.toNanos());
         runUntil(failure::isDone);
-        return failure.join();
+        return Spin.join(failure);
     }
 
     private void runUntil(final BooleanSupplier condition) {

@@ -4,8 +4,6 @@ import io.balsa.testing.Spin;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** A thread whose call waits for room in a {@link io.balsa.client.request.RequestQueue}. */
 public record WaitingCaller<T>(Thread thread, FutureTask<T> call) {
@@ -24,7 +22,7 @@ public record WaitingCaller<T>(Thread thread, FutureTask<T> call) {
         return new WaitingCaller<>(thread, call);
     }
 
-    public T result() throws InterruptedException, ExecutionException, TimeoutException {
-        return call.get(1, TimeUnit.MINUTES);
+    public T result() throws InterruptedException, ExecutionException {
+        return call.get();
     }
 }

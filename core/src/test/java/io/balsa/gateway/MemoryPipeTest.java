@@ -56,7 +56,7 @@ class MemoryPipeTest {
 
             assertThat(readAll(shared, new Random(-seed))).isEqualTo(BYTES);
 
-            writer.join();
+            Spin.join(writer);
         });
     }
 

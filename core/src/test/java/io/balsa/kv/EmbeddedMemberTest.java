@@ -11,6 +11,7 @@ import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.balsa.rig.Background;
 import io.balsa.testing.SmallNode;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,7 @@ class EmbeddedMemberTest {
 
         final KvClient second = start(2);
 
-        assertThat(write.join().isApplied()).isTrue();
+        assertThat(Spin.join(write).isApplied()).isTrue();
         assertThat(second.get(bytes("a"))).isNotNull();
         assertThat(start(3).get(bytes("a"))).isNotNull();
     }

@@ -88,7 +88,7 @@ class AdaptiveSyncTest {
 
             disk.release();
 
-            CompletableFuture.allOf(stalled, later).join();
+            Spin.join(CompletableFuture.allOf(stalled, later));
         }
     }
 
@@ -186,7 +186,7 @@ class AdaptiveSyncTest {
                 reader.query(REQUEST);
                 return command;
             }
-            command.join();
+            Spin.join(command);
         }
     }
 

@@ -88,18 +88,18 @@ class ApplyThreadTest {
         slowCall = kind + leader.leaderId();
 
         final CompletableFuture<?> before = CompletableFuture.allOf(client.queryAsync(REQUEST), burst());
-        entered.join();
+        Spin.join(entered);
         final CompletableFuture<?> during = burst();
         block();
         if (kind.equals("late") || kind.equals("finish")) {
-            during.join();
+            Spin.join(during);
         } else {
             assertThat(during).isNotDone();
             assertThat(leader.lastIndex() - leader.appliedIndex()).isLessThan(2 * BURST);
         }
         release.complete(null);
 
-        CompletableFuture.allOf(before, during).join();
+        Spin.join(CompletableFuture.allOf(before, during));
         assertThat(countIn(client.query(REQUEST))).isEqualTo(1 + 2 * BURST);
         assertThat(nodes).allMatch(node -> node.status().term() == term);
     }
@@ -108,21 +108,21 @@ class ApplyThreadTest {
     void shouldCommitWithAFollowerThatRestoresSlowly() {
         final RaftNode leader = start(2);
         while (leader.status().firstIndex() <= 1) {
-            burst().join();
+            Spin.join(burst());
         }
         final long term = leader.status().term();
         slowCall = "restore3";
         final RaftNode late = launch(3);
-        entered.join();
+        Spin.join(entered);
         Spin.until(() -> late.status().lastIndex() == leader.status().lastIndex());
 
         nodes.get(2 - leader.config().nodeId()).close();
         block();
-        burst().join();
+        Spin.join(burst());
         release.complete(null);
 
         Spin.until(() -> late.appliedIndex() == leader.appliedIndex());
-        assertThat(late.query(REQUEST, ReadMode.LOCAL).join()).isEqualTo(client.query(REQUEST));
+        assertThat(Spin.join(late.query(REQUEST, ReadMode.LOCAL))).isEqualTo(client.query(REQUEST));
         assertThat(leader.status().term()).isEqualTo(term);
     }
 
@@ -131,7 +131,7 @@ class ApplyThreadTest {
         stallMs = 500;
         slowCall = "apply" + start(3).config().nodeId();
 
-        burst().join();
+        Spin.join(burst());
 
         assertThat(entered).isDone();
         assertThat(countIn(client.query(REQUEST))).isEqualTo(1 + BURST);
@@ -143,10 +143,10 @@ class ApplyThreadTest {
         final int slowId = start(3).config().nodeId() % 3 + 1;
         slowCallMs = callMs;
         slowCall = "apply" + slowId;
-        burst().join();
+        Spin.join(burst());
 
         for (int time = 0; time < 3; time++) {
-            leader().transferLeadership(slowId).join();
+            Spin.join(leader().transferLeadership(slowId));
             client.command(REQUEST);
             assertThat(leader().config().nodeId()).isNotEqualTo(slowId);
         }
@@ -176,15 +176,15 @@ class ApplyThreadTest {
         slowCallMs = callMs;
         slowCall = "apply.";
         final CompletableFuture<?> commands = burst();
-        entered.join();
+        Spin.join(entered);
         block();
 
-        first.transferLeadership(first.config().nodeId() % 3 + 1).join();
+        Spin.join(first.transferLeadership(first.config().nodeId() % 3 + 1));
         block();
         block();
 
         release.complete(null);
-        commands.join();
+        Spin.join(commands);
         assertThat(nodes).allMatch(node -> node.status().term() == term + 1);
     }
 
@@ -195,14 +195,14 @@ class ApplyThreadTest {
         slowCall = "apply" + follower.config().nodeId();
 
         for (int i = 0; i < 50; i++) {
-            burst().join();
+            Spin.join(burst());
         }
         block();
 
         assertThat(follower.status().lastIndex()).isLessThan(40 * BURST);
         release.complete(null);
         Spin.until(() -> follower.appliedIndex() == leader().appliedIndex());
-        assertThat(countIn(follower.query(REQUEST, ReadMode.LOCAL).join())).isEqualTo(1 + 50 * BURST);
+        assertThat(countIn(Spin.join(follower.query(REQUEST, ReadMode.LOCAL)))).isEqualTo(1 + 50 * BURST);
     }
 
     @Test
@@ -333,8 +333,10 @@ class ApplyThreadTest {
         private void call(final String kind) {
             if ((kind + nodeId).matches(slowCall)) {
                 entered.complete(null);
-                (slowCallMs == 0 ? release : release.copy().completeOnTimeout(null, slowCallMs, TimeUnit.MILLISECONDS))
-                        .join();
+                Spin.join(
+                        (slowCallMs == 0
+                                ? release
+                                : release.copy().completeOnTimeout(null, slowCallMs, TimeUnit.MILLISECONDS)));
             }
         }
 

@@ -105,10 +105,9 @@ class BadHostsTest extends AdministeredHosts {
     }
 
     private boolean addsLearner(final int groupId) {
-        return hosts.leader(groupId)
+        return Spin.join(hosts.leader(groupId)
                 .changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2))
-                .handle((members, error) -> error == null)
-                .join();
+                .handle((members, error) -> error == null));
     }
 
     @Test

@@ -43,7 +43,7 @@ class BatchesTest {
                     .toList();
             database.isHeld = false;
 
-            assertThat(wereFlushed).allMatch(CompletableFuture::join);
+            assertThat(wereFlushed).allMatch(Spin::join);
             assertThat(database.flushCount).isLessThan(COMMANDS);
         }
 

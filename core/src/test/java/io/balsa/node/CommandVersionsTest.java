@@ -7,6 +7,7 @@ import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.network.ProtocolVersions;
+import io.balsa.testing.Spin;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -206,7 +207,7 @@ class CommandVersionsTest {
             cluster.cutOff(3, false);
             cluster.await(added::isDone);
 
-            assertThatThrownBy(added::join)
+            assertThatThrownBy(() -> Spin.join(added))
                     .rootCause()
                     .isInstanceOfSatisfying(ChangeException.class, refused -> assertThat(refused.refusal())
                             .isEqualTo(Refusal.TOO_OLD));

@@ -118,6 +118,6 @@ class DiskStateNodeTest {
 
     private static byte[] await(final RaftNode node, final CompletableFuture<byte[]> answer) {
         Spin.until(() -> node.doWork() == 0 && answer.isDone());
-        return answer.join();
+        return Spin.join(answer);
     }
 }

@@ -31,7 +31,7 @@ class FailedSnapshotTest {
         try (RaftNode node = launch()) {
             writeUntil(node, () -> node.status().failedSnapshotIndex() > 0);
 
-            assertThat(node.submit(new byte[0]).join()).isEmpty();
+            assertThat(Spin.join(node.submit(new byte[0]))).isEmpty();
             assertThat(node.failure()).isNull();
         }
     }
@@ -68,7 +68,7 @@ class FailedSnapshotTest {
 
     private static void writeUntil(final RaftNode node, final BooleanSupplier condition) {
         Spin.until(() -> {
-            node.submit(new byte[0]).join();
+            Spin.join(node.submit(new byte[0]));
             return condition.getAsBoolean();
         });
     }

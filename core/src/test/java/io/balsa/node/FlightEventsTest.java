@@ -56,7 +56,7 @@ class FlightEventsTest {
         assertThat(new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
                 .anyMatch(line -> line.contains(FlightEvents.class.getName()))
                 .noneMatch(line -> line.contains(FlightEvents.class.getName() + "$"));
-        assertThat(child.onExit().join().exitValue()).isZero();
+        assertThat(Spin.join(child.onExit()).exitValue()).isZero();
     }
 
     /** Reports one event of each kind. */

@@ -43,7 +43,7 @@ class FloodedHostTest {
 
             assertThat(output.readLine()).isEqualTo(SHED);
         } finally {
-            child.destroyForcibly().onExit().join();
+            Spin.join(child.destroyForcibly().onExit());
         }
     }
 

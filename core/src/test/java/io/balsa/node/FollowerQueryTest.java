@@ -158,7 +158,7 @@ class FollowerQueryTest {
             }
         });
         Spin.until(() -> cluster.doWork() >= 0 && answer.isDone());
-        return answer.join();
+        return Spin.join(answer);
     }
 
     /** Waits until all nodes know the leader, and returns it. */

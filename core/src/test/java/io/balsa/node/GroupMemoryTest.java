@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,7 @@ class GroupMemoryTest {
 
         final String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assertThat(child.onExit().join().exitValue()).as(output).isZero();
+        assertThat(Spin.join(child.onExit()).exitValue()).as(output).isZero();
     }
 
     public static void main(final String[] arguments) {

@@ -98,7 +98,7 @@ class HostToolsTest {
                     client.put("key", "value");
                 }
             }
-            backups.join();
+            Spin.join(backups);
         }
     }
 

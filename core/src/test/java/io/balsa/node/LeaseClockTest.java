@@ -85,7 +85,7 @@ class LeaseClockTest {
     /** No time passes, because the answer may wait for another thread. */
     private static byte[] await(final RaftNode node, final CompletableFuture<byte[]> answer) {
         Spin.stepUntil(node::doWork, answer::isDone);
-        return answer.join();
+        return Spin.join(answer);
     }
 
     private void run(final RaftNode node, final BooleanSupplier isDone) {

@@ -23,14 +23,14 @@ class LocalQueriesTest {
     void shouldAnswerLocalQueriesWhenThereIsNoMajority() {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.SHARED)) {
             final RaftNode node = cluster.node(2);
-            node.submit(bytes(7)).join();
+            Spin.join(node.submit(bytes(7)));
             final long index = node.appliedIndex();
             cluster.stop(1);
             cluster.stop(3);
 
             final CompletableFuture<byte[]> linearizable = node.query(bytes(0));
 
-            Spin.until(() -> number(node.query(bytes(0), ReadMode.LOCAL).join()) == 1);
+            Spin.until(() -> number(Spin.join(node.query(bytes(0), ReadMode.LOCAL))) == 1);
             assertThat(linearizable).isNotDone();
             assertThat(node.appliedIndex()).isGreaterThanOrEqualTo(index);
             try (BalsaClient remote =
@@ -48,7 +48,7 @@ class LocalQueriesTest {
             final RaftNode follower = cluster.node(cluster.leaderId() % 3 + 1);
             final long before = follower.replica().applier().queryCount();
 
-            follower.query(bytes(0), ReadMode.LOCAL).join();
+            Spin.join(follower.query(bytes(0), ReadMode.LOCAL));
 
             assertThat(follower.replica().applier().queryCount()).isEqualTo(before + 1);
         }

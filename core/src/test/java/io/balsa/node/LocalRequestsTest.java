@@ -61,8 +61,8 @@ class LocalRequestsTest {
                     .mapToObj(i -> node.submit(bytes(i)))
                     .toList();
 
-            answers.forEach(CompletableFuture::join);
-            more.forEach(CompletableFuture::join);
+            answers.forEach(Spin::join);
+            more.forEach(Spin::join);
 
             assertThat(number(node.query(bytes(0)))).isEqualTo(2000);
             // The leader answered.
@@ -82,9 +82,9 @@ class LocalRequestsTest {
             final CompletableFuture<Void> closed = node.submit(bytes(0)).thenRun(node::close);
             node.awaitStop();
 
-            closed.join();
+            Spin.join(closed);
             assertThat(node.failure()).isNull();
-            assertThatThrownBy(() -> node.submit(bytes(1)).join())
+            assertThatThrownBy(() -> Spin.join(node.submit(bytes(1))))
                     .cause()
                     .isInstanceOf(ClientException.class)
                     .hasMessageContaining("closed");
@@ -97,7 +97,7 @@ class LocalRequestsTest {
             final RaftNode node = cluster.node(1);
             node.close();
 
-            assertThatThrownBy(() -> node.submit(bytes(1)).join())
+            assertThatThrownBy(() -> Spin.join(node.submit(bytes(1))))
                     .cause()
                     .isInstanceOf(ClientException.class)
                     .hasMessageContaining("closed");
@@ -118,11 +118,11 @@ class LocalRequestsTest {
         try (RaftNode node = RaftNode.launch(config, machine)) {
             machine.node.set(node);
 
-            node.submit(new byte[0]).join();
-            machine.answers.forEach(CompletableFuture::join);
+            Spin.join(node.submit(new byte[0]));
+            machine.answers.forEach(Spin::join);
 
             assertThat(machine.answers).hasSize(Asker.REQUESTS);
-            assertThatThrownBy(() -> node.query(new byte[0]).join()).hasMessageContaining("blocking call");
+            assertThatThrownBy(() -> Spin.join(node.query(new byte[0]))).hasMessageContaining("blocking call");
         }
     }
 
@@ -153,7 +153,7 @@ class LocalRequestsTest {
     }
 
     private static long number(final CompletableFuture<byte[]> answer) {
-        return ByteBuffer.wrap(answer.join()).order(ByteOrder.nativeOrder()).getLong();
+        return ByteBuffer.wrap(Spin.join(answer)).order(ByteOrder.nativeOrder()).getLong();
     }
 
     /** At its first command, submits more commands than a client may have unanswered. At a query, tries to wait for an answer. */

@@ -312,7 +312,7 @@ class NodeAddressTest {
                 .limit(6)
                 .toList();
 
-        assertThat(joins.stream().map(join -> join.join().getProperty("node.id")))
+        assertThat(joins.stream().map(join -> Spin.join(join).getProperty("node.id")))
                 .doesNotHaveDuplicates();
     }
 

@@ -152,7 +152,7 @@ class NodeArchiveTest {
             new UnsafeBuffer(command).putLong(0, nextNumber++);
             final CompletableFuture<byte[]> done = cluster.node(1).submit(command);
             Spin.until(() -> (!isInvoked || cluster.doWork() >= 0) && done.isDone());
-            done.join();
+            Spin.join(done);
         }
     }
 

@@ -307,7 +307,7 @@ class NodeCloseTest {
 
         for (final CompletableFuture<?> refused : List.of(change, transfer)) {
             assertThat(refused).isCompletedExceptionally();
-            assertThatThrownBy(refused::join)
+            assertThatThrownBy(() -> Spin.join(refused))
                     .hasMessageContaining("the node has stopped")
                     .cause()
                     .extracting("refusal")

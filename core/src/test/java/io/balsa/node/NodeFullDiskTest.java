@@ -314,8 +314,8 @@ class NodeFullDiskTest {
                     leader.changeMembership(MembershipChange.of(Operation.UPDATE, leaderId));
             run(cluster, () -> removed.isDone() && updated.isDone());
 
-            assertThatThrownBy(removed::join).hasMessageContaining("NOT_CAUGHT_UP");
-            assertThatThrownBy(updated::join).hasMessageContaining("may or may not take effect");
+            assertThatThrownBy(() -> Spin.join(removed)).hasMessageContaining("NOT_CAUGHT_UP");
+            assertThatThrownBy(() -> Spin.join(updated)).hasMessageContaining("may or may not take effect");
             try (SteppedUser user = new SteppedUser(cluster, leaderId)) {
                 assertThat(user.read()).isGreaterThanOrEqualTo(10);
             }
@@ -325,7 +325,7 @@ class NodeFullDiskTest {
                     () -> client.step(Integer.MAX_VALUE, 10) >= 0 && client.isAcknowledged(client.endedCount() - 1));
             final CompletableFuture<Membership> repeated = leader.changeMembership(removal);
             run(cluster, repeated::isDone);
-            assertThat(repeated.join().contains(leaderId)).isFalse();
+            assertThat(Spin.join(repeated).contains(leaderId)).isFalse();
         }
     }
 

@@ -9,6 +9,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.StorageException;
 import io.balsa.example.ReplicatedCounter;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -59,8 +60,8 @@ class NodeJoinTest {
                 RaftNode second = launch(config(2).firstMembers(1));
                 RaftNode third = launch(config(3).firstMembers(1))) {
             assertThat(sum(first)).isEqualTo(5);
-            first.changeMembership(MembershipChange.of(Operation.ADD_VOTER, 2)).join();
-            first.changeMembership(MembershipChange.of(Operation.ADD_VOTER, 3)).join();
+            Spin.join(first.changeMembership(MembershipChange.of(Operation.ADD_VOTER, 2)));
+            Spin.join(first.changeMembership(MembershipChange.of(Operation.ADD_VOTER, 3)));
             CloseHelper.close(first);
 
             assertThat(sum(second, third)).isEqualTo(5);

@@ -174,7 +174,7 @@ class NodeOldCopyTest {
         run(cluster, () -> cluster.node(1).appliedIndex() > 0);
         final CompletableFuture<?> done = cluster.node(1).changeMembership(MembershipChange.of(operation, 2));
         run(cluster, done::isDone);
-        done.join();
+        Spin.join(done);
     }
 
     /** The node with all entries needs the vote of the node with the old copy, but does not get it. */

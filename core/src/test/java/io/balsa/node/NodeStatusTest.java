@@ -78,7 +78,7 @@ class NodeStatusTest {
                     .thenApply(done -> leader.status().membership());
 
             cluster.await(shown::isDone);
-            assertThat(shown.join().isLearner(3)).isTrue();
+            assertThat(Spin.join(shown).isLearner(3)).isTrue();
         }
     }
 
@@ -92,7 +92,7 @@ class NodeStatusTest {
                     .thenApply(done -> leader.status().leaderId());
 
             cluster.await(shown::isDone);
-            assertThat(shown.join()).isEqualTo(2);
+            assertThat(Spin.join(shown)).isEqualTo(2);
         }
     }
 

@@ -80,7 +80,7 @@ class RaftHostTest extends CountingHosts {
 
             add(1, groupId);
 
-            assertThat(thrown.join()).hasMessageContaining("blocking call");
+            assertThat(Spin.join(thrown)).hasMessageContaining("blocking call");
         }
     }
 

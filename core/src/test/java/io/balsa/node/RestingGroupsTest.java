@@ -20,6 +20,7 @@ import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -134,7 +135,7 @@ class RestingGroupsTest extends SteppedHosts {
         startOnDisk(1);
         run(ELECTION_TICKS);
 
-        assertThat(hosts.get(1).group(0).status().membership()).isEqualTo(changed.join());
+        assertThat(hosts.get(1).group(0).status().membership()).isEqualTo(Spin.join(changed));
     }
 
     private long highestTerm() {

@@ -155,7 +155,7 @@ class RunningSettingChangeTest {
                 command.putInt(0, 100 * i);
                 final CompletableFuture<byte[]> response = node.submit(command.byteArray());
                 await(response::isDone);
-                assertThat(response.join()).hasSize(100 * i);
+                assertThat(Spin.join(response)).hasSize(100 * i);
             }
         }
     }

@@ -10,11 +10,11 @@ import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.SmallNode;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -60,7 +60,7 @@ class ShortHeapTest {
                     Stream.generate(() -> node.submit(new byte[1]))
                             .limit(200)
                             .toList()
-                            .forEach(CompletableFuture::join);
+                            .forEach(Spin::join);
                 }
             }
         }

@@ -191,10 +191,10 @@ class ShortMemoryTest {
                 config,
                 groupId -> groupId == 1 ? machine : new CountingMachine(),
                 FatalErrorPolicy.log())) {
-            host.create(1, 1).join();
-            host.create(2, 1).join();
+            Spin.join(host.create(1, 1));
+            Spin.join(host.create(2, 1));
             while (!machine.isViewOpen) {
-                host.group(1).submit(new byte[1]).join();
+                Spin.join(host.group(1).submit(new byte[1]));
             }
 
             final List<CompletableFuture<byte[]>> answers = Stream.generate(
@@ -202,11 +202,11 @@ class ShortMemoryTest {
                     .limit(ENTRIES)
                     .toList();
             Spin.until(() -> !log.linesWith(WARNING).isEmpty());
-            assertThat(host.group(2).submit(CountingMachine.ADD).join()).isNotEmpty();
+            assertThat(Spin.join(host.group(2).submit(CountingMachine.ADD))).isNotEmpty();
             assertThat(answers.get(ENTRIES - 1)).isNotDone();
             machine.mayEnd = true;
 
-            answers.forEach(CompletableFuture::join);
+            answers.forEach(Spin::join);
             assertThat(machine.mostCopies.get()).isLessThanOrEqualTo(CopyingMachine.ROOM);
         }
     }

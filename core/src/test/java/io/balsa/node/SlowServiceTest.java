@@ -69,7 +69,7 @@ class SlowServiceTest {
             awaitBlocked("query", 2);
             release.complete("done");
 
-            assertThat(answer.join()).isEqualTo("done");
+            assertThat(Spin.join(answer)).isEqualTo("done");
             assertThat(slowCalls).hasValue(1);
         }
     }
@@ -96,7 +96,7 @@ class SlowServiceTest {
             awaitBlocked(kind, 0);
             release.complete("apply");
 
-            assertThat(answer.join()).isEqualTo("apply");
+            assertThat(Spin.join(answer)).isEqualTo("apply");
         }
     }
 

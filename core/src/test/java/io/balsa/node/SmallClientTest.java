@@ -12,6 +12,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.lang.ref.Reference;
@@ -82,7 +83,7 @@ class SmallClientTest {
         final Outcome outcome = new Outcome();
         final UnsafeBuffer command = new UnsafeBuffer(new byte[LONG_BYTES]);
         client.offerCommand(command, 0, LONG_BYTES, 1, outcome);
-        final String text = outcome.join();
+        final String text = Spin.join(outcome);
         Reference.reachabilityFence(command);
         return text;
     }

@@ -76,7 +76,7 @@ class StageTimesTest {
             Spin.until(() -> client.step(NUMBERS, 64) >= 0 && client.endedCount() == NUMBERS);
             // A response can leave during a turn, but its times are recorded after the turn. A query needs a later
             // turn.
-            cluster.node(1).query(new byte[Long.BYTES]).join();
+            Spin.join(cluster.node(1).query(new byte[Long.BYTES]));
             cluster.stop(1);
 
             final List<StageSample> samples = samplesOf(cluster, 1);

@@ -57,7 +57,7 @@ class StallsTest {
         Spin.until(() -> page("/readyz").status() == 200);
 
         hanging = thread;
-        hasHung.join();
+        Spin.join(hasHung);
         skip(60);
 
         Spin.until(() -> page("/livez").toString().contains("a duty cycle makes no progress: loop=" + number));
@@ -75,7 +75,7 @@ class StallsTest {
 
         hanging = "force";
         final CompletableFuture<?> unused = host.create(5, 1);
-        hasHung.join();
+        Spin.join(hasHung);
         skip(60);
 
         Spin.until(() -> page("/livez").toString().contains("a sync of the log does not end"));
@@ -100,16 +100,16 @@ class StallsTest {
             return false;
         });
 
-        host.create(5, 1).join();
-        hasHung.join();
+        Spin.join(host.create(5, 1));
+        Spin.join(hasHung);
         final long droppedBefore = Logs.droppedCount();
         Spin.until(() -> {
             Logs.named(EVENTS.getName()).log(System.Logger.Level.INFO, "x".repeat(100_000));
             return Logs.droppedCount() > droppedBefore;
         });
 
-        host.create(6, 1).join();
-        assertThat(host.group(6).submit(CountingMachine.ADD).join()).isNotEmpty();
+        Spin.join(host.create(6, 1));
+        assertThat(Spin.join(host.group(6).submit(CountingMachine.ADD))).isNotEmpty();
         assertThat(host.metrics())
                 .anyMatch(metric -> metric instanceof Metric.Counter counter
                         && counter.name().equals("balsa_log_lines_dropped_total")

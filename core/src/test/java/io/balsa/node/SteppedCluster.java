@@ -32,6 +32,7 @@ import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.SmallNode;
+import io.balsa.testing.Spin;
 import java.nio.ByteBuffer;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
@@ -221,7 +222,7 @@ final class SteppedCluster implements AutoCloseable {
     void change(final MembershipChange change) {
         final CompletableFuture<?> done = leader().node().changeMembership(change);
         await(done::isDone);
-        done.join();
+        Spin.join(done);
     }
 
     /** Sends the request of an operator to a node, and returns the status of the answer. */

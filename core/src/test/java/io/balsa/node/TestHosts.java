@@ -47,8 +47,7 @@ public final class TestHosts implements AutoCloseable {
     }
 
     public static <T> T await(final CompletableFuture<T> future) {
-        Spin.until(future::isDone);
-        return future.join();
+        return Spin.join(future);
     }
 
     private Member address(final int hostId) {

@@ -241,8 +241,8 @@ class TimersTest {
                 final CompletableFuture<Long> later = other.commandAsync(new byte[1]);
                 isStalled.set(false);
 
-                assertThat(later.join()).isGreaterThan(sentMs).isGreaterThan(first.join());
-                assertThat(waiting.handle((time, failure) -> failure != null).join())
+                assertThat(Spin.join(later)).isGreaterThan(sentMs).isGreaterThan(Spin.join(first));
+                assertThat(Spin.<Boolean>join(waiting.handle((time, failure) -> failure != null)))
                         .isEqualTo(isWaitingRejected);
             }
         }

@@ -28,7 +28,7 @@ class WitnessClientsTest {
             Spin.until(() -> cluster.doWork() >= 0 && added.isDone());
             user.write(1);
 
-            assertThat(added.join().isWitness(WITNESS_ID)).isTrue();
+            assertThat(Spin.join(added).isWitness(WITNESS_ID)).isTrue();
             assertThat(user.read()).isEqualTo(2);
             assertThat(user.read(ReadMode.LEASE)).isEqualTo(2);
             assertThat(user.read(ReadMode.LOCAL)).isEqualTo(2);

@@ -11,6 +11,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.network.Feature;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
+import io.balsa.testing.Spin;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,7 +116,7 @@ class WitnessNodeTest {
                 () -> done.isDone() || cluster.node(1).status().membership().isJoint());
         assertThat(done).isNotDone();
         cluster.await(done::isDone);
-        assertThat(done.join()).hasToString("voters=(1 3) witnesses=(3)");
+        assertThat(Spin.join(done)).hasToString("voters=(1 3) witnesses=(3)");
     }
 
     @Test

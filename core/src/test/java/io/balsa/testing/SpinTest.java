@@ -3,7 +3,6 @@ package io.balsa.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.node.TestHosts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,7 +14,7 @@ class SpinTest {
         assertInterrupted(() -> Spin.until(() -> false), "Spin.until(() -> false)");
         assertInterrupted(() -> Spin.poll(() -> false), "Spin.poll(() -> false)");
         assertInterrupted(() -> Spin.stepUntil(() -> {}, () -> false), "Spin.stepUntil(");
-        assertInterrupted(() -> TestHosts.await(new CompletableFuture<>()), "TestHosts.await(");
+        assertInterrupted(() -> Spin.join(new CompletableFuture<>()), "Spin.join(");
     }
 
     private static void assertInterrupted(final Runnable wait, final String code) {

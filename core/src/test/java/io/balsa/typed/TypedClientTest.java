@@ -12,6 +12,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.rig.Ports;
 import io.balsa.testing.SmallNode;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,21 +48,20 @@ class TypedClientTest {
     @Test
     void shouldSendAndReceiveObjects() {
         assertThat(client.command("a")).endsWith(": a");
-        assertThat(client.commandAsync("b").join()).endsWith(": ab");
+        assertThat(Spin.join(client.commandAsync("b"))).endsWith(": ab");
         assertThat(client.query("a")).isEqualTo("ab");
-        assertThat(client.queryAsync("b").join()).isEqualTo("ab");
+        assertThat(Spin.join(client.queryAsync("b"))).isEqualTo("ab");
         assertThat(client.query("b", ReadMode.LOCAL)).isEqualTo("ab");
     }
 
     @Test
     void shouldNameTheMistakeWhenACommandConsistsOfRawBytes() {
-        assertThatThrownBy(
-                        () -> node.submit(Codec.STRING.encode("{\"note\":1}")).join())
+        assertThatThrownBy(() -> Spin.join(node.submit(Codec.STRING.encode("{\"note\":1}"))))
                 .cause()
                 .isInstanceOf(RequestRejectedException.class)
                 .hasMessageStartingWith("a TypedStateMachine got raw bytes")
                 .hasMessageContaining("new TypedClient<>(client, codecs)");
-        assertThatThrownBy(() -> node.submit(Codec.LONG.encode(5L << 56 | 5)).join())
+        assertThatThrownBy(() -> Spin.join(node.submit(Codec.LONG.encode(5L << 56 | 5))))
                 .hasMessageContainingAll("neededVersion=5", "TypedClient if it consists of raw bytes");
     }
 
@@ -73,7 +73,7 @@ class TypedClientTest {
         assertThatThrownBy(() -> client.query("x"))
                 .isInstanceOf(RequestRejectedException.class)
                 .hasMessage("not in the notebook");
-        assertThatThrownBy(() -> client.commandAsync("").join()).hasCauseInstanceOf(RequestRejectedException.class);
+        assertThatThrownBy(() -> Spin.join(client.commandAsync(""))).hasCauseInstanceOf(RequestRejectedException.class);
     }
 
     /** The caller must learn that the command was applied. */

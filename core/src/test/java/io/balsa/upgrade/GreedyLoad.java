@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
+import io.balsa.testing.Spin;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -29,7 +30,7 @@ public final class GreedyLoad implements Runnable, AutoCloseable {
                         ByteBuffer.allocate(Integer.BYTES).putInt(number).array()))
                 .toList()
                 .forEach(reply ->
-                        assertThat(ByteBuffer.wrap(reply.join()).getInt()).isEqualTo(++count));
+                        assertThat(ByteBuffer.wrap(Spin.join(reply)).getInt()).isEqualTo(++count));
     }
 
     @Override

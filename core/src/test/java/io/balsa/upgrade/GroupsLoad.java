@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.GroupClient;
+import io.balsa.testing.Spin;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -43,7 +44,7 @@ public final class GroupsLoad implements Runnable, AutoCloseable {
                 .map(call)
                 .toList();
         for (int groupId = 0; groupId < responses.size(); groupId++) {
-            assertThat(new UnsafeBuffer(responses.get(groupId).join()).getLong(0))
+            assertThat(new UnsafeBuffer(Spin.join(responses.get(groupId))).getLong(0))
                     .as("counter %d of group %d", request[0], groupId)
                     .isEqualTo(count);
         }

@@ -10,13 +10,13 @@ import io.balsa.kv.KvServer;
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -136,12 +136,12 @@ final class MixedCluster implements AutoCloseable {
         }
 
         void stop() {
-            process.terminate().awaitSuccess(Duration.ofMinutes(1));
+            process.terminate().awaitSuccess(Spin.LIMIT);
         }
 
         private StatusReport status() {
             process.requireRunning();
-            return StatusProbe.ask(address(), CLUSTER_ID, Duration.ofSeconds(30));
+            return StatusProbe.ask(address(), CLUSTER_ID, Spin.LIMIT);
         }
 
         private double comparedIndex() {

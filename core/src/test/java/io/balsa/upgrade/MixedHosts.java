@@ -8,10 +8,10 @@ import io.balsa.client.ReplicaReport;
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -141,7 +141,7 @@ final class MixedHosts implements AutoCloseable {
         }
 
         void stop() throws IOException {
-            process.endInput().awaitSuccess(Duration.ofMinutes(1));
+            process.endInput().awaitSuccess(Spin.LIMIT);
             process = null;
         }
 

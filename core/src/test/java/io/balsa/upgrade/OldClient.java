@@ -1,6 +1,7 @@
 package io.balsa.upgrade;
 
 import io.balsa.rig.Background;
+import io.balsa.testing.Spin;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -52,7 +53,7 @@ final class OldClient implements AutoCloseable {
     @Override
     public void close() {
         isStopped = true;
-        running.join();
+        Spin.join(running);
         try {
             ((AutoCloseable) load).close();
         } catch (final Exception e) {

@@ -3,6 +3,7 @@ package io.balsa.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Spin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,7 @@ final class BlockingCallsTest {
             results.add(calls.submit(task));
             gate.complete(7);
 
-            assertThat(results).allMatch(result -> result.join() == 7);
+            assertThat(results).allMatch(result -> Spin.join(result) == 7);
             assertThat(runs.availablePermits()).isEqualTo(results.size());
         }
     }

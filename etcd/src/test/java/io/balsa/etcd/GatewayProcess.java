@@ -4,9 +4,9 @@ import io.balsa.kv.KvServer;
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** A single node of the key-value store with the gateway, as a process of its own with a small heap. */
 final class GatewayProcess implements AutoCloseable {
@@ -41,7 +41,7 @@ final class GatewayProcess implements AutoCloseable {
 
     /** @throws io.balsa.rig.ChildFailure if the node ends instead of serving clients */
     void awaitStart() {
-        process.awaitLine("node 1 serves: ", Duration.ofMinutes(1));
+        process.awaitLine("node 1 serves: ", Spin.LIMIT);
     }
 
     /** Kills the node. It must not have ended by itself. */

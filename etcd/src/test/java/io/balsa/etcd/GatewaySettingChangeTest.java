@@ -176,10 +176,8 @@ final class GatewaySettingChangeTest {
         final RaftNode target = nodes.get(nodeId - 1).node();
         // Only the leader accepts the request.
         Spin.stepUntil(
-                () -> nodes.forEach(node -> node.node()
-                        .transferLeadership(nodeId)
-                        .exceptionally(refusal -> null)
-                        .join()),
+                () -> nodes.forEach(
+                        node -> Spin.join(node.node().transferLeadership(nodeId).exceptionally(refusal -> null))),
                 () -> target.status().leaderId() == nodeId);
     }
 

@@ -9,6 +9,7 @@ import io.balsa.kv.KvPut;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvResponses;
+import io.balsa.testing.Spin;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.Event;
@@ -151,7 +152,7 @@ final class GatewayTest {
                     sent.add(store.command(put));
                 }
                 sent.add(store.command(KvHistory.compact(last)));
-                sent.forEach(response -> KvResponses.revision(response.join()));
+                sent.forEach(response -> KvResponses.revision(Spin.join(response)));
                 while (seen < last) {
                     final WatchResponse answer = answers.next();
                     assertThat(answer.getCompactRevision()).isZero();

@@ -187,7 +187,7 @@ final class JetcdTest {
 
     private void awaitKeys(final int count) {
         final GetOption option = GetOption.builder().isPrefix(true).build();
-        Spin.poll(() -> client.getKVClient().get(KEY, option).join().getCount() >= count);
+        Spin.poll(() -> Spin.join(client.getKVClient().get(KEY, option)).getCount() >= count);
     }
 
     private static ByteSequence bytes(final String text) {

@@ -12,6 +12,7 @@ import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLockKeys;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -178,13 +179,12 @@ final class LocksTest {
     }
 
     private static long grant(final StoreAccess store) {
-        return KvLeaseLayout.granted(
-                        store.command(KvLeaseLayout.grant(0, 60_000)).join())
+        return KvLeaseLayout.granted(Spin.join(store.command(KvLeaseLayout.grant(0, 60_000))))
                 .id();
     }
 
     private static void assertHolds(final Locks locks, final Locks.ClientKey own) {
-        assertThat(locks.holder(NAME).toCompletableFuture().join().records())
+        assertThat(Spin.join(locks.holder(NAME).toCompletableFuture()).records())
                 .extracting(found -> found.createRevision() + " " + found.leaseId() + " " + found.valueText())
                 .containsExactly(own.token() + " " + own.leaseId() + " lock");
     }
@@ -218,12 +218,12 @@ final class LocksTest {
     private record Late(StoreAccess store, CompletableFuture<Void> answers) implements StoreAccess {
         @Override
         public CompletableFuture<byte[]> command(final byte[] command) {
-            return answers.thenApply(done -> store.command(command).join());
+            return answers.thenApply(done -> Spin.join(store.command(command)));
         }
 
         @Override
         public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
-            return answers.thenApply(done -> store.query(query, mode).join());
+            return answers.thenApply(done -> Spin.join(store.query(query, mode)));
         }
     }
 

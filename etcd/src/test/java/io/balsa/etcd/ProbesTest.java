@@ -131,10 +131,9 @@ final class ProbesTest {
                 GatewayNode two = nodes.get(1)) {
             Spin.poll(() -> two.get("/readyz").startsWith("200"));
             Spin.poll(() -> {
-                nodes.forEach(node -> node.node()
+                nodes.forEach(node -> Spin.join(node.node()
                         .changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2))
-                        .exceptionally(refused -> null)
-                        .join());
+                        .exceptionally(refused -> null)));
                 return !two.node().status().membership().isVoter(2);
             });
 

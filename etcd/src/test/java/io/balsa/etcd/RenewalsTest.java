@@ -10,6 +10,7 @@ import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +43,7 @@ final class RenewalsTest implements StoreAccess {
         node = GatewayNode.start(folder);
         store = new NodeStoreAccess(node.node());
         store.keepHistory();
-        store.command(KvLeaseLayout.grant(7, 600_000)).join();
+        Spin.join(store.command(KvLeaseLayout.grant(7, 600_000)));
     }
 
     @AfterAll
@@ -74,7 +75,7 @@ final class RenewalsTest implements StoreAccess {
         call.isReady = false;
         send(LongStream.rangeClosed(1, COUNT));
         // The reply to this command follows the reply to the first renewal.
-        store.command(KvLeaseLayout.renew(7)).join();
+        Spin.join(store.command(KvLeaseLayout.renew(7)));
         assertThat(commands).hasValue(1);
 
         call.isReady = true;

@@ -13,6 +13,7 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvResponses;
+import io.balsa.testing.Spin;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
@@ -156,7 +157,7 @@ final class SnapshotTest {
 
             final StoreAccess endsTheLease = new Disturbed(store, query -> {
                 if (Arrays.equals(query, KvLeaseLayout.leases(0))) {
-                    store.command(KvLeaseLayout.revoke(LEASE_ID)).join();
+                    Spin.join(store.command(KvLeaseLayout.revoke(LEASE_ID)));
                 }
             });
 
@@ -199,9 +200,7 @@ final class SnapshotTest {
 
     private static void putAndCompact(final StoreAccess store, final int key) {
         final KvTxn put = KvTxn.create().then(KvPut.of(new byte[] {(byte) key}, new byte[1_000_000]));
-        store.command(KvHistory.compact(
-                        KvResponses.revision(store.command(put.toCommand()).join())))
-                .join();
+        Spin.join(store.command(KvHistory.compact(KvResponses.revision(Spin.join(store.command(put.toCommand()))))));
     }
 
     /** Runs an action before each query. */

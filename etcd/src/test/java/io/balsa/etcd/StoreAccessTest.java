@@ -21,6 +21,7 @@ import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponseLayout;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -66,8 +67,8 @@ final class StoreAccessTest {
             users.putUser("root", "secret", KvRights.ROOT);
             users.enable();
             final byte[] token = KvLogins.token(
-                    command -> store.command(command).join(),
-                    query -> store.query(query, ReadMode.LINEARIZABLE).join(),
+                    command -> Spin.join(store.command(command)),
+                    query -> Spin.join(store.query(query, ReadMode.LINEARIZABLE)),
                     "root",
                     "secret");
             store.command(KvLogins.asUser(token, KvHistory.limit(HistoryLimits.NOTHING)))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.KvStateMachine;
-import java.time.Duration;
+import io.balsa.testing.Spin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,12 +34,12 @@ final class StoreScansTest {
                 }
             }));
         }
-        assertThatThrownBy(start(PERMITTED, () -> {})::join).hasMessageContaining("too many requests");
+        assertThatThrownBy(() -> Spin.join(start(PERMITTED, () -> {}))).hasMessageContaining("too many requests");
         assertThat(endless).noneMatch(CompletableFuture::isDone);
 
         endless.forEach(end -> end.cancel(false));
 
-        assertThat(start(PERMITTED, () -> {})).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(start(PERMITTED, () -> {})).succeedsWithin(Spin.LIMIT);
     }
 
     @Test
@@ -48,10 +48,10 @@ final class StoreScansTest {
             throw new OutOfMemoryError("planted");
         };
 
-        assertThatThrownBy(
-                        start(CompletableFuture.failedFuture(EtcdError.PERMISSION_DENIED.exception()), failing)::join)
+        assertThatThrownBy(() -> Spin.join(
+                        start(CompletableFuture.failedFuture(EtcdError.PERMISSION_DENIED.exception()), failing)))
                 .hasMessageContaining("permission denied");
-        assertThatThrownBy(start(PERMITTED, failing)::join).hasMessageContaining("planted");
+        assertThatThrownBy(() -> Spin.join(start(PERMITTED, failing))).hasMessageContaining("planted");
     }
 
     private CompletableFuture<?> start(final CompletableFuture<?> permission, final StoreScans.Scan scan) {

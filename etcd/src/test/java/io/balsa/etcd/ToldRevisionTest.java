@@ -2,6 +2,7 @@ package io.balsa.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Spin;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,7 +22,7 @@ final class ToldRevisionTest {
 
         applied.set(5);
 
-        waiting.join();
+        Spin.join(waiting);
         assertThat(told.applied()).isDone();
     }
 
@@ -32,7 +33,7 @@ final class ToldRevisionTest {
 
         nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
 
-        waiting.join();
+        Spin.join(waiting);
         assertThat(told.applied()).isDone();
     }
 }

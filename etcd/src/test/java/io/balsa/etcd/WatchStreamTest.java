@@ -9,6 +9,7 @@ import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvState;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,9 +30,9 @@ final class WatchStreamTest {
                 KvClient client = KvClient.open(ClientConfig.of(node.node()));
                 ClientWatches source = node.watchesThrough(store)) {
             store.keepHistory();
-            final LongSupplier revision = () -> KvState.decode(
-                            store.query(KvState.toQuery(), ReadMode.LOCAL).join())
-                    .revision();
+            final LongSupplier revision =
+                    () -> KvState.decode(Spin.join(store.query(KvState.toQuery(), ReadMode.LOCAL)))
+                            .revision();
             final long before = revision.getAsLong();
             final RecordedCall<WatchResponse> call = new RecordedCall<>();
             final StoreAccess overtaken = new Overtaken(store, () -> client.put(KEY, KEY));
@@ -57,7 +58,7 @@ final class WatchStreamTest {
         @Override
         public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
             write.run();
-            return CompletableFuture.completedFuture(store.query(query, mode).join());
+            return CompletableFuture.completedFuture(Spin.join(store.query(query, mode)));
         }
     }
 }

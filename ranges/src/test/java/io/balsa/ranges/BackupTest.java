@@ -190,14 +190,14 @@ class BackupTest {
                 restoring.interrupt();
             });
             assertThatIOException().isThrownBy(() -> store.restore(backup, QUIET));
-            interrupt.join();
+            Spin.join(interrupt);
             assertThat(Thread.interrupted()).isTrue();
 
             final List<Callable<?>> calls = List.of(
                     () -> store.get(bytes(0)),
                     store::snapshot,
                     () -> store.run(tx -> true),
-                    () -> store.runAsync(tx -> tx.getAsync(bytes(0))).join(),
+                    () -> Spin.join(store.runAsync(tx -> tx.getAsync(bytes(0)))),
                     () -> early.backup(folder.resolve("part"), QUIET),
                     () -> store.restore(other, QUIET));
             assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::call).hasMessageContaining("unfinished"));
@@ -240,7 +240,7 @@ class BackupTest {
                 assertThat(store.backup(backups.get(i), QUIET).keys()).isEqualTo(accounts);
             }
             isStopped.set(true);
-            writer.join();
+            Spin.join(writer);
         }
 
         for (final Path backup : backups) {

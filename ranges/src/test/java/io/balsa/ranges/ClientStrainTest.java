@@ -85,14 +85,14 @@ class ClientStrainTest {
         });
 
         Spin.poll(() -> runs.get() >= PLACES);
-        client.getAsync(bytes("first")).join();
+        Spin.join(client.getAsync(bytes("first")));
         assertThat(runs).hasValue(PLACES);
 
         // The running calls may be waiting for the others.
         groups.endPauses();
         Spin.poll(() -> runs.get() >= 2 * PLACES);
         gate.complete("done");
-        assertThat(calls).allMatch(call -> call.join().equals("done"));
+        assertThat(calls).allMatch(call -> Spin.join(call).equals("done"));
     }
 
     @Test
@@ -110,7 +110,7 @@ class ClientStrainTest {
         final List<CompletableFuture<Object>> waiting = startCalls(20 * PLACES, tx -> gate);
 
         first.complete("done");
-        ending.join();
+        Spin.join(ending);
         Spin.poll(groups::timeOut);
 
         assertThat(waiting).allMatch(CompletableFuture::isCompletedExceptionally);
@@ -162,7 +162,8 @@ class ClientStrainTest {
         assertThatThrownBy(() -> other.get(bytes("b"))).hasMessageContaining("interrupted");
         assertThat(Thread.interrupted()).isTrue();
 
-        assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::join).hasRootCauseMessage("gives up"));
+        assertThat(calls)
+                .allSatisfy(call -> assertThatThrownBy(() -> Spin.join(call)).hasRootCauseMessage("gives up"));
     }
 
     @Test
@@ -239,7 +240,7 @@ class ClientStrainTest {
         // The attempt may set its alarm only after that jump.
         Spin.poll(() -> groups.nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(20)) > 0 && call.isDone());
 
-        assertThatThrownBy(call::join)
+        assertThatThrownBy(() -> Spin.join(call))
                 .hasCauseInstanceOf(LimitExceededException.class)
                 .hasMessageContaining("A future that the function has returned or started is not complete");
         assertThat(other.get(bytes("half"))).isNull();
@@ -259,7 +260,7 @@ class ClientStrainTest {
 
         groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
 
-        assertThatThrownBy(call::join).hasMessageContaining("timeoutMs=1000; nothing was written");
+        assertThatThrownBy(() -> Spin.join(call)).hasMessageContaining("timeoutMs=1000; nothing was written");
     }
 
     @Test
@@ -299,7 +300,7 @@ class ClientStrainTest {
                         .thenApply(value -> wait.apply(tx).join());
                 assertThatThrownBy(() -> {
                             for (int i = 0; i < 100; i++) {
-                                store.runAsync(careless).join();
+                                Spin.join(store.runAsync(careless));
                             }
                         })
                         .hasMessageContaining("a blocking call is not allowed");
@@ -310,7 +311,7 @@ class ClientStrainTest {
 
     @Test
     void shouldStopToRenewASnapshotThatNoCodeCanClose() {
-        client.snapshotAsync().join();
+        Spin.join(client.snapshotAsync());
 
         Spin.poll(() -> {
             System.gc();
@@ -327,7 +328,9 @@ class ClientStrainTest {
 
         groups.lost.remove().complete(bytes(answer));
 
-        assertThatThrownBy(get::join).hasCauseInstanceOf(ClientException.class).hasMessageContaining("no range store");
+        assertThatThrownBy(() -> Spin.join(get))
+                .hasCauseInstanceOf(ClientException.class)
+                .hasMessageContaining("no range store");
     }
 
     /** Real groups, of which one may be lost. Pauses and timeouts end when the test says so. */

@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
@@ -85,7 +84,7 @@ class GrowthTest {
                 IntStream.range(0, KEYS)
                         .mapToObj(i -> store.getAsync(bytes(i)))
                         .toList()
-                        .forEach(CompletableFuture::join);
+                        .forEach(Spin::join);
                 return store.ranges().size();
             };
             final AtomicInteger rounds = new AtomicInteger();

@@ -110,7 +110,7 @@ class RangeServerTest {
             try (SharedDatabase database = SharedDatabase.open(folder.resolve("unused"), 1 << 20);
                     RaftHost first = RaftHost.launch(
                             HostSettings.adapt(hosts.configOf(1)), new Machines(database, 1 << 20)::create)) {
-                first.create(0, 1, 2, 3).join();
+                Spin.join(first.create(0, 1, 2, 3));
             }
             hosts.start(1);
             hosts.start(2);

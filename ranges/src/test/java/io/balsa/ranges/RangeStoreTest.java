@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.GroupClient;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.ranges.client.Futures;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -140,7 +141,7 @@ class RangeStoreTest {
                         })))
                 .toList();
 
-        calls.forEach(CompletableFuture::join);
+        calls.forEach(Spin::join);
 
         assertThat(text(store.get(bytes("hot")))).isEqualTo("200");
     }
@@ -156,7 +157,7 @@ class RangeStoreTest {
                 }))
                 .toList();
 
-        assertThat(swaps.stream().map(swap -> text(swap.join().join())).toList())
+        assertThat(swaps.stream().map(swap -> text(Spin.join(Spin.join(swap)))).toList())
                 .doesNotHaveDuplicates();
     }
 
@@ -209,7 +210,7 @@ class RangeStoreTest {
         assertThat(other.get(bytes("j3"))).isNull();
 
         store.run(tx -> {
-            assertThatThrownBy(tx.getAsync(bytes("j")).thenRun(fail)::join)
+            assertThatThrownBy(() -> Spin.join(tx.getAsync(bytes("j")).thenRun(fail)))
                     .hasRootCauseMessage("the second half fails");
             tx.getAsync(bytes("j")).thenApply(any -> "unused").cancel(false);
             return tx.getAsync(bytes("j"))
@@ -241,7 +242,7 @@ class RangeStoreTest {
         store.run(tx -> {
             final CompletableFuture<Integer> length =
                     tx.getAsync(bytes("absent")).thenApply(value -> value.length);
-            assertThatThrownBy(() -> length.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(NullPointerException.class);
+            assertThatThrownBy(() -> Spin.join(length)).hasCauseInstanceOf(NullPointerException.class);
             final CompletableFuture<Object> unneeded =
                     tx.getAsync(bytes("j")).thenCompose(any -> new CompletableFuture<>());
             Futures.ignore(unneeded.thenApply(String::valueOf));
@@ -262,10 +263,10 @@ class RangeStoreTest {
                 hasRun.complete("");
                 return new CompletableFuture<>();
             });
-            hasRun.join();
+            Spin.join(hasRun);
         }
 
-        assertThatThrownBy(call::join).hasMessageContaining("the store is closed");
+        assertThatThrownBy(() -> Spin.join(call)).hasMessageContaining("the store is closed");
     }
 
     @Test
@@ -281,7 +282,7 @@ class RangeStoreTest {
                 .toList();
 
         final List<Long> versions =
-                calls.stream().map(call -> call.join().commitVersion()).toList();
+                calls.stream().map(call -> Spin.join(call).commitVersion()).toList();
 
         assertThat(runs).hasValue(400);
         assertThat(versions).doesNotHaveDuplicates();
@@ -300,7 +301,7 @@ class RangeStoreTest {
                 }))
                 .toList();
 
-        calls.forEach(CompletableFuture::join);
+        calls.forEach(Spin::join);
 
         assertThat(runs).hasValue(calls.size());
     }
@@ -365,7 +366,7 @@ class RangeStoreTest {
             hasRun.complete("");
             return gate;
         });
-        hasRun.join();
+        Spin.join(hasRun);
 
         assertThat(call.cancel(false)).isTrue();
         gate.complete("late");

@@ -166,7 +166,7 @@ class CheckpointsInClusterTest {
     }
 
     private static int rowsOf(final RaftNode node) {
-        return ByteBuffer.wrap(node.query(ANY).join()).getInt();
+        return ByteBuffer.wrap(Spin.join(node.query(ANY))).getInt();
     }
 
     private void writeUntil(final BooleanSupplier isDone) {
@@ -180,7 +180,7 @@ class CheckpointsInClusterTest {
             random.nextBytes(row);
             writes[i] = nodes[1].submit(row);
         }
-        CompletableFuture.allOf(writes).join();
+        Spin.join(CompletableFuture.allOf(writes));
         rowCount += writes.length;
     }
 

@@ -14,6 +14,7 @@ import io.balsa.node.RaftHost;
 import io.balsa.rig.Disk;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.NoRoomException;
+import io.balsa.testing.Spin;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedClient;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
@@ -58,7 +58,7 @@ class FullHostTest {
         final Disk disk = SmallDisk.mount(folder.resolve("3"));
         opened.push(disk);
         final List<RaftHost> hosts = List.of(launch(1, isShared), launch(2, isShared), launch(3, isShared));
-        hosts.stream().map(host -> host.create(1, 1, 2, 3)).toList().forEach(CompletableFuture::join);
+        hosts.stream().map(host -> host.create(1, 1, 2, 3)).toList().forEach(Spin::join);
         final TypedClient<Long, Long, Long> client = client(hosts.get(0));
         final NodeStatus third = hosts.get(2).group(1).status();
         writeUntil(client, () -> third.snapshotIndex() > 0);
@@ -82,7 +82,7 @@ class FullHostTest {
         final Disk disk = SmallDisk.mount(folder.resolve("3"));
         opened.push(disk);
         final RaftHost first = launch(3, false);
-        first.create(1, 3).join();
+        Spin.join(first.create(1, 3));
         writeUntil(client(first), () -> count == 10);
         first.close();
         // RocksDB would get the room of the files that it replaces.

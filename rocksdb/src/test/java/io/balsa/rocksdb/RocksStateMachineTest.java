@@ -248,7 +248,7 @@ class RocksStateMachineTest {
             batch.delete(KEY);
         });
 
-        assertThat(hash.join()).isEqualTo(emptyHash);
+        assertThat(Spin.join(hash)).isEqualTo(emptyHash);
     }
 
     @ParameterizedTest

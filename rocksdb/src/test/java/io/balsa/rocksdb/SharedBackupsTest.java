@@ -49,8 +49,7 @@ class SharedBackupsTest {
                 RaftHost first = launch(1, database)) {
             try (SharedDatabase other = open("second");
                     RaftHost second = launch(2, other)) {
-                CompletableFuture.allOf(first.create(2, 1, 2), second.create(2, 1, 2))
-                        .join();
+                Spin.join(CompletableFuture.allOf(first.create(2, 1, 2), second.create(2, 1, 2)));
                 IntStream.range(0, ROWS).forEach(row -> client(first, 2).command("row " + row));
                 backups.create(folder.resolve("all"));
                 backups.restore(file, 9, 1, 2);

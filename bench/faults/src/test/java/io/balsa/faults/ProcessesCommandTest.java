@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +22,7 @@ class ProcessesCommandTest {
                 JavaProgram.of(ProcessesCommand.class, "--processes", "1", "--nodes", nodes, "--pages", pages);
 
         try (Child run = Child.start(program.lightCommand(), folder.resolve("output"))) {
-            assertThat(run.awaitExit(Duration.ofMinutes(1))).isEqualTo(2);
+            assertThat(run.awaitExit(Spin.LIMIT)).isEqualTo(2);
         }
         assertThat(folder.resolve("output")).content().contains("3 to 7 nodes", "nodes=" + nodes);
     }

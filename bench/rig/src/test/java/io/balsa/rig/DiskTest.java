@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +45,7 @@ class DiskTest {
         final List<String> command = List.of("unshare", "--mount", "sh", "-c", "echo ready; exec cat");
         try (Disk disk = mount();
                 Child other = Child.listenTo(command, folder.resolve("log"), line -> false)) {
-            other.awaitLine("ready", Duration.ofMinutes(1));
+            other.awaitLine("ready", Spin.LIMIT);
             disk.cutPower();
 
             assertThat(disk.boot()).isTrue();

@@ -9,7 +9,6 @@ import io.balsa.kv.KvClient;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,7 @@ final class ServiceHostTest {
             final List<String> failures = new ArrayList<>();
 
             try (WorkloadPort port = WorkloadPort.open(cluster.clientConfig(), settings)) {
-                port.awaitConnected(Duration.ofMinutes(1));
+                port.awaitConnected(Spin.LIMIT);
                 for (int tag = 0; tag < GROUPS; tag++) {
                     assertThat(port.offer(tag)).isTrue();
                 }

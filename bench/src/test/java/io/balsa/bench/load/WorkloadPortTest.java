@@ -12,8 +12,8 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -87,7 +87,7 @@ class WorkloadPortTest {
                 WorkloadPort port = WorkloadPort.open(
                         ClientConfig.builder().members(node.config().self().clientAddress()),
                         BenchSettings.of(settings))) {
-            port.awaitConnected(Duration.ofSeconds(30));
+            port.awaitConnected(Spin.LIMIT);
             port.prepare(() -> {});
             assertThat(port.offer(OPERATIONS))
                     .as("an operation that an earlier load leaves behind")

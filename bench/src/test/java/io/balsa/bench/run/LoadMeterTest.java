@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.probe.ProcessorTime;
 import io.balsa.rig.machine.ProcessUse;
+import io.balsa.testing.Spin;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,7 +22,7 @@ class LoadMeterTest {
     private final AtomicBoolean hasEnded = new AtomicBoolean();
 
     private final LoadSender untilFinished = (load, hlog, end) -> {
-        end.join();
+        Spin.join(end);
         hasEnded.set(true);
         return SENT;
     };

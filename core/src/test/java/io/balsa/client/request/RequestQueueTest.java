@@ -111,7 +111,7 @@ class RequestQueueTest {
         }
         taken.addAll(drain(queue));
 
-        offering.forEach(CompletableFuture::join);
+        offering.forEach(Spin::join);
         assertThat(taken.stream().sorted().toList())
                 .isEqualTo(accepted.stream().sorted().toList());
         assertThat(queue.offerAtOnce(request(1))).isTrue();
@@ -151,7 +151,7 @@ class RequestQueueTest {
             next[caller]++;
         }
 
-        adding.forEach(CompletableFuture::join);
+        adding.forEach(Spin::join);
         assertThat(queue.poll()).isNull();
     }
 

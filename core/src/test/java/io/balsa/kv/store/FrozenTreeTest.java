@@ -9,6 +9,7 @@ import io.balsa.kv.store.page.ValueChain;
 import io.balsa.rig.Background;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Spin;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -58,11 +59,11 @@ class FrozenTreeTest {
                 for (int i = 0; i < OPERATIONS; i++) {
                     change(model, random, i);
                     if (reading.isDone() && random.nextInt(100) == 0) {
-                        reading.join();
+                        Spin.join(reading);
                         reading = Background.run(readAll(model.freeze()));
                     }
                 }
-                reading.join();
+                Spin.join(reading);
                 model.checkAll();
             }
         });

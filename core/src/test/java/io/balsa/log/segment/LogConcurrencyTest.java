@@ -80,10 +80,10 @@ class LogConcurrencyTest {
                 log.map(log.firstIndex() + log.lastIndex() % (log.lastIndex() - log.baseIndex()), 1, 1, range);
             }
 
-            assertThat(reader.join()).isEqualTo(ENTRIES);
+            assertThat(Spin.join(reader)).isEqualTo(ENTRIES);
             done.set(true);
-            sync.join();
-            preparer.join();
+            Spin.join(sync);
+            Spin.join(preparer);
             assertThat(log.firstIndex()).as("compacted meanwhile").isGreaterThan(ENTRIES / 2);
             assertThat(read(log)).hasSize((int) (log.lastIndex() - log.baseIndex()));
         }

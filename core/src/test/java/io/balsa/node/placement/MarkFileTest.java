@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.hosts.PlacementMarks;
 import io.balsa.disk.FileDisk;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,9 +15,7 @@ class MarkFileTest {
         final PlacementMarks marks =
                 PlacementMarks.NONE.with(PlacementMarks.PAUSE, true).with(3, true);
 
-        new MarkFile(new FileDisk(), directory, Runnable::run)
-                .merge(marks, hostId -> true)
-                .join();
+        Spin.join(new MarkFile(new FileDisk(), directory, Runnable::run).merge(marks, hostId -> true));
 
         assertThat(new MarkFile(new FileDisk(), directory, Runnable::run).get()).isEqualTo(marks);
     }

@@ -584,7 +584,7 @@ class BackupProgramTest {
         @Override
         public void close() {
             closed.set(true);
-            done.join();
+            Spin.join(done);
         }
     }
 }

@@ -120,8 +120,7 @@ class RevisionBumpTest {
                 outcome.complete(true);
             }
         });
-        Spin.until(outcome::isDone);
-        return outcome.join();
+        return Spin.join(outcome);
     }
 
     private int restore(final String nameAndOptions) {

@@ -8,6 +8,7 @@ import io.balsa.ranges.RangeStore;
 import io.balsa.rig.Background;
 import io.balsa.simulation.safety.Operation;
 import io.balsa.simulation.safety.Operation.Kind;
+import io.balsa.testing.Spin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -105,6 +106,6 @@ final class Callers implements AutoCloseable {
     @Override
     public void close() {
         isStopped = true;
-        threads.forEach(CompletableFuture::join);
+        threads.forEach(Spin::join);
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
 class ContainerTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Spin.LIMIT;
     private static final long MEMORY_BYTES = 96 << 20;
     private static final Limits LIMITS = new Limits(MEMORY_BYTES, 0.5, 125_000_000);
     private static final int KILLED = 137;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,12 +21,12 @@ class ScratchTest {
                         JavaProgram.of(ScratchTest.class, place.toString()).lightCommand(),
                         place.resolve("log"),
                         line -> false)) {
-            final Path other = Path.of(run.awaitLine("folder ", Duration.ofMinutes(1)));
+            final Path other = Path.of(run.awaitLine("folder ", Spin.LIMIT));
             Files.createSymbolicLink(other.resolve("link"), kept.getParent());
             new Scratch(place).close();
             assertThat(other).exists();
 
-            run.endInput().awaitSuccess(Duration.ofMinutes(1));
+            run.endInput().awaitSuccess(Spin.LIMIT);
             new Scratch(place).close();
 
             assertThat(other).doesNotExist();

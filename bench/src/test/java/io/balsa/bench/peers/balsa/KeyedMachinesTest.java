@@ -43,6 +43,6 @@ final class KeyedMachinesTest {
     private static long count(final RaftNode node, final int key) {
         final UnsafeBuffer command = new UnsafeBuffer(new byte[16]);
         command.putInt(KeyedMachines.KEY_OFFSET, key);
-        return new UnsafeBuffer(node.submit(command.byteArray()).join()).getLong(Long.BYTES);
+        return new UnsafeBuffer(Spin.join(node.submit(command.byteArray()))).getLong(Long.BYTES);
     }
 }

@@ -8,6 +8,7 @@ import io.balsa.bench.cluster.NodeProcesses;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class MemoryLimitTest {
                 Hosts.NONE,
                 Map.of());
         final Path done = folder.resolve("done");
-        new ProcessBuilder("mkfifo", done.toString()).start().onExit().join();
+        Spin.join(new ProcessBuilder("mkfifo", done.toString()).start().onExit());
         try (NodeProcesses processes = new NodeProcesses(folder, plan::nodeLog)) {
             final TrialNodes nodes = new TrialNodes(new Writer(), plan, processes);
             final PeerSetup setup = nodes.setup();

@@ -182,7 +182,7 @@ class StoreCommandsTest {
             Spin.until(() -> output.toString(UTF_8).contains("2\tprogress\n"));
             run("put", "a", "1");
 
-            assertThat(watch.join()).isZero();
+            assertThat(Spin.join(watch)).isZero();
             assertThat(output.toString(UTF_8)).endsWith("3\tput\ta\t1\n");
         }
     }
@@ -226,7 +226,7 @@ class StoreCommandsTest {
             assertThat(run("lock", "--holder", "job")).startsWith("0 " + words[1] + "\t" + words[0] + "\tpid=");
             assertThat(txn("created " + keyAndToken + " put result 1")).startsWith("0 OK");
             Files.delete(held);
-            assertThat(holder.join()).startsWith("0 ");
+            assertThat(Spin.join(holder)).startsWith("0 ");
             assertThat(txn("created " + keyAndToken + " put result 2")).startsWith("1 a condition does not hold");
             assertThat(run("lock", "job")).startsWith("2 cluster lock: the program is missing");
         }
@@ -407,7 +407,7 @@ class StoreCommandsTest {
 
             run("lease", "end", run("lease").split("[ \t]", -1)[1]);
 
-            assertThat(holder.join()).startsWith("1 cluster lock: the lock is lost, so the program was stopped");
+            assertThat(Spin.join(holder)).startsWith("1 cluster lock: the lock is lost, so the program was stopped");
         }
     }
 

@@ -27,6 +27,7 @@ import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.peers.Peers;
 import io.balsa.node.replica.peers.Zones;
 import io.balsa.node.replica.turn.Schedule;
+import io.balsa.testing.Spin;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Map;
@@ -247,7 +248,6 @@ class MembershipRequestsTest {
     private static int refusalOf(final MembershipRequests removals, final int nodeId) {
         final CompletableFuture<Membership> done = new CompletableFuture<>();
         removals.begin(MembershipChange.of(Operation.REMOVE, nodeId), done);
-        return done.handle((membership, failure) -> ((ChangeException) failure).refusal())
-                .join();
+        return Spin.join(done.handle((membership, failure) -> ((ChangeException) failure).refusal()));
     }
 }
