@@ -50,7 +50,7 @@ final class ExitOutput implements LogQueue.Output {
         } catch (final IllegalStateException e) {
             // The exit has begun. A node that closes now waits for its own lines, but the output may still block the
             // exit.
-            new Thread(() -> haltIfBlocked(queue), "balsa-log-exit").start();
+            watchExit(queue);
         }
         return () -> {
             try {
@@ -62,18 +62,27 @@ final class ExitOutput implements LogQueue.Output {
     }
 
     private void onExit(final LogQueue queue) {
+        watchExit(queue);
         Logs.flush();
-        haltIfBlocked(queue);
+    }
+
+    /** The watching thread is no hook, so it delays no exit. It runs until the JVM ends, because the hooks start in any order. */
+    private void watchExit(final LogQueue queue) {
+        final JdkLogging logging = jdk;
+        if (logging != null) {
+            final Thread watch = new Thread(() -> haltWhenBlocked(queue, logging), "balsa-exit-watch");
+            watch.setDaemon(true);
+            watch.start();
+        }
     }
 
     /** The hook of {@code java.util.logging} needs the lock of the handler in which the queue's thread is blocked, and waits forever. */
-    private void haltIfBlocked(final LogQueue queue) {
+    private static void haltWhenBlocked(final LogQueue queue, final JdkLogging logging) {
         final long startNs = System.nanoTime();
-        while (jdk != null && jdk.isClosingHandlers()) {
-            if (Math.min(queue.blockedNs(), System.nanoTime() - startNs) > HALT_AFTER_NS) {
-                Runtime.getRuntime().halt(1);
-            }
+        while (Math.min(queue.blockedNs(), System.nanoTime() - startNs) <= HALT_AFTER_NS
+                || !logging.isClosingHandlers()) {
             LockSupport.parkNanos(LOOK_NS);
         }
+        Runtime.getRuntime().halt(1);
     }
 }

@@ -16,12 +16,14 @@ import io.balsa.tools.ServerProcess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -91,7 +93,7 @@ class ProcessExitTest {
 
     @Thorough
     @ParameterizedTest
-    @ValueSource(strings = {"node", "server"})
+    @ValueSource(strings = {"node", "server", "lateHook"})
     void shouldEndWhenTheOutputIsBlocked(final String front) throws Exception {
         run(1, front, "blocked");
     }
@@ -99,14 +101,18 @@ class ProcessExitTest {
     private String run(final int exitCode, final String front, final String call) throws Exception {
         final Path output = directory.resolve("output");
         final Process process = new ProcessBuilder(ChildJvm.command(
-                        List.of(), Program.class, directory.resolve("data").toString(), front, call))
+                        List.of("--add-opens=java.base/java.lang=ALL-UNNAMED"),
+                        Program.class,
+                        directory.resolve("data").toString(),
+                        front,
+                        call))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            final boolean hasEnded = process.waitFor(4, TimeUnit.MINUTES);
+            Spin.poll(() -> !process.isAlive());
             final String said = Files.readString(output, UTF_8);
-            assertThat(hasEnded).as(said).isTrue();
+
             assertThat(process.exitValue()).as(said).isEqualTo(exitCode);
             return said;
         } finally {
@@ -118,7 +124,7 @@ class ProcessExitTest {
     record Program(String exitingCall) implements StateMachine, LeadershipListener {
         private static final Logger BALSA = Logger.getLogger("io.balsa");
 
-        public static void main(final String[] arguments) throws InterruptedException {
+        public static void main(final String[] arguments) throws InterruptedException, ReflectiveOperationException {
             final String front = arguments[1];
             final Program service = new Program(arguments[2]);
             BALSA.setLevel(service.exitingCall.equals("silent") ? Level.OFF : Level.INFO);
@@ -136,11 +142,14 @@ class ProcessExitTest {
                     .build();
             if (front.equals("host")) {
                 final RaftHost host = RaftHost.launch(config, groupId -> service);
-                host.create(5, 1).join();
+                Spin.join(host.create(5, 1));
                 service.use(host::close, host.group(5)::submit, host.group(5)::query);
                 return;
             }
             final RaftNode node = RaftNode.launch(config, service);
+            if (front.equals("lateHook")) {
+                delayHookOfLogging();
+            }
             if (front.equals("server")) {
                 final CommandLine command = new CommandLine(CommandLine.Model.CommandSpec.create());
                 new ServerProcess(config, () -> {}, IOException::new, node::close).serve(command);
@@ -164,7 +173,7 @@ class ProcessExitTest {
                 Spin.until(() -> Logger.getLogger("").getHandlers().length == 0);
                 close.run();
             }));
-            queries.apply(new byte[1]).join();
+            Spin.join(queries.apply(new byte[1]));
             if (exitingCall.equals("close")) {
                 close.run();
             }
@@ -172,10 +181,26 @@ class ProcessExitTest {
                 System.exit(CODE);
             }
             while (true) {
-                commands.apply(new byte[1])
-                        .thenRun(() -> on(main.equals(Thread.currentThread()) ? "" : "callback"))
-                        .join();
+                Spin.join(commands.apply(new byte[1])
+                        .thenRun(() -> on(main.equals(Thread.currentThread()) ? "" : "callback")));
             }
+        }
+
+        /** The JVM starts the hooks in any order. Here, that of Balsa has ended before that of {@code java.util.logging} begins. */
+        private static void delayHookOfLogging() throws ReflectiveOperationException {
+            final Field field =
+                    Class.forName("java.lang.ApplicationShutdownHooks").getDeclaredField("hooks");
+            field.setAccessible(true);
+            final Map<String, Thread> hooks = new HashMap<>();
+            ((Map<?, ?>) field.get(null))
+                    .keySet().stream().map(Thread.class::cast).forEach(hook -> hooks.put(hook.getName(), hook));
+            final Thread cleaner = hooks.get("Logging-Cleaner");
+            Runtime.getRuntime().removeShutdownHook(cleaner);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                Spin.poll(() -> hooks.get("balsa-log-exit").getState() == Thread.State.TERMINATED);
+                cleaner.start();
+                Spin.poll(() -> !cleaner.isAlive());
+            }));
         }
 
         private static void blockOutput() {
