@@ -33,6 +33,8 @@ final class LogRelease {
     private boolean keepsTail = true;
     /** The index up to which a shared log has asked for the entries. */
     private long unwantedIndex;
+    /** The applied index at that request. A replica that lags releases only this much at first, or it would take snapshots all the time. */
+    private long reachedIndex;
     /** The newest snapshot when the older ones were given up for this request. */
     private long givenUpIndex;
 
@@ -57,6 +59,7 @@ final class LogRelease {
     /** See {@link io.balsa.log.UnwantedEntries#onUnwanted}. */
     void onUnwanted(final long index) {
         unwantedIndex = index;
+        reachedIndex = apply.appliedIndex();
         givenUpIndex = 0;
         hasFailed = false;
     }
@@ -77,7 +80,7 @@ final class LogRelease {
 
     /** Takes the next step towards deleting the entries whose space a shared log needs. */
     void doWork() {
-        final long index = Math.min(unwantedIndex, apply.appliedIndex());
+        final long index = apply.appliedIndex() >= unwantedIndex ? unwantedIndex : reachedIndex;
         if (index == 0 || index <= log.baseIndex()) {
             return;
         }

@@ -27,6 +27,7 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -186,6 +187,26 @@ class SnapshotKeeperTest {
         turns.takeBack();
         finishSyncs();
         assertThat(installer.install(store.latest())).isEqualTo(Installation.DONE);
+    }
+
+    @Test
+    void shouldTakeOnlyTwoSnapshotsWhenTheLogAsksForEntriesThatAreNotAppliedYet() {
+        final List<Long> indexes = new ArrayList<>();
+        keeper.release.onUnwanted(20);
+
+        for (long index = 2; index < 30; index++) {
+            keeper.doWork();
+            if (writer.isBusy()) {
+                Spin.stepUntil(writer::doWork, keeper::isPending);
+                keeper.doWork();
+                indexes.add(store.newestIndex());
+            }
+            log.append(index, 1, EntryType.NO_OP, new UnsafeBuffer(0, 0), 0, 0);
+            apply.onCommit(index);
+            apply.doWork();
+        }
+
+        assertThat(indexes).containsExactly(1L, 20L);
     }
 
     private void finishSyncs() {
