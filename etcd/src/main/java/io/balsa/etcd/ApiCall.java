@@ -19,6 +19,11 @@ interface ApiCall<A> {
     /** Returns whether the client wants the call to end if this node knows no leader. */
     boolean needsLeader();
 
+    /** Returns the time until the deadline that the client has set, or {@link Long#MAX_VALUE}. Only the handler may call this. */
+    default long remainingNs() {
+        return Long.MAX_VALUE;
+    }
+
     /** Declares that a unary call changes nothing. If memory is short, the server may then send an error instead of the answer. */
     default void markReadOnly() {}
 

@@ -100,6 +100,11 @@ final class GrpcCalls {
         }
 
         @Override
+        public long remainingNs() {
+            return stream.remainingNs();
+        }
+
+        @Override
         public void holdRequests(final int bytes) {
             stream.holdRequests(bytes);
         }

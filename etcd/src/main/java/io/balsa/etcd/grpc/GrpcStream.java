@@ -285,7 +285,7 @@ public final class GrpcStream {
         }
         receivedBytes += frameBytes;
         acceptMore();
-        if (timeoutNs != NO_TIMEOUT && remainingNs() <= 0) {
+        if (remainingNs() <= 0) {
             abandon(EXPIRED);
         }
         try {
@@ -309,8 +309,9 @@ public final class GrpcStream {
         }
     }
 
-    private long remainingNs() {
-        return timeoutNs - (connection.nanoTime() - startNs);
+    /** Returns the time until the deadline of the call, or {@link Long#MAX_VALUE} if it has none. */
+    public long remainingNs() {
+        return timeoutNs == NO_TIMEOUT ? Long.MAX_VALUE : timeoutNs - (connection.nanoTime() - startNs);
     }
 
     private void acceptMore() {
