@@ -21,6 +21,7 @@
           lasting rests; lists of messages; calls between hosts
      10   a new voter reports what it has applied; a readRound below 2^60 gives the leader no lease; the priority in a pre-vote
           says how ready the candidate is
+     11   a follower that is behind reports its pace
 
   From version 8 on, a message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 
@@ -28,7 +29,7 @@
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.balsa.codec.sbe.peer" id="1001" version="10" semanticVersion="10.0"
+                   package="io.balsa.codec.sbe.peer" id="1001" version="11" semanticVersion="11.0"
                    description="Messages between the members of a cluster" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Type of the message that follows, and the length of its block">
@@ -228,6 +229,12 @@
         <field name="question" id="2" type="int32" description="1 asks for the receiver's index; 0 is the answer"/>
         <field name="index" id="3" type="int64" description="Last index that the sender's state contains"/>
         <field name="parts" id="4" type="int64" description="Grows while the sender's host receives any snapshot"/>
+    </sbe:message>
+
+    <sbe:message name="Pace" id="38" sinceVersion="11" blockLength="8"
+                 description="Repeated while a follower works through committed entries that have waited for long">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="commandsPerSecond" id="2" type="int32" description="Speed of the sender's state machine, at least 1"/>
     </sbe:message>
 
     <!-- Hosts with many groups. A node with one group ignores HostBeat, Link, Invitation, Dissolved and PlacementCall. -->

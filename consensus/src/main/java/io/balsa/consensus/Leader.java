@@ -115,6 +115,11 @@ final class Leader {
         return Math.min(heartbeatAtTick + config.heartbeatTicks(), quorumAtTick + config.electionTicks());
     }
 
+    void hastenHeartbeat(final long ticks) {
+        heartbeatAtTick -= ticks;
+        clock.wake();
+    }
+
     void ping() {
         replication.oweHeartbeats();
     }

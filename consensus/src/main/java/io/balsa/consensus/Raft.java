@@ -58,6 +58,17 @@ public class Raft {
     }
 
     /**
+     * Reports ticks that the owner could not run in time. They bring the next heartbeat nearer, but no timeout. Call this before {@link #tick}.
+     *
+     * @hidden only nodes and hosts use it
+     */
+    public void onTicksMissed(final long ticks) {
+        if (ticks > 0 && isLeader()) {
+            roles.leader().hastenHeartbeat(ticks);
+        }
+    }
+
+    /**
      * Sets the time for leases. Necessary before each {@link #drain} if {@link #requestLeaseRead} is used.
      *
      * @param nowNs time of a monotonic clock that also runs while the process is paused

@@ -1,7 +1,5 @@
 package io.balsa.apply;
 
-import io.balsa.apply.progress.OpenWork;
-
 /**
  * Notices when requests wait behind earlier work that the state machine is still doing. It tells the clients, and keeps the log short.
  *
@@ -9,6 +7,7 @@ import io.balsa.apply.progress.OpenWork;
  * this notice, the client would give up on commands that a healthy cluster applies later. A state machine that hangs sends no notice.
  *
  * <p>The earlier work may be entries, queries, {@link LateAnswers}, or a snapshot for which a {@link SnapshotBrake} holds the entries back.
+ * It may also be the work of followers, for which a leader or its split waits.
  *
  * <p>Commands should wait before the log, not in it. Behind a long unapplied log, reads and hand-overs wait too, and all members count as
  * lagging. So before a slow state machine, the leader keeps only as many entries unapplied as it applies between two looks.
@@ -17,10 +16,7 @@ import io.balsa.apply.progress.OpenWork;
  */
 public final class Backlog {
     /** Shorter than the time for which a client waits for a ping's answer, because a node with a full ring reads no pings. */
-    private static final long LOOK_NS = 250_000_000L;
-
-    /** A split waits until the followers have worked off their backlog, too. But they may be broken, so the clients wait only this long. */
-    private static final long SPLIT_NS = 30_000_000_000L;
+    public static final long LOOK_NS = 250_000_000L;
 
     /** The state machine still gets batches, and has work while the next entries are committed. */
     private static final int LEAST_UNAPPLIED = 8;
@@ -32,8 +28,13 @@ public final class Backlog {
     private long awaitedReadPosition;
     private long doneCount;
 
-    /** Number of looks for which a split still counts as a backlog. */
-    private int splitLooks;
+    /** The commit index at the look before the last. */
+    private long overdueIndex;
+
+    private long lookedCommands;
+    private boolean hadApplied;
+    private int pace;
+    private boolean haveFollowersWorked;
 
     private long lookedIndex;
     private int mostUnapplied = Integer.MAX_VALUE;
@@ -56,6 +57,18 @@ public final class Backlog {
         tick(applier.limit.nowNs());
     }
 
+    /** Called while this leader has proof that a majority is working through earlier entries. */
+    public void onFollowersWork() {
+        haveFollowersWorked = true;
+    }
+
+    /** Returns the commands per second, once after each look that has found entries waiting since two looks. Otherwise returns 0. */
+    public int takePace() {
+        final int taken = pace;
+        pace = 0;
+        return taken;
+    }
+
     /** Handles a tick of a replica that has work for its state machine. */
     public void tick(final long nowNs) {
         if (Math.abs(nowNs - lookedNs) < LOOK_NS) {
@@ -68,18 +81,28 @@ public final class Backlog {
         final LateAnswers late = applier.lateAnswers();
         final boolean isExecutorBehind = late != null && late.look();
         final boolean isWorking = applier.entries.lookAtBrake() || isExecutorBehind || (isBehind && done != doneCount);
-        splitLooks = isWorking ? (int) (SPLIT_NS / LOOK_NS) : Math.max(0, splitLooks - 1);
-        if (isWorking || (splitLooks > 0 && applier.progress.has(OpenWork.SPLIT))) {
+        if (isWorking || haveFollowersWorked) {
             // A full ring means that the clients get answers anyway.
             applier.reply.egress().offerBacklog();
         }
         limitLog(appliedIndex < awaitedIndex, (double) (appliedIndex - lookedIndex) * LOOK_NS / (nowNs - lookedNs));
+        measurePace(appliedIndex < overdueIndex, nowNs - lookedNs);
         lookedIndex = appliedIndex;
         lookedNs = nowNs;
+        overdueIndex = awaitedIndex;
         awaitedIndex = applier.progress.commitIndex();
         awaitedReadPosition = applier.reads.endPosition();
         doneCount = done;
         wasHeldBack = false;
+        haveFollowersWorked = false;
+    }
+
+    /** The first commands after a pause say nothing about the speed. */
+    private void measurePace(final boolean isOverdue, final long elapsedNs) {
+        final long count = applier.progress.commandCount() - lookedCommands;
+        pace = isOverdue && hadApplied ? (int) Math.ceil(count * 1e9 / elapsedNs) : 0;
+        hadApplied = count > 0;
+        lookedCommands += count;
     }
 
     /** @param isLate whether entries that were committed at the last look still wait; a single pause of the process can cause that once */

@@ -56,7 +56,9 @@ public enum Feature {
     /** A split waits for a verdict in the log. An older host would store the child of a refused split. */
     SPLIT_VERDICTS(10, Absent.AWAITED),
     /** The number of a read round shows whether it may give the leader a lease. An older leader may have a lease at any time. */
-    MARKED_LEASES(10, Absent.IGNORED);
+    MARKED_LEASES(10, Absent.IGNORED),
+    /** A follower that is behind reports how fast it applies commands. An older one never slows its leader down. */
+    PACE_REPORTS(11, Absent.IGNORED);
 
     private enum Absent {
         AWAITED,

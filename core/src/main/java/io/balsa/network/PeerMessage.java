@@ -14,6 +14,7 @@ import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.MessageListDecoder;
+import io.balsa.codec.sbe.peer.PaceDecoder;
 import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
@@ -112,6 +113,7 @@ public final class PeerMessage {
                 Feature.GROUP_NOTICES.sinceVersion();
             case MessageListDecoder.TEMPLATE_ID -> Feature.MESSAGE_LISTS.sinceVersion();
             case AppliedDecoder.TEMPLATE_ID -> Feature.APPLY_REPORTS.sinceVersion();
+            case PaceDecoder.TEMPLATE_ID -> Feature.PACE_REPORTS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };

@@ -34,13 +34,11 @@ class BacklogTest {
     }
 
     @Test
-    void shouldContinueTheNoticesForHalfAMinuteOfASplit() {
-        commitEntries();
-        noticesIn(5, agent::doWork);
-
+    void shouldSendNoticesDuringASplitAsLongAsTheFollowersWork() {
         agent.owned.state.progress.mark(OpenWork.SPLIT);
 
-        assertThat(noticesIn(200, () -> {})).isEqualTo(119);
+        assertThat(noticesIn(200, agent.backlog()::onFollowersWork)).isEqualTo(200);
+        assertThat(noticesIn(5, () -> {})).isZero();
     }
 
     @Test

@@ -99,6 +99,14 @@ public final class NodeEvents {
                                                 + " it may have the only copy of the newest entries"));
     }
 
+    public static void askedToLead(final int nodeId, final long term) {
+        log(
+                System.Logger.Level.INFO,
+                "node {0} starts an election at the request of its leader: term={1}",
+                nodeId,
+                term);
+    }
+
     public static void transferEnded(final int nodeId, final int targetId, final boolean succeeded) {
         log(
                 System.Logger.Level.INFO,

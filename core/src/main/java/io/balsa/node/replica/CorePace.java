@@ -97,14 +97,12 @@ final class CorePace {
     }
 
     /**
-     * Handles a tick. A leader also runs the ticks that the loop has missed, at most those of one heartbeat interval. Otherwise its
-     * heartbeats would be late after a long cycle or a pause.
+     * Handles a tick. The ticks that the loop has missed count for heartbeats, which would otherwise be late after a long cycle or a pause.
+     * They count for no timeout: if this member is short of processor time, the others probably are too, and an election would not help.
      */
     void tick(final long missedTicks) {
+        raft.onTicksMissed(missedTicks);
         catchUp();
-        for (long missed = Math.min(missedTicks, heartbeatTicks - 1); missed > 0 && raft.isLeader(); missed--) {
-            raft.tick();
-        }
     }
 
     /** Looks at the members and their connections again. */

@@ -35,6 +35,7 @@ import io.balsa.node.replica.peers.Zones;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.requests.CommandVersions;
 import io.balsa.node.replica.requests.LeaderClock;
+import io.balsa.node.replica.requests.MajorityPace;
 import io.balsa.node.replica.requests.StateProof;
 import io.balsa.node.replica.requests.StrandedReads;
 import io.balsa.node.replica.requests.WaitingReads;
@@ -222,10 +223,13 @@ public final class ReplicaBuilder {
                 config.getInt(NodeSetting.TICK_MS));
         final ChangeRequests changes =
                 new ChangeRequests(config.nodeId(), raft, handOver, adminRequests, host.replies());
+        final MajorityPace pace =
+                new MajorityPace(raft, reports, features, apply.backlog(), PartSettings.tickNs(config));
+        agenda.add(Topic.PACE, pace);
         agenda.add(Topic.VERSIONS, versions);
         agenda.add(Topic.TIMERS, clock);
         agenda.add(Topic.ADMIN, changes);
-        return new ClientRequests(config, raft, log, features, reads, changes, host.replies(), apply, clock);
+        return new ClientRequests(config, raft, log, features, reads, changes, host.replies(), apply, clock, pace);
     }
 
     private OutputRouter newOutput() {
@@ -237,7 +241,7 @@ public final class ReplicaBuilder {
                 state,
                 reads,
                 snapshots,
-                new RoleChange(reads, seat.stageTimes(), apply, host.replies(), adminRequests, counters),
+                new RoleChange(raft.status(), reads, seat.stageTimes(), apply, host.replies(), adminRequests, counters),
                 agenda,
                 election);
     }

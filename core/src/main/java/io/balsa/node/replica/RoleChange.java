@@ -2,6 +2,7 @@ package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.client.EgressRing;
+import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.Role;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.members.AdminRequests;
@@ -15,6 +16,7 @@ import io.balsa.node.status.StageRecorder;
  * <p>Threading: the consensus duty cycle.
  */
 final class RoleChange {
+    private final RaftStatus raft;
     private final WaitingReads reads;
     private final StageRecorder stageTimes;
     private final ApplyAgent apply;
@@ -23,12 +25,14 @@ final class RoleChange {
     private final NodeCounters counters;
 
     RoleChange(
+            final RaftStatus raft,
             final WaitingReads reads,
             final StageRecorder stageTimes,
             final ApplyAgent apply,
             final EgressRing egress,
             final AdminRequests adminRequests,
             final NodeCounters counters) {
+        this.raft = raft;
         this.reads = reads;
         this.stageTimes = stageTimes;
         this.apply = apply;
@@ -53,6 +57,9 @@ final class RoleChange {
         egress.leaderChanged(leaderId, leading);
         adminRequests.onRoleChange();
         counters.onRoleChange(leading);
+        if (role == Role.CANDIDATE && raft.campaignedByTransfer()) {
+            NodeEvents.askedToLead(counters.nodeId(), term);
+        }
         NodeEvents.roleChanged(counters.nodeId(), role, term, leaderId);
     }
 

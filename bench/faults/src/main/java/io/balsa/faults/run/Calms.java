@@ -21,7 +21,7 @@ final class Calms implements AutoCloseable {
     private static final long SETTLE_MS = 5_000;
     /** Twice the timeout of a call, so that calls can time out within one calm. */
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(20);
-    /** A leader logs its hand-over a moment after the term has risen. */
+    /** A successor logs its hand-over a moment after the term has risen. */
     private static final long LOG_DELAY_MS = 500;
 
     private static final long STEP_MS = 100;

@@ -16,8 +16,12 @@ import java.util.regex.Pattern;
 final class ServerLog {
     static final String OUT_OF_MEMORY = "OutOfMemoryError";
 
-    /** Only a host names a group. A node has no reason to hand over without a fault. */
-    private static final Pattern HAND_OVER = Pattern.compile("group (\\d+): node \\d+ handed over leadership");
+    /**
+     * Only a host names a group. A node has no reason to hand over without a fault. The line of the successor counts, because a leader stops
+     * waiting for a slow successor, and then reports a failure.
+     */
+    private static final Pattern HAND_OVER =
+            Pattern.compile("group (\\d+): node \\d+ starts an election at the request of its leader");
 
     private final Path file;
     private final List<Integer> handOvers = new ArrayList<>();

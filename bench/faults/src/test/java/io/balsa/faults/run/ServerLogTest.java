@@ -24,14 +24,14 @@ class ServerLogTest {
     @Test
     void shouldCountEachHandOverOfAHostOnce() throws IOException {
         final ServerLog log = logOf("""
-                INFO: node 1 handed over leadership: targetId=2
-                INFO: group 5: node 1 could not hand over leadership: targetId=2
-                INFO: group 7: node 1 handed over leadership: targetId=2
-                INFO: group 8: node 1 handed over leadership: tar""");
+                INFO: node 1 starts an election at the request of its leader: term=2
+                INFO: group 5: node 1 is CANDIDATE: term=2, leaderId=0
+                INFO: group 7: node 1 starts an election at the request of its leader: term=2
+                INFO: group 8: node 1 starts an election at the request of its leader: te""");
 
         log.check(false);
         assertThat(log.takeHandOvers()).containsExactly(7);
-        Files.writeString(log.file(), "getId=2\n", StandardOpenOption.APPEND);
+        Files.writeString(log.file(), "rm=2\n", StandardOpenOption.APPEND);
         log.check(false);
         assertThat(log.takeHandOvers()).containsExactly(8);
     }

@@ -17,6 +17,7 @@ import io.balsa.codec.sbe.peer.LaggingDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
+import io.balsa.codec.sbe.peer.PaceDecoder;
 import io.balsa.codec.sbe.peer.PlacementCallDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
@@ -129,6 +130,7 @@ final class MessageCheck {
             case AnnouncementDecoder.TEMPLATE_ID -> AnnouncementDecoder.BLOCK_LENGTH;
             case LaggingDecoder.TEMPLATE_ID -> LaggingDecoder.BLOCK_LENGTH;
             case AppliedDecoder.TEMPLATE_ID -> AppliedDecoder.BLOCK_LENGTH;
+            case PaceDecoder.TEMPLATE_ID -> PaceDecoder.BLOCK_LENGTH;
             case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
             case ExceptionCountDecoder.TEMPLATE_ID -> ExceptionCountDecoder.BLOCK_LENGTH;
             case SnapshotRequestDecoder.TEMPLATE_ID -> SnapshotRequestDecoder.BLOCK_LENGTH;

@@ -20,6 +20,8 @@ import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LinkEncoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.LogOriginEncoder;
+import io.balsa.codec.sbe.peer.PaceDecoder;
+import io.balsa.codec.sbe.peer.PaceEncoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyEncoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
@@ -77,6 +79,7 @@ public final class PeerCodecs {
     final IndexReportEncoder indexReportOut = new IndexReportEncoder();
     final StateHashEncoder stateHashOut = new StateHashEncoder();
     final ExceptionCountEncoder exceptionCountOut = new ExceptionCountEncoder();
+    final PaceEncoder paceOut = new PaceEncoder();
     final ZoneEncoder zoneOut = new ZoneEncoder();
     final SnapshotOfferEncoder snapshotOfferOut = new SnapshotOfferEncoder();
     final SnapshotPullEncoder snapshotPullOut = new SnapshotPullEncoder();
@@ -106,6 +109,7 @@ public final class PeerCodecs {
     final LogOriginDecoder logOriginIn = new LogOriginDecoder();
     final StateHashDecoder stateHashIn = new StateHashDecoder();
     final AnnouncementDecoder announcementIn = new AnnouncementDecoder();
+    final PaceDecoder paceIn = new PaceDecoder();
     final ZoneDecoder zoneIn = new ZoneDecoder();
     final ExceptionCountDecoder exceptionCountIn = new ExceptionCountDecoder();
     final SnapshotOfferDecoder snapshotOfferIn = new SnapshotOfferDecoder();

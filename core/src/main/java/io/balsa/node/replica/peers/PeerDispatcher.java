@@ -14,6 +14,7 @@ import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.LaggingDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
+import io.balsa.codec.sbe.peer.PaceDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.RestDecoder;
@@ -261,6 +262,7 @@ public final class PeerDispatcher implements FrameHandler {
                 indexReports.onApplied(from, message.question() != 0, new CatchUp(message.index(), message.parts()));
                 yield null;
             }
+            case PaceDecoder.TEMPLATE_ID -> onPace(from, buffer, block);
             case RestDecoder.TEMPLATE_ID -> onRest(from, buffer, block);
             case WakeDecoder.TEMPLATE_ID -> {
                 raft.rest().onWake(from);
@@ -280,6 +282,16 @@ public final class PeerDispatcher implements FrameHandler {
             case SnapshotEndedDecoder.TEMPLATE_ID -> snapshots.onEnded(from, buffer, block);
             default -> throw new AssertionError("unchecked template: templateId=" + templateId);
         };
+    }
+
+    private @Nullable String onPace(final int from, final DirectBuffer buffer, final int block) {
+        final int commandsPerSecond =
+                codecs.paceIn.wrap(buffer, block, PaceDecoder.BLOCK_LENGTH, 0).commandsPerSecond();
+        if (commandsPerSecond < 1) {
+            return "number out of range";
+        }
+        indexReports.onPace(from, commandsPerSecond);
+        return null;
     }
 
     private @Nullable String onSplitStatus(final int from, final DirectBuffer buffer, final int block) {

@@ -8,6 +8,7 @@ import io.balsa.codec.sbe.peer.HeartbeatEncoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyEncoder;
 import io.balsa.codec.sbe.peer.IndexReportEncoder;
 import io.balsa.codec.sbe.peer.LaggingEncoder;
+import io.balsa.codec.sbe.peer.PaceEncoder;
 import io.balsa.codec.sbe.peer.ReadReplyEncoder;
 import io.balsa.codec.sbe.peer.ReadRequestEncoder;
 import io.balsa.codec.sbe.peer.RestEncoder;
@@ -340,6 +341,16 @@ public class PeerPublisher {
     /** See {@link IndexReportHandler#onLagging}. Sends nothing to a peer of an older release. */
     void sendLagging(final int peerId) {
         sender.begin(groupId, LaggingEncoder.TEMPLATE_ID, LaggingEncoder.BLOCK_LENGTH);
+        sender.send(transport, peerId);
+    }
+
+    /** See {@link IndexReportHandler#onPace}. Sends nothing to a peer of an older release. */
+    void sendPace(final int peerId, final int commandsPerSecond) {
+        codecs.paceOut
+                .wrap(
+                        sender.begin(groupId, PaceEncoder.TEMPLATE_ID, PaceEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
+                .commandsPerSecond(commandsPerSecond);
         sender.send(transport, peerId);
     }
 

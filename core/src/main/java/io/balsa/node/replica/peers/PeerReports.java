@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * replica gets no ticks, its host asks for the report. The receiver does
  * not store the zone and the command version on disk, because the sender may restart with other settings or another build.
  *
- * <p>A node also reports while it cannot serve, see {@link io.balsa.node.replica.leadership.Fitness}.
+ * <p>A node also reports while it cannot serve, see {@link io.balsa.node.replica.leadership.Fitness}. A follower that is behind
+ * reports its speed, see {@link io.balsa.node.replica.requests.MajorityPace}.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -57,6 +58,8 @@ public final class PeerReports implements IndexReportHandler, Part {
         private int commandVersion = UNHEARD;
         private long toldIndex = UNTOLD;
         private long laggingUntilTick;
+        private int pace;
+        private long paceTick;
         private CatchUp catchUp = CatchUp.NONE;
 
         Peer(final PeerIndexes.HeldIndex held, final boolean hasConnected) {
@@ -274,6 +277,28 @@ public final class PeerReports implements IndexReportHandler, Part {
         final Peer peer = find(from);
         if (peer != null) {
             peer.laggingUntilTick = schedule.elapsedTicks() + 2L * ticksBetween;
+        }
+    }
+
+    /** Tells the leader how many commands this node applies in a second. */
+    public void tellPace(final int commandsPerSecond) {
+        if (peers != null && raft.leaderId() != 0) {
+            peers.sendPace(raft.leaderId(), commandsPerSecond);
+        }
+    }
+
+    /** Returns the commands per second that a peer has reported within some ticks, or 0. */
+    public int paceOf(final int peerId, final int withinTicks) {
+        final Peer peer = find(peerId);
+        return peer != null && schedule.elapsedTicks() - peer.paceTick <= withinTicks ? peer.pace : 0;
+    }
+
+    @Override
+    public void onPace(final int from, final int commandsPerSecond) {
+        final Peer peer = find(from);
+        if (peer != null) {
+            peer.pace = commandsPerSecond;
+            peer.paceTick = schedule.elapsedTicks();
         }
     }
 

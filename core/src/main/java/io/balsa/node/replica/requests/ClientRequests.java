@@ -72,6 +72,7 @@ public final class ClientRequests implements IngressHandler {
     private final EgressRing egress;
     private final ApplyAgent apply;
     private final LeaderClock clock;
+    private final MajorityPace pace;
     private final CommandOrder order;
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
@@ -103,7 +104,8 @@ public final class ClientRequests implements IngressHandler {
             final ChangeRequests changes,
             final EgressRing egress,
             final ApplyAgent apply,
-            final LeaderClock clock) {
+            final LeaderClock clock,
+            final MajorityPace pace) {
         nodeId = config.nodeId();
         whyNoReads = config.isOn(NodeSetting.WITNESS) ? NO_STATE : null;
         this.raft = raft;
@@ -117,6 +119,7 @@ public final class ClientRequests implements IngressHandler {
         this.egress = egress;
         this.apply = apply;
         this.clock = clock;
+        this.pace = pace;
         order = new CommandOrder(apply.memory()::isOpen);
     }
 
@@ -235,9 +238,10 @@ public final class ClientRequests implements IngressHandler {
             apply.backlog().onHeldBack();
             return false;
         }
-        if (!clock.beforeCommand() || !appendCommand(state, buffer, offset, length)) {
+        if (pace.isExceeded() || !clock.beforeCommand() || !appendCommand(state, buffer, offset, length)) {
             return false;
         }
+        pace.onCommand();
         order.onTaken(connectionId, sessionId, sequence);
         unapplied.add(log.lastIndex(), length);
         return true;

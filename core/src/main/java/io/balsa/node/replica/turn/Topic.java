@@ -15,6 +15,7 @@ public enum Topic {
     SNAPSHOTS,
     ADMIN,
     APPLY,
+    PACE,
     TIMERS,
     /** Last, because listeners must be notified after all other inputs of the core, and before its messages leave. */
     LEASE
