@@ -270,7 +270,7 @@ final class Committer {
         }
     }
 
-    private static boolean isUnanswered(final Throwable error) {
+    static boolean isUnanswered(final Throwable error) {
         return error instanceof IndeterminateOutcomeException || error instanceof ResponseLostException;
     }
 

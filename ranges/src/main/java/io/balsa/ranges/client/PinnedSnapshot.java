@@ -1,5 +1,6 @@
 package io.balsa.ranges.client;
 
+import io.balsa.client.ClientException;
 import io.balsa.ranges.LimitExceededException;
 import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.protocol.Id;
@@ -9,6 +10,7 @@ import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class PinnedSnapshot extends SpanReader implements Snapshot {
     /** A sixth of the time for which the register keeps a pin. */
     private static final long RENEWAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int PIN_ATTEMPTS = 3;
 
     final Id pin;
     private volatile boolean isClosed;
@@ -30,13 +34,29 @@ final class PinnedSnapshot extends SpanReader implements Snapshot {
     }
 
     static CompletableFuture<Snapshot> open(final StoreClient client) {
-        return client.register.pin(null).thenApply(pin -> {
+        return pin(client.register, PIN_ATTEMPTS).thenApply(pin -> {
             final PinnedSnapshot snapshot = new PinnedSnapshot(
                     client,
                     pin.orElseThrow(() -> new LimitExceededException("the store has too many open snapshots;"
                             + " close each snapshot after its use. The command 'ranges status' shows their clients")));
             keepRenewing(client.groups, new WeakReference<>(snapshot));
             return snapshot;
+        });
+    }
+
+    /** A pin whose answer is lost ends by itself. So the caller, who has written nothing, never gets an unknown outcome. */
+    private static CompletableFuture<Optional<Id>> pin(final RegisterClient register, final int attempts) {
+        return Futures.then(register.pin(null), CompletableFuture::completedFuture, error -> {
+            if (!Committer.isUnanswered(error) && !Hindrance.is(error, Hindrance.Kind.OVERLOADED)) {
+                return CompletableFuture.failedFuture(error);
+            }
+            if (attempts == 1) {
+                throw new ClientException(
+                        "the store has not opened a snapshot in time: attempts=" + PIN_ATTEMPTS
+                                + "; see the status of the store, and try again",
+                        error);
+            }
+            return pin(register, attempts - 1);
         });
     }
 
