@@ -730,7 +730,7 @@
                   <goal>regex-property</goal>
                 </goals>
                 <configuration>
-                  <name>surefire.failIfNoSpecifiedTests</name>
+                  <name>failIfNoTests</name>
                   <value>${session.request.selectedProjects} ${project.basedir}</value>
                   <regex>^\[(?:\./)?(.+?)/?\] .*/\1$</regex>
                   <replacement>true</replacement>
