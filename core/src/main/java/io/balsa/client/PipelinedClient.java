@@ -443,7 +443,7 @@ public final class PipelinedClient implements AutoCloseable {
         @Override
         public void onBacklog(final long currentNs) {
             commands.onProgress();
-            queries.forEach(requests -> requests.onBacklog(currentNs));
+            queries.onBacklog(currentNs);
         }
 
         @Override

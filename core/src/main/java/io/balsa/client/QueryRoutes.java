@@ -138,6 +138,16 @@ final class QueryRoutes implements AutoCloseable {
         return requests == null ? deadlineNs : requests.postponed(deadlineNs);
     }
 
+    /** Passes on a notice of the leader. An action for {@link #forEach} would be allocated each time. */
+    void onBacklog(final long nowNs) {
+        if (current != null) {
+            current.onBacklog(nowNs);
+        }
+        if (local != null) {
+            local.onBacklog(nowNs);
+        }
+    }
+
     /** Runs an action for each kind of query that the client has used. */
     void forEach(final Consumer<QueryRequests> action) {
         if (current != null) {
