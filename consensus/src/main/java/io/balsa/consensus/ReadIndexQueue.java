@@ -17,11 +17,11 @@ package io.balsa.consensus;
 final class ReadIndexQueue {
     private static final long[] NONE = {};
 
-    /** Maximum number of unconfirmed read rounds. Further reads wait and share the next round. */
+    /** Maximum number of unconfirmed read rounds, a power of two. Further reads wait and share the next round. */
     private static final int MAX_ROUNDS = 32;
 
-    // To save memory, these arrays are allocated only when the first round starts. In a process with many Raft groups,
-    // few groups are used for reads.
+    // To save memory, these arrays get one slot for the first round, and all slots when two rounds overlap. In a
+    // process with many Raft groups, few groups get many reads.
     private long[] rounds = NONE;
     private long[] lastReadIds = NONE;
     private long[] indexes = NONE;
@@ -58,17 +58,23 @@ final class ReadIndexQueue {
         if (!isWaiting()) {
             return;
         }
-        if (rounds.length == 0) {
-            rounds = new long[MAX_ROUNDS];
-            lastReadIds = new long[MAX_ROUNDS];
-            indexes = new long[MAX_ROUNDS];
+        if (roundCount == rounds.length) {
+            rounds = grown(rounds);
+            lastReadIds = grown(lastReadIds);
+            indexes = grown(indexes);
         }
-        final int slot = (firstRound + roundCount) % MAX_ROUNDS;
+        final int slot = (firstRound + roundCount) & (rounds.length - 1);
         rounds[slot] = round;
         lastReadIds[slot] = newestReadId;
         indexes[slot] = commitIndex;
         roundCount++;
         begunReadId = newestReadId;
+    }
+
+    private static long[] grown(final long[] slots) {
+        final long[] longer = new long[slots.length == 0 ? 1 : MAX_ROUNDS];
+        System.arraycopy(slots, 0, longer, 0, slots.length);
+        return longer;
     }
 
     boolean hasUnconfirmedRound() {
@@ -80,7 +86,7 @@ final class ReadIndexQueue {
         while (roundCount > 0 && rounds[firstRound] <= round) {
             readyReadId = lastReadIds[firstRound];
             readyIndex = indexes[firstRound];
-            firstRound = (firstRound + 1) % MAX_ROUNDS;
+            firstRound = (firstRound + 1) & (rounds.length - 1);
             roundCount--;
         }
     }
