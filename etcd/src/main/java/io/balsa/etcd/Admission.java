@@ -28,13 +28,20 @@ final class Admission {
     /** A longer time without an answer is a fault, which says nothing about the speed. */
     private static final long STALL_NS = 2 * PERIOD_NS;
 
+    /** A call with a longer timeout, or with none, counts with this one in the mean. */
+    private static final long LONG_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+
     private final NanoClock clock;
     private int openCount;
+    /** The sum of the timeouts of the open calls. */
+    private long openTimeoutsNs;
+
     private long answeredNs;
     private long periodStartNs;
     private int periodAnswers;
-    /** The answers of the last period, or 0 if the store was not overloaded all the time. */
+    // The answers of the last two periods, or 0 if the store was not overloaded all the time. A pause spoils only one.
     private int lastAnswers;
+    private int earlierAnswers;
 
     Admission(final NanoClock clock) {
         this.clock = clock;
@@ -44,35 +51,53 @@ final class Admission {
     <Q, A> BiFunction<ApiCall<A>, Q, CompletionStage<A>> before(
             final BiFunction<ApiCall<A>, Q, CompletableFuture<A>> handler) {
         return (call, request) -> {
-            if (!admits(call.remainingNs())) {
-                throw EtcdError.TOO_MANY_REQUESTS.exception();
+            final long remainingNs = call.remainingNs();
+            if (!admits(remainingNs)) {
+                return refusalAfter(Math.min(PERIOD_NS, remainingNs / WAITING_PART));
             }
             final CompletableFuture<A> work = handler.apply(call, request);
-            onBegin();
-            final CompletableFuture<A> unused = work.whenComplete((answer, failure) -> onEnd(failure == null));
+            final long timeoutNs = Math.min(remainingNs, LONG_TIMEOUT_NS);
+            onBegin(timeoutNs);
+            final CompletableFuture<A> unused =
+                    work.whenComplete((answer, failure) -> onEnd(timeoutNs, failure == null));
             // A cancelled call still counts, because its request stays in the queue.
             return work.copy();
         };
     }
 
-    private synchronized boolean admits(final long remainingNs) {
-        if (lastAnswers == 0 || clock.nanoTime() - answeredNs > STALL_NS) {
-            return true;
-        }
-        final long waitNs = PERIOD_NS * openCount / Math.max(lastAnswers, periodAnswers);
-        return waitNs <= Math.max(PERIOD_NS, remainingNs / WAITING_PART) || openCount < 2 * LEAST_OPEN;
+    /** Many clients repeat a refused call at once. Without the delay, reading their requests would take the time of the store. */
+    private static <A> CompletableFuture<A> refusalAfter(final long delayNs) {
+        return new CompletableFuture<A>()
+                .orTimeout(delayNs, TimeUnit.NANOSECONDS)
+                .exceptionally(timeout -> {
+                    throw EtcdError.TOO_MANY_REQUESTS.exception();
+                });
     }
 
-    private synchronized void onBegin() {
+    private synchronized boolean admits(final long remainingNs) {
+        if (openCount < 2 * LEAST_OPEN || earlierAnswers == 0 || clock.nanoTime() - answeredNs > STALL_NS) {
+            return true;
+        }
+        final long waitNs = PERIOD_NS * openCount / Math.max(Math.max(earlierAnswers, lastAnswers), periodAnswers);
+        // If patient clients fill the queue, refusing the others would not shorten it.
+        final long timeoutNs = Math.max(remainingNs, openTimeoutsNs / openCount);
+        return waitNs <= Math.max(PERIOD_NS, timeoutNs / WAITING_PART);
+    }
+
+    private synchronized void onBegin(final long timeoutNs) {
+        openTimeoutsNs += timeoutNs;
         openCount++;
     }
 
-    private synchronized void onEnd(final boolean isAnswered) {
+    private synchronized void onEnd(final long timeoutNs, final boolean isAnswered) {
+        openTimeoutsNs -= timeoutNs;
         final long nowNs = clock.nanoTime();
         if (--openCount < LEAST_OPEN || nowNs - answeredNs > STALL_NS) {
+            earlierAnswers = 0;
             lastAnswers = 0;
             periodAnswers = 0;
         } else if (isAnswered && periodAnswers > 0 && nowNs - periodStartNs >= PERIOD_NS) {
+            earlierAnswers = lastAnswers;
             lastAnswers = periodAnswers;
             periodAnswers = 0;
         }

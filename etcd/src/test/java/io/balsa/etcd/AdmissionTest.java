@@ -2,7 +2,8 @@ package io.balsa.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.etcd.call.StatusException;
+import io.balsa.etcd.call.Status;
+import io.balsa.testing.Spin;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -20,7 +21,7 @@ class AdmissionTest {
 
     @Test
     void shouldKeepOneSecondOfWorkAtTenTimesTheCapacity() {
-        run(20_000, 10, 1);
+        run(30_000, 10, 1);
 
         assertThat(queue).hasSizeBetween(90, 110);
     }
@@ -72,12 +73,46 @@ class AdmissionTest {
         assertThat(refused).isZero();
     }
 
+    @Test
+    void shouldRefuseWithTheErrorOfEtcd() {
+        timeoutNs = TimeUnit.MILLISECONDS.toNanos(100);
+        run(5_000, 10, 1);
+
+        final Status status = Spin.join(send().handle((answer, failure) -> EtcdError.statusOf(failure)));
+
+        assertThat(status).isEqualTo(EtcdError.TOO_MANY_REQUESTS.status());
+    }
+
+    @Test
+    void shouldAdmitAShortDeadlineWhilePatientClientsFillTheQueue() {
+        timeoutNs = TimeUnit.SECONDS.toNanos(60);
+        run(10, 300, 0);
+        run(5_000, 1, 1);
+        timeoutNs = TimeUnit.SECONDS.toNanos(5);
+
+        run(200, 1, 1);
+
+        assertThat(refused).isZero();
+    }
+
+    @Test
+    void shouldNotTakeAShortPauseForTheSpeedOfTheStore() {
+        run(10, 500, 0);
+
+        for (int ms = 3_000; ms < 4_000; ms += 50) {
+            run(ms, 40, 40);
+            run(1_200, 0, 0);
+        }
+
+        assertThat(refused).isZero();
+    }
+
     /** Sends and answers some calls every 10 ms. */
     private void run(final int ms, final int calls, final int answers) {
         for (int step = 0; step < ms / 10; step++) {
             nowNs += TimeUnit.MILLISECONDS.toNanos(10);
             for (int i = 0; i < calls; i++) {
-                send();
+                final CompletableFuture<String> unused = send();
             }
             for (int i = 0; i < answers && !queue.isEmpty(); i++) {
                 queue.remove().complete("");
@@ -86,22 +121,22 @@ class AdmissionTest {
     }
 
     @SuppressWarnings("unchecked")
-    private void send() {
+    private CompletableFuture<String> send() {
         final ApiCall<String> call = (ApiCall<String>) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ApiCall.class}, (proxy, method, arguments) -> timeoutNs);
-        final CompletableFuture<String> work = new CompletableFuture<>();
-        try {
-            final CompletableFuture<String> answer = admission
-                    .<String, String>before((same, request) -> work)
-                    .apply(call, "")
-                    .toCompletableFuture();
-            queue.add(work);
-            if (cancels) {
-                answer.cancel(false);
-            }
-        } catch (final StatusException e) {
-            assertThat(e).hasMessageContaining("too many requests");
-            refused++;
+        final int queued = queue.size();
+        final CompletableFuture<String> answer = admission
+                .<String, String>before((same, request) -> {
+                    final CompletableFuture<String> work = new CompletableFuture<>();
+                    queue.add(work);
+                    return work;
+                })
+                .apply(call, "")
+                .toCompletableFuture();
+        refused += queue.size() == queued ? 1 : 0;
+        if (cancels) {
+            answer.cancel(false);
         }
+        return answer;
     }
 }
