@@ -234,7 +234,7 @@
     <sbe:message name="Pace" id="38" sinceVersion="11" blockLength="8"
                  description="Repeated while a follower works through committed entries that have waited for long">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
-        <field name="commandsPerSecond" id="2" type="int32" description="Speed of the sender's state machine, at least 1"/>
+        <field name="commandsPerMinute" id="2" type="int32" description="Speed of the sender's state machine, at least 1"/>
     </sbe:message>
 
     <!-- Hosts with many groups. A node with one group ignores HostBeat, Link, Invitation, Dissolved and PlacementCall. -->

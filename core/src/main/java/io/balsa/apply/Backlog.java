@@ -1,5 +1,8 @@
 package io.balsa.apply;
 
+import io.balsa.apply.progress.OpenWork;
+import java.util.concurrent.TimeUnit;
+
 /**
  * Notices when requests wait behind earlier work that the state machine is still doing. It tells the clients, and keeps the log short.
  *
@@ -32,7 +35,12 @@ public final class Backlog {
     private long overdueIndex;
 
     private long lookedCommands;
-    private boolean hadApplied;
+    /** The last look that has found new commands applied, and the time since the one before. */
+    private long progressNs;
+
+    private long progressGapNs;
+    private boolean wasProgressLate;
+    private boolean isPaceDue;
     private int pace;
     private boolean haveFollowersWorked;
 
@@ -57,15 +65,15 @@ public final class Backlog {
         tick(applier.limit.nowNs());
     }
 
-    /** Called while this leader has proof that a majority is working through earlier entries. */
-    public void onFollowersWork() {
-        haveFollowersWorked = true;
+    /** Called while this leader has proof that followers are working through earlier entries. A split may be waiting for them. */
+    public void onFollowersWork(final boolean doCommandsWait) {
+        haveFollowersWorked |= doCommandsWait || applier.progress.has(OpenWork.SPLIT);
     }
 
-    /** Returns the commands per second, once after each look that has found entries waiting since two looks. Otherwise returns 0. */
+    /** Returns the commands per minute, once after each look that has found entries waiting since two looks. Otherwise returns 0. */
     public int takePace() {
-        final int taken = pace;
-        pace = 0;
+        final int taken = isPaceDue ? pace : 0;
+        isPaceDue = false;
         return taken;
     }
 
@@ -86,7 +94,7 @@ public final class Backlog {
             applier.reply.egress().offerBacklog();
         }
         limitLog(appliedIndex < awaitedIndex, (double) (appliedIndex - lookedIndex) * LOOK_NS / (nowNs - lookedNs));
-        measurePace(appliedIndex < overdueIndex, nowNs - lookedNs);
+        measurePace(appliedIndex, nowNs);
         lookedIndex = appliedIndex;
         lookedNs = nowNs;
         overdueIndex = awaitedIndex;
@@ -97,12 +105,17 @@ public final class Backlog {
         haveFollowersWorked = false;
     }
 
-    /** The first commands after a pause say nothing about the speed. */
-    private void measurePace(final boolean isOverdue, final long elapsedNs) {
+    /** The speed counts only if work has waited all the time. A state machine whose next command takes twice as long may hang. */
+    private void measurePace(final long appliedIndex, final long nowNs) {
         final long count = applier.progress.commandCount() - lookedCommands;
-        pace = isOverdue && hadApplied ? (int) Math.ceil(count * 1e9 / elapsedNs) : 0;
-        hadApplied = count > 0;
-        lookedCommands += count;
+        if (count > 0) {
+            lookedCommands += count;
+            progressGapNs = nowNs - progressNs;
+            progressNs = nowNs;
+            pace = wasProgressLate ? (int) Math.ceil((double) count * TimeUnit.MINUTES.toNanos(1) / progressGapNs) : 0;
+        }
+        wasProgressLate = (wasProgressLate || count > 0) && appliedIndex < awaitedIndex;
+        isPaceDue = appliedIndex < overdueIndex && nowNs - progressNs < 2 * progressGapNs;
     }
 
     /** @param isLate whether entries that were committed at the last look still wait; a single pause of the process can cause that once */

@@ -121,7 +121,7 @@ class ReplicaFootprintTest {
         return bytes;
     }
 
-    private static final class Stateless implements StateMachine {
+    static final class Stateless implements StateMachine {
         @Override
         public void apply(final CommittedCommand command, final ResponseWriter response) {
             response.length(Long.BYTES);

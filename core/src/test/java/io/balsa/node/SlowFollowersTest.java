@@ -18,11 +18,12 @@ class SlowFollowersTest extends SteppedHosts {
 
     private Client client;
     private int leaderId;
+    private int outstanding = 16;
 
     @BeforeEach
     void startGroup() {
         settings = config -> config.set(NodeSetting.APPLY_THREAD, 1).set(NodeSetting.APPLY_BATCH, 1);
-        machines = groupId -> new FillingMachine(0);
+        machines = groupId -> new ReplicaFootprintTest.Stateless();
         create(1, 1, 2, 3);
         ticksUntil(this::areAllLed);
         leaderId = leaderId(0);
@@ -48,14 +49,33 @@ class SlowFollowersTest extends SteppedHosts {
     }
 
     @Test
-    void shouldGoOnWhileTheOnlyFollowerCatchesUp() {
+    void shouldKeepItsSpeedWhileTheFastFollowerIsDown() {
         load(5, FAST, SLOW);
         kill(followerId(1));
-        load(2, 0, SLOW);
-        final long lag = lagOf(2);
 
-        assertThat(load(5, 0, SLOW)).isGreaterThan(SLOW / 2);
-        assertThat(lagOf(2)).isLessThan(lag - SLOW);
+        assertThat(load(5, 0, SLOW)).isGreaterThan(FAST * 9 / 10);
+    }
+
+    @Test
+    void shouldFollowFollowersThatNeedASecondForACommand() {
+        load(5, 1, 1);
+        final long lag = lagOf(1);
+
+        load(30, 1, 1);
+
+        assertThat(lagOf(1)).isLessThan(lag);
+    }
+
+    @Test
+    void shouldAnswerAQueryBehindAWholeWindowOfCommands() {
+        outstanding = 1000;
+        load(5, FAST, FAST);
+        load(2, 10, 10);
+
+        assertThat(client.client.offerQuery(COMMAND, 0, COMMAND.capacity())).isPositive();
+        load(1, 10, 10);
+
+        assertThat(client.client.outstandingQueries()).isZero();
     }
 
     @Test
@@ -97,7 +117,7 @@ class SlowFollowersTest extends SteppedHosts {
         client.replies.clear();
         for (int step = 0; step < seconds * FAST; step++) {
             nowNs += 1_000_000_000 / FAST;
-            while (client.client.outstandingCommands() < 16
+            while (client.client.outstandingCommands() < outstanding
                     && client.client.offerCommand(COMMAND, 0, COMMAND.capacity()) > 0) {
                 client.client.poll();
             }

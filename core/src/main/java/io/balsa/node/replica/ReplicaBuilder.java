@@ -223,8 +223,7 @@ public final class ReplicaBuilder {
                 config.getInt(NodeSetting.TICK_MS));
         final ChangeRequests changes =
                 new ChangeRequests(config.nodeId(), raft, handOver, adminRequests, host.replies());
-        final MajorityPace pace =
-                new MajorityPace(raft, reports, features, apply.backlog(), PartSettings.tickNs(config));
+        final MajorityPace pace = new MajorityPace(raft, reports, apply.backlog(), PartSettings.tickNs(config));
         agenda.add(Topic.PACE, pace);
         agenda.add(Topic.VERSIONS, versions);
         agenda.add(Topic.TIMERS, clock);

@@ -38,7 +38,7 @@ public interface IndexReportHandler {
     default void onLagging(final int from) {}
 
     /** Receives the speed of a follower whose state machine is behind. The follower repeats it as long as that lasts. */
-    default void onPace(final int from, final int commandsPerSecond) {}
+    default void onPace(final int from, final int commandsPerMinute) {}
 
     /** Receives the question how far this node has applied its log, or the answer of a peer. */
     default void onApplied(final int from, final boolean isQuestion, final CatchUp answer) {}

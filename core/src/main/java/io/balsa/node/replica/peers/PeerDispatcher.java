@@ -285,12 +285,12 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     private @Nullable String onPace(final int from, final DirectBuffer buffer, final int block) {
-        final int commandsPerSecond =
-                codecs.paceIn.wrap(buffer, block, PaceDecoder.BLOCK_LENGTH, 0).commandsPerSecond();
-        if (commandsPerSecond < 1) {
+        final int commandsPerMinute =
+                codecs.paceIn.wrap(buffer, block, PaceDecoder.BLOCK_LENGTH, 0).commandsPerMinute();
+        if (commandsPerMinute < 1) {
             return "number out of range";
         }
-        indexReports.onPace(from, commandsPerSecond);
+        indexReports.onPace(from, commandsPerMinute);
         return null;
     }
 

@@ -345,12 +345,12 @@ public class PeerPublisher {
     }
 
     /** See {@link IndexReportHandler#onPace}. Sends nothing to a peer of an older release. */
-    void sendPace(final int peerId, final int commandsPerSecond) {
+    void sendPace(final int peerId, final int commandsPerMinute) {
         codecs.paceOut
                 .wrap(
                         sender.begin(groupId, PaceEncoder.TEMPLATE_ID, PaceEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
-                .commandsPerSecond(commandsPerSecond);
+                .commandsPerMinute(commandsPerMinute);
         sender.send(transport, peerId);
     }
 

@@ -280,24 +280,24 @@ public final class PeerReports implements IndexReportHandler, Part {
         }
     }
 
-    /** Tells the leader how many commands this node applies in a second. */
-    public void tellPace(final int commandsPerSecond) {
+    /** Tells the leader how many commands this node applies in a minute. */
+    public void tellPace(final int commandsPerMinute) {
         if (peers != null && raft.leaderId() != 0) {
-            peers.sendPace(raft.leaderId(), commandsPerSecond);
+            peers.sendPace(raft.leaderId(), commandsPerMinute);
         }
     }
 
-    /** Returns the commands per second that a peer has reported within some ticks, or 0. */
+    /** Returns the commands per minute that a peer has reported within some ticks, or 0. */
     public int paceOf(final int peerId, final int withinTicks) {
         final Peer peer = find(peerId);
         return peer != null && schedule.elapsedTicks() - peer.paceTick <= withinTicks ? peer.pace : 0;
     }
 
     @Override
-    public void onPace(final int from, final int commandsPerSecond) {
+    public void onPace(final int from, final int commandsPerMinute) {
         final Peer peer = find(from);
         if (peer != null) {
-            peer.pace = commandsPerSecond;
+            peer.pace = commandsPerMinute;
             peer.paceTick = schedule.elapsedTicks();
         }
     }

@@ -228,9 +228,7 @@ public final class ClientRequests implements IngressHandler {
         if (!order.mayFollow(connectionId, sessionId, ackedSequence, raft.term())) {
             return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.NOT_LEADER);
         }
-        if (order.followsDeferred(connectionId, sessionId, sequence)
-                || ReplyRoom.isExceeded(
-                        state.sessions(), sessionId, sequence, order.ackedSequence(connectionId, sessionId))) {
+        if (mustDefer(state, connectionId, sessionId, sequence)) {
             return defer(connectionId, sessionId, sequence);
         }
         final long unappliedCount = log.lastIndex() - apply.appliedIndex();
@@ -245,6 +243,16 @@ public final class ClientRequests implements IngressHandler {
         order.onTaken(connectionId, sessionId, sequence);
         unapplied.add(log.lastIndex(), length);
         return true;
+    }
+
+    private boolean mustDefer(
+            final OwnedState state, final long connectionId, final long sessionId, final long sequence) {
+        if (order.followsDeferred(connectionId, sessionId, sequence)) {
+            return true;
+        }
+        final long ackedSequence = order.ackedSequence(connectionId, sessionId);
+        return pace.isExceededBy(sequence - ackedSequence)
+                || ReplyRoom.isExceeded(state.sessions(), sessionId, sequence, ackedSequence);
     }
 
     private boolean appendCommand(
