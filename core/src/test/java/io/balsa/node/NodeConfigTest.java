@@ -87,7 +87,7 @@ class NodeConfigTest {
         "session.window,65537",
         "session.window,0",
         "commit.eager,2",
-        "peer.version,11"
+        "peer.version,12"
     })
     void shouldNameTheRangeWhenAValueIsOutsideIt(final String key, final String value) {
         assertThatThrownBy(() -> with(key, value))
