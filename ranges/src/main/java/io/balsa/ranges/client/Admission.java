@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps further functions from running while the client has many bytes to commit. An attempt that waited after its function would grow too
- * old. The size of a running function is not known yet, so it counts as much as the last ones.
+ * old. The size of a running function is not known yet, so it counts as much as the last ones. The {@link AttemptWindow}
+ * also limits their number.
  *
  * <p>Threading: any thread.
  */
@@ -18,15 +19,19 @@ final class Admission {
     /** A running function may be waiting for one that is kept out. So the size that it counts for halves after each such time. */
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    private final Groups groups;
     private final Alarms alarms;
+    private final AttemptWindow window = new AttemptWindow();
     private final Deque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
     private final Drain drain = new Drain(this::admitNext);
     private Alarms.@Nullable Alarm alarm;
     private int running;
+    private int committing;
     private long usualBytes;
     private long bytes;
 
-    Admission(final Alarms alarms) {
+    Admission(final Groups groups, final Alarms alarms) {
+        this.groups = groups;
         this.alarms = alarms;
     }
 
@@ -43,7 +48,7 @@ final class Admission {
     }
 
     private boolean hasRoom() {
-        return bytes + running * usualBytes < MAX_BYTES;
+        return bytes + running * usualBytes < MAX_BYTES && window.hasRoom(running + committing);
     }
 
     /** Returns whether the functions that were let in together have turned out much larger than expected. */
@@ -55,6 +60,7 @@ final class Admission {
     void leave(final long lengthBytes) {
         synchronized (this) {
             bytes += lengthBytes;
+            committing += lengthBytes > 0 ? 1 : 0;
             usualBytes += (lengthBytes - usualBytes) / (lengthBytes > usualBytes ? 2 : 8);
         }
         withdraw();
@@ -71,12 +77,19 @@ final class Admission {
     void release(final long lengthBytes) {
         synchronized (this) {
             bytes -= lengthBytes;
+            committing--;
         }
         drain.run();
     }
 
+    /** Reports the result of an attempt, before it gives its room back. */
+    synchronized void onResult(final long ageNs, final boolean isLate) {
+        window.onEnded(ageNs, isLate, running + committing, groups.nanoTime());
+    }
+
     private void loosen() {
         synchronized (this) {
+            window.loosen(groups.nanoTime());
             usualBytes /= bytes == 0 ? 2 : 1;
         }
         drain.run();

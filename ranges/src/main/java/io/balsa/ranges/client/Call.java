@@ -265,6 +265,9 @@ final class Call<T extends @Nullable Object> {
     private CompletableFuture<Boolean> onFailed(
             final Attempt attempt, final VersionReader.Moment moment, final Throwable error) {
         unpin(moment);
+        if (Hindrance.is(error, Hindrance.Kind.STALLED) || Hindrance.is(error, Hindrance.Kind.OVERLOADED)) {
+            client.admission.onResult(attempt.ageNs(), true);
+        }
         client.admission.withdraw();
         if (!(error instanceof Hindrance hindrance) || !attempt.hasFailedWith(error)) {
             return CompletableFuture.failedFuture(error);
@@ -280,6 +283,9 @@ final class Call<T extends @Nullable Object> {
     private CompletableFuture<Boolean> onRan(
             final Attempt attempt, final VersionReader.Moment moment, final long bytes) {
         unpin(moment);
+        if (bytes == 0) {
+            client.admission.onResult(attempt.ageNs(), false);
+        }
         client.admission.leave(bytes);
         if (bytes == 0) {
             return CompletableFuture.completedFuture(false);
@@ -293,7 +299,10 @@ final class Call<T extends @Nullable Object> {
                         + Math.min(RangeStore.MAX_TRANSACTION_MS, 2 * TimeUnit.NANOSECONDS.toMillis(attempt.ageNs()));
         final Lock lock = new Lock(attempt.id(), name, (int) claimMs, attempt.footprint());
         return commit(attempt, lock, bytes, client.groups.nanoTime())
-                .whenComplete((setback, error) -> client.admission.release(bytes))
+                .whenComplete((setback, error) -> {
+                    client.admission.onResult(attempt.ageNs(), setback != null && setback.isLate());
+                    client.admission.release(bytes);
+                })
                 .thenCompose(setback -> {
                     // The finish of a commit removes the claims beside its locks.
                     claims.values().removeIf(id -> setback == null && id.equals(attempt.id()));

@@ -40,11 +40,19 @@ final class Committer {
      */
     record Setback(String reason, @Nullable Key key, int claimsAhead) {
         static final Setback MOVED = of("its keys were moving");
+        static final Setback TOO_LATE = of("its commit came too late");
         static final Setback FORMAT_ONE = of("add and clear need this release on all hosts");
 
         /** Returns whether the same reads and changes may commit a moment later, under another id. */
         boolean isPassing() {
             return equals(MOVED) || equals(FORMAT_ONE);
+        }
+
+        /** Returns whether the attempt has waited too long for a store that answers. */
+        boolean isLate() {
+            return equals(TOO_LATE)
+                    || reason.equals(Hindrance.Kind.TOO_OLD.reason)
+                    || reason.equals(Hindrance.Kind.OVERLOADED.reason);
         }
 
         static Setback of(final String reason) {
@@ -231,7 +239,7 @@ final class Committer {
 
     private CompletableFuture<@Nullable Setback> onDecided(final Decision decision) {
         if (!decision.isCommit()) {
-            return abort(Setback.of("its commit came too late"));
+            return abort(Setback.TOO_LATE);
         }
         version = decision.version();
         client.inBackground(Futures.all(parts.stream()

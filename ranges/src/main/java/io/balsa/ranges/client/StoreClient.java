@@ -52,7 +52,7 @@ public final class StoreClient {
         this.mayBlock = mayBlock;
         register = new RegisterClient(groups);
         alarms = new Alarms(groups);
-        admission = new Admission(alarms);
+        admission = new Admission(groups, alarms);
         router = new Router(groups, register, alarms);
         reader = new VersionReader(router, register);
         entrance = new KeyQueues(groups, RUNNING_CALLS);

@@ -7,8 +7,10 @@ import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.StoreClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The time is simulated. On a slow machine, a real host would rightly end attempts as too old, and their functions would run again. */
 class BulkLoadTest {
     private static final int CALLS = 150;
+    private static final int OPEN_CALLS = 1_000;
     private static final int VALUE_BYTES = 200_000;
 
     @ParameterizedTest
@@ -40,6 +43,34 @@ class BulkLoadTest {
 
             assertThat(runs).hasValue(CALLS);
             assertThat(groups.mostCommandBytes()).isBetween(VALUE_BYTES, 3 << 20);
+        }
+    }
+
+    /** The store answers 100 requests a second. If all open calls ran at a time, each would pass its time limit. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 24})
+    void shouldRunFewerFunctionsAtATimeWhenTheStoreAnswersLate(final int clientCount, @TempDir final Path folder)
+            throws IOException {
+        try (CountedGroups groups = new CountedGroups(folder)) {
+            groups.serviceNs = 10_000_000;
+            final List<StoreClient> clients = Stream.generate(() -> new StoreClient(groups, () -> false))
+                    .limit(clientCount)
+                    .toList();
+            final AtomicInteger runs = new AtomicInteger();
+            final CompletableFuture<?>[] calls = new CompletableFuture<?>[OPEN_CALLS];
+            for (int i = 0; i < OPEN_CALLS; i++) {
+                final byte[] key = Keys.of(i);
+                calls[i] = clients.get(i % clientCount).runAsync(tx -> {
+                    runs.incrementAndGet();
+                    return tx.getAsync(key)
+                            .thenCompose(value -> tx.getAsync(Keys.of(OPEN_CALLS)))
+                            .thenAccept(value -> tx.put(key, key));
+                });
+            }
+
+            groups.await(CompletableFuture.allOf(calls));
+
+            assertThat(runs).hasValueBetween(OPEN_CALLS + 1, 3 * OPEN_CALLS);
         }
     }
 }

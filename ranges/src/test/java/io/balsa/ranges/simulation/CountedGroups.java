@@ -52,6 +52,10 @@ final class CountedGroups implements Groups, AutoCloseable {
     private final Map<Integer, List<StateMachine>> replicas = new HashMap<>();
     private final List<DiskStateMachine.Part> parts = new ArrayList<>();
 
+    /** Time for which each request occupies the store, which then serves one at a time. */
+    long serviceNs;
+
+    private long busyUntilNs;
     private long commands;
     private long queries;
     private int commandBytes;
@@ -129,8 +133,10 @@ final class CountedGroups implements Groups, AutoCloseable {
     }
 
     private CompletableFuture<byte[]> send(final long roundNs, final Supplier<byte[]> work) {
-        return pause(roundNs / 2).thenApply(none -> work.get()).thenCompose(answer -> pause(roundNs / 2)
-                .thenApply(none -> answer));
+        busyUntilNs = Math.max(busyUntilNs, nanoTime()) + serviceNs;
+        return pause(busyUntilNs - nanoTime() + roundNs / 2)
+                .thenApply(none -> work.get())
+                .thenCompose(answer -> pause(roundNs / 2).thenApply(none -> answer));
     }
 
     @Override
@@ -185,7 +191,7 @@ final class CountedGroups implements Groups, AutoCloseable {
 
     @Override
     public long timeoutNs() {
-        return 1_000 * COMMAND_NS;
+        return 1_000 * (COMMAND_NS + serviceNs);
     }
 
     @Override
