@@ -23,6 +23,7 @@ final class OpenWork {
     private final StoreClient client;
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
     private int pruneAt = FIRST_PRUNING;
+    private volatile @Nullable Throwable failure;
 
     OpenWork(final StoreClient client) {
         this.client = client;
@@ -31,6 +32,11 @@ final class OpenWork {
     /** Returns the future of a read for the function. */
     <T extends @Nullable Object> CompletableFuture<T> deliver(final CompletableFuture<T> read) {
         final Stage<T> stage = add(new Stage<>(true));
+        // The call may have been stopped since the read was sent.
+        final Throwable earlier = failure;
+        if (earlier != null) {
+            stage.completeExceptionally(earlier);
+        }
         // This future also waits for the callbacks of futures that the function has combined, as with allOf.
         Futures.ignore(add(read.handle(
                 (value, error) -> error == null ? stage.complete(value) : stage.completeExceptionally(error))));
@@ -99,6 +105,7 @@ final class OpenWork {
 
     /** Fails the open reads, so that a function that waits for one continues. */
     void fail(final Throwable error) {
+        failure = error;
         for (final CompletableFuture<?> future : open()) {
             if (future instanceof Stage<?> stage && stage.isRead) {
                 stage.completeExceptionally(error);
