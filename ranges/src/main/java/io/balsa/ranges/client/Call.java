@@ -43,7 +43,7 @@ final class Call<T extends @Nullable Object> {
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
     /** A call gives up after this many request timeouts. */
-    private static final int PATIENCE_TIMEOUTS = 6;
+    static final int PATIENCE_TIMEOUTS = 6;
 
     private static final long RESEND_NS = TimeUnit.SECONDS.toNanos(2);
 

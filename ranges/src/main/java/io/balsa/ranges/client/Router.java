@@ -209,7 +209,7 @@ public final class Router {
                 progressNs += waitedNs;
                 return Futures.done();
             }
-            if (waitedNs > 2 * groups.timeoutNs()) {
+            if (waitedNs > Call.PATIENCE_TIMEOUTS * groups.timeoutNs()) {
                 throw new NoLeaderException("no range serves the keys: keys=" + rest + ", waitedMs="
                         + TimeUnit.NANOSECONDS.toMillis(waitedNs) + "; see the status for a range without a leader");
             }

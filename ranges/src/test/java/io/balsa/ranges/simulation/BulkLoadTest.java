@@ -7,10 +7,12 @@ import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.StoreClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +73,22 @@ class BulkLoadTest {
             groups.await(CompletableFuture.allOf(calls));
 
             assertThat(runs).hasValueBetween(OPEN_CALLS + 1, 3 * OPEN_CALLS);
+        }
+    }
+
+    @Test
+    void shouldWaitForASplitThatBusyHostsCompleteLate(@TempDir final Path folder) throws IOException {
+        try (CountedGroups groups = new CountedGroups(folder)) {
+            final StoreClient client = new StoreClient(groups, () -> false);
+            final List<CompletableFuture<byte[]>> reads = new ArrayList<>();
+
+            groups.splitLastAt(Keys.of(1), () -> {
+                reads.add(client.getAsync(Keys.of(2)));
+                groups.await(groups.pause(4 * groups.timeoutNs()));
+                assertThat(reads.get(0)).isNotDone();
+            });
+
+            assertThat(groups.await(reads.get(0))).isNull();
         }
     }
 }

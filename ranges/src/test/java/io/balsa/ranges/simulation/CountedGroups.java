@@ -92,6 +92,11 @@ final class CountedGroups implements Groups, AutoCloseable {
 
     /** Splits the range of the highest keys, as a keeper and the hosts do. */
     void splitLastAt(final byte[] key) throws IOException {
+        splitLastAt(key, () -> {});
+    }
+
+    /** @param beforeEnd runs while no range in the directory has the keys */
+    void splitLastAt(final byte[] key, final Runnable beforeEnd) throws IOException {
         final Out begin = Out.of(RegisterOperation.BEGIN_SPLIT)
                 .number(replicas.size() - 1)
                 .key(Key.of(key));
@@ -102,6 +107,7 @@ final class CountedGroups implements Groups, AutoCloseable {
         await(command(
                 change.leftGroupId(),
                 change.writeTo(Out.of(RangeOperation.SPLIT)).toBytes()));
+        beforeEnd.run();
         await(command(
                 Route.REGISTER_GROUP,
                 Out.of(RegisterOperation.END_CHANGE)
