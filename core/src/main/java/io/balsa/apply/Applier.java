@@ -157,6 +157,14 @@ final class Applier {
         }
     }
 
+    /**
+     * Gives a replica that is behind longer turns on its apply thread. It gets one turn per duty cycle. So with the same turns as its leader, a
+     * follower on a busier host would never catch up. Threading: the duty cycle, at any time.
+     */
+    void onBehind(final boolean isBehind) {
+        limit.allowLongBatches(isBehind && pool != null);
+    }
+
     /** Called by a thread before and after its turn. */
     void use(final ApplyScratch scratch) {
         state.calls.use(scratch.calls);

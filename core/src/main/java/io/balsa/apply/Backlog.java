@@ -94,6 +94,7 @@ public final class Backlog {
             applier.reply.egress().offerBacklog();
         }
         limitLog(appliedIndex < awaitedIndex, (double) (appliedIndex - lookedIndex) * LOOK_NS / (nowNs - lookedNs));
+        applier.onBehind(appliedIndex < overdueIndex);
         measurePace(appliedIndex, nowNs);
         lookedIndex = appliedIndex;
         lookedNs = nowNs;

@@ -21,9 +21,13 @@ final class WorkLimit {
     /** Slow batches must add up to this many time limits, because the first calls load classes, and a pause can hit any call. */
     private static final int MOST_LIMITS = 5 * LIMITS_PER_BATCH;
 
+    /** A long batch may take this many time limits. */
+    private static final int LIMITS_PER_LONG_BATCH = 16;
+
     private final int maxCount;
     private NanoClock clock = () -> 0;
     private long maxNs = Long.MAX_VALUE;
+    private volatile boolean isLong;
     private int count;
     private long startNs;
     private long usedNs;
@@ -42,6 +46,11 @@ final class WorkLimit {
     void limitTime(final NanoClock newClock, final long newMaxNs) {
         clock = newClock;
         maxNs = newMaxNs;
+    }
+
+    /** Sets whether batches are long. Any thread may call this. */
+    void allowLongBatches(final boolean isAllowed) {
+        isLong = isAllowed;
     }
 
     /** Returns the time. Any thread may call this. */
@@ -76,7 +85,7 @@ final class WorkLimit {
 
     private boolean hasTime() {
         usedNs = clock.nanoTime() - startNs;
-        return usedNs < maxNs;
+        return (isLong ? usedNs / LIMITS_PER_LONG_BATCH : usedNs) < maxNs;
     }
 
     /** Returns whether batches have repeatedly been slow. Once true, it stays true. */
