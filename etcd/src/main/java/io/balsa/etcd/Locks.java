@@ -137,9 +137,15 @@ final class Locks {
                     }
                     return true;
                 })
-                .exceptionallyCompose(failure -> delete(own, KvCompare.unchanged(own.key, written))
-                        .handle((revision, unknown) -> failure)
-                        .thenCompose(CompletableFuture::failedFuture));
+                .exceptionallyCompose(failure -> isKeyGone(failure)
+                        ? CompletableFuture.failedFuture(failure)
+                        : delete(own, KvCompare.unchanged(own.key, written))
+                                .handle((revision, unknown) -> failure)
+                                .thenCompose(CompletableFuture::failedFuture));
+    }
+
+    private static boolean isKeyGone(final Throwable failure) {
+        return EtcdError.LEASE_NOT_FOUND.status().equals(EtcdError.statusOf(failure));
     }
 
     /** Waits until no key of this lock is older than the client's key. */
@@ -172,7 +178,10 @@ final class Locks {
         final byte[] query = KvLockKeys.own(own.key, own.token).toQuery();
         return store.query(query, ReadMode.LINEARIZABLE).thenCompose(response -> {
             final List<KvRecord> found = KvRecords.decode(response).records();
-            if (!found.isEmpty() && found.get(0).modRevision() == written) {
+            if (found.isEmpty()) {
+                throw EtcdError.LEASE_NOT_FOUND.exception();
+            }
+            if (found.get(0).modRevision() == written) {
                 return CompletableFuture.completedFuture(null);
             }
             final KvTxn again = KvTxn.create()

@@ -178,6 +178,27 @@ final class LocksTest {
         }
     }
 
+    /** In an overloaded store, each further command would cost a part of the call's deadline. */
+    @Test
+    void shouldSendNoFurtherCommandWhenTheLeaseOfAWaitingClientHasEnded() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node());
+                ClientWatches source = node.watchesThrough(store)) {
+            store.keepHistory();
+            final Locks locks = new Locks(store, source, null);
+            final Locks.ClientKey holder = locks.acquire(NAME, 0, NAME).get();
+            final long lease = grant(store);
+            final SecondCommandHeld slow = new SecondCommandHeld(store);
+            final CompletableFuture<Locks.ClientKey> waiting = new Locks(slow, source, null).acquire(NAME, lease, NAME);
+
+            store.command(KvLeaseLayout.revoke(lease)).get();
+            locks.release(holder).toCompletableFuture().get();
+
+            assertThatThrownBy(CompletableFuture.anyOf(waiting, slow.held)::get)
+                    .hasMessageContaining("lease not found");
+        }
+    }
+
     private static long grant(final StoreAccess store) {
         return KvLeaseLayout.granted(Spin.join(store.command(KvLeaseLayout.grant(0, 60_000))))
                 .id();
