@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -41,6 +43,7 @@ final class Calms implements AutoCloseable {
 
     /** Lets one calm pass. The first one starts the greedy clients. */
     void pass(final Consumer<String> report) throws IOException {
+        awaitLeaders();
         Patience.letPass(SETTLE_MS);
         takeHandOvers();
         final Map<Integer, Term> firstTerms = terms();
@@ -62,6 +65,21 @@ final class Calms implements AutoCloseable {
             final String judged = judge.endCalm(System.nanoTime(), lastTerms, takeHandOvers());
             report.accept(judged + "; throttled " + throttledSince(before) + "; " + machine.finish());
         }
+    }
+
+    /** The progress of the clients shows only that one group has recovered. After a blackout, others may still be replaying their logs. */
+    private void awaitLeaders() {
+        final Set<Integer> unled = new TreeSet<>(terms().keySet());
+        Patience.await("each group has had a leader", () -> {
+            final Map<Integer, Term> now = terms();
+            unled.retainAll(now.keySet());
+            now.forEach((groupId, term) -> {
+                if (term.hasLeader()) {
+                    unled.remove(groupId);
+                }
+            });
+            return unled.isEmpty() ? "" : "groups=" + unled;
+        });
     }
 
     private Map<Integer, Term> terms() {
