@@ -406,6 +406,12 @@ final class Leader {
             // From now on, the target of the transfer can win an election at any time, even if the voters have just
             // heard from this leader. So the lease is no longer safe.
             reads.forfeitLease();
+            if (state.failover() != null) {
+                // Entries that follow a timeout make the target lose its election, which leaves the group without a
+                // leader.
+                // So on nodes and hosts, the catch-up of the target does not shorten the time for that election.
+                transfer.prolong();
+            }
             sent = true;
         }
         return sent;

@@ -20,6 +20,7 @@ final class LeadershipTransfer {
     private int targetId;
     private long startedAtTick;
     private boolean told;
+    private boolean isProlonged;
     private boolean isWithoutTail;
     private int deposedForId;
     /** Target ids of the transfers that have ended but were not reported yet, in order. An id is negated if its transfer failed. */
@@ -55,6 +56,15 @@ final class LeadershipTransfer {
         startedAtTick = clock.now();
         clock.wake();
         told = false;
+        isProlonged = false;
+    }
+
+    /** Starts the timeout again, but only once per transfer. */
+    void prolong() {
+        if (!isProlonged) {
+            isProlonged = true;
+            startedAtTick = clock.now();
+        }
     }
 
     /**

@@ -174,4 +174,24 @@ class LeadershipTransferTest {
         assertThat(node.raft().isLeader()).isTrue();
         assertThat(node.raft().propose(1)).isPositive();
     }
+
+    @Test
+    void shouldGiveTheElectionAWholeTimeoutAfterASlowCatchUp() {
+        final ScriptedRaft leader = ScriptedRaft.settledLeader(3);
+        final int timeoutTicks = leader.raft().status().config().electionTicks();
+        leader.raft().failover();
+        leader.raft().propose(1);
+        leader.settle();
+        leader.raft().transferLeadership(2);
+        leader.tick(timeoutTicks - 1);
+
+        for (int tick = 0; tick < timeoutTicks; tick++) {
+            leader.accept(2, 2).settle();
+            assertThat(leader.raft().status().transferTargetId()).isEqualTo(2);
+            leader.tick(1);
+        }
+
+        assertThat(leader.raft().isLeader()).isTrue();
+        assertThat(leader.raft().status().transferTargetId()).isZero();
+    }
 }
