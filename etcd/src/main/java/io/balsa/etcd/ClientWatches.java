@@ -65,6 +65,11 @@ final class ClientWatches implements AutoCloseable {
                 .thenApply(KvResponses::revision);
     }
 
+    /** Returns whether this node has not applied a revision yet. Its watches get no later change until then. */
+    boolean isBehind(final long revision) {
+        return state.revision() < revision;
+    }
+
     /** Starts a watch after a revision that the client has read. The changes contain no previous records. */
     Handle watchAfter(final @Nullable String token, final KvRange range, final long revision, final Watcher watcher) {
         return watch(token, range, revision + 1, false, false, watcher);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 final class Locks {
     /** Time to live of the lease that the gateway creates for a client without a lease. */
     private static final long TTL_MS = 60_000;
+
+    private static final long ASK_AGAIN_MS = 1_000;
 
     private final StoreAccess store;
     private final ClientWatches source;
@@ -161,6 +164,11 @@ final class Locks {
             final KvRange previous = KvRange.key(older.records().get(0).key());
             final ClientWatches.Handle watch =
                     source.watchAfter(login, previous, older.revision(), new FirstDelete(changed));
+            if (source.isBehind(older.revision())) {
+                // The leader has answered for this node, which may need long to catch up.
+                final CompletableFuture<Void> unused =
+                        changed.completeOnTimeout(null, ASK_AGAIN_MS, TimeUnit.MILLISECONDS);
+            }
             final CompletionStage<?> end = acquired;
             end.whenComplete((done, failure) -> changed.complete(null));
             return changed.thenCompose(done -> {

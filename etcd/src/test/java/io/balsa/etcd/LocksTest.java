@@ -199,6 +199,27 @@ final class LocksTest {
         }
     }
 
+    /** A node with an empty store stands for one that is far behind, and passes its queries to the leader. */
+    @Test
+    void shouldGetTheLockThroughANodeThatIsBehind(@TempDir final Path otherFolder) throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                GatewayNode behind = GatewayNode.start(otherFolder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node());
+                ClientWatches source = behind.watchesThrough(store)) {
+            store.keepHistory();
+            final Locks locks = new Locks(store, source, null);
+            final Locks.ClientKey holder = locks.acquire(NAME, 0, NAME).get();
+            final CompletableFuture<Locks.ClientKey> waiting = new Locks(
+                            new Late(store, CompletableFuture.completedFuture(null)), source, null)
+                    .acquire(NAME, 0, NAME);
+            assertThat(waiting).isNotDone();
+
+            locks.release(holder).toCompletableFuture().get();
+
+            assertHolds(locks, waiting.get());
+        }
+    }
+
     private static long grant(final StoreAccess store) {
         return KvLeaseLayout.granted(Spin.join(store.command(KvLeaseLayout.grant(0, 60_000))))
                 .id();
