@@ -161,7 +161,7 @@ class NodeCloseTest {
                             final boolean isInterrupted = closer.isInterrupted();
                             whileApplying.set(closer.getState());
                             return whileApplying.get() == Thread.State.TERMINATED
-                                    || (whileApplying.get() == Thread.State.WAITING && !isInterrupted);
+                                    || (whileApplying.get() == Thread.State.TIMED_WAITING && !isInterrupted);
                         });
                         numbers.apply(command, response);
                     }
@@ -192,7 +192,7 @@ class NodeCloseTest {
         }
         closer.join();
 
-        assertThat(whileApplying).hasValue(Thread.State.WAITING);
+        assertThat(whileApplying).hasValue(Thread.State.TIMED_WAITING);
         assertThat(staysInterrupted).isTrue();
         assertThat(node.failure()).isNull();
         RaftNode.launch(config(directory), new NumberLog(10)).close();
