@@ -1,7 +1,6 @@
 package io.balsa.apply;
 
 import io.balsa.apply.progress.OpenWork;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Notices when requests wait behind earlier work that the state machine is still doing. It tells the clients, and keeps the log short.
@@ -25,6 +24,7 @@ public final class Backlog {
     private static final int LEAST_UNAPPLIED = 8;
 
     private final Applier applier;
+    private final PaceMeter pace = new PaceMeter();
     private long lookedNs;
     // The work that was waiting at the last look, and the work that was done.
     private long awaitedIndex;
@@ -34,14 +34,6 @@ public final class Backlog {
     /** The commit index at the look before the last. */
     private long overdueIndex;
 
-    private long lookedCommands;
-    /** The last look that has found new commands applied, and the time since the one before. */
-    private long progressNs;
-
-    private long progressGapNs;
-    private boolean wasProgressLate;
-    private boolean isPaceDue;
-    private int pace;
     private boolean haveFollowersWorked;
 
     private long lookedIndex;
@@ -72,9 +64,7 @@ public final class Backlog {
 
     /** Returns the commands per minute, once after each look that has found entries waiting since two looks. Otherwise returns 0. */
     public int takePace() {
-        final int taken = isPaceDue ? pace : 0;
-        isPaceDue = false;
-        return taken;
+        return pace.take();
     }
 
     /** Handles a tick of a replica that has work for its state machine. */
@@ -95,7 +85,7 @@ public final class Backlog {
         }
         limitLog(appliedIndex < awaitedIndex, (double) (appliedIndex - lookedIndex) * LOOK_NS / (nowNs - lookedNs));
         applier.onBehind(appliedIndex < overdueIndex);
-        measurePace(appliedIndex, nowNs);
+        pace.look(applier.progress.commandCount(), appliedIndex < awaitedIndex, appliedIndex < overdueIndex, nowNs);
         lookedIndex = appliedIndex;
         lookedNs = nowNs;
         overdueIndex = awaitedIndex;
@@ -104,19 +94,6 @@ public final class Backlog {
         doneCount = done;
         wasHeldBack = false;
         haveFollowersWorked = false;
-    }
-
-    /** The speed counts only if work has waited all the time. A state machine whose next command takes twice as long may hang. */
-    private void measurePace(final long appliedIndex, final long nowNs) {
-        final long count = applier.progress.commandCount() - lookedCommands;
-        if (count > 0) {
-            lookedCommands += count;
-            progressGapNs = nowNs - progressNs;
-            progressNs = nowNs;
-            pace = wasProgressLate ? (int) Math.ceil((double) count * TimeUnit.MINUTES.toNanos(1) / progressGapNs) : 0;
-        }
-        wasProgressLate = (wasProgressLate || count > 0) && appliedIndex < awaitedIndex;
-        isPaceDue = appliedIndex < overdueIndex && nowNs - progressNs < 2 * progressGapNs;
     }
 
     /** @param isLate whether entries that were committed at the last look still wait; a single pause of the process can cause that once */

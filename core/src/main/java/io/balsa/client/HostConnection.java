@@ -28,6 +28,9 @@ final class HostConnection extends MemberConnection {
     /** Time after which a connection without channels is closed. */
     private static final long UNUSED_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** All requests travel in channels, so the connection itself expects no answer. */
+    private static final Listener NO_ANSWERS = (header, buffer, offset, length) -> false;
+
     private final RequestEncoder encoder;
     private final Consumer<HostConnection> onChanged;
     private final Long2ObjectHashMap<ClientChannel> channels = new Long2ObjectHashMap<>();
@@ -52,7 +55,7 @@ final class HostConnection extends MemberConnection {
             final ClientWiring wiring,
             final Consumer<HostConnection> onChanged,
             final long nowNs) {
-        super(config, List.of(address), wiring, nowNs);
+        super(config, List.of(address), wiring, NO_ANSWERS, nowNs);
         this.onChanged = onChanged;
         encoder = wiring.encoder();
     }
@@ -204,11 +207,6 @@ final class HostConnection extends MemberConnection {
             reading.onMessage(header, buffer, offset, length, nowNs());
         }
         return readNumber != ROOT || super.onMessage(header, buffer, offset, length);
-    }
-
-    @Override
-    boolean onAnswer(final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
-        return false;
     }
 
     @Override

@@ -19,14 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class LeaderConnection extends MemberConnection {
     private static final long LISTEN_NS = 50_000_000L;
 
-    private final Listener listener;
     private boolean isSearching;
     /** The last list of hosts. A host sends its own before it first denies a group. */
     private List<MemberAddress> listed = List.of();
 
     LeaderConnection(final ClientConfig config, final ClientWiring wiring, final Listener listener, final long nowNs) {
-        super(config, config.members(), wiring, nowNs);
-        this.listener = listener;
+        super(config, config.members(), wiring, listener, nowNs);
     }
 
     /** Called when the node reports that it is no longer the leader. The node may soon report the new leader. */
@@ -156,20 +154,5 @@ final class LeaderConnection extends MemberConnection {
     @Override
     long pauseNs(final long usualNs, final boolean hasListened) {
         return line.pauseNs(usualNs, hasListened);
-    }
-
-    @Override
-    void onLost() {
-        listener.onLost();
-    }
-
-    @Override
-    void onBacklog() {
-        listener.onBacklog(nowNs());
-    }
-
-    @Override
-    void onOverloaded() {
-        listener.onOverloaded();
     }
 }

@@ -41,10 +41,10 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
     /** Notifies the owner of a connection. */
     interface Listener {
         /** Called when a suitable node has accepted the client. */
-        void onFound();
+        default void onFound() {}
 
         /** Called when the connection is lost or the node is no longer suitable. Requests sent to that node may be lost. */
-        void onLost();
+        default void onLost() {}
 
         /** Called when the node reports that it is still running a query of this client. */
         default void onBusy() {}
@@ -70,6 +70,7 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
     final ClientWiring wiring;
     final LeaderSearch search;
     final NodeLine line;
+    final Listener listener;
     private final NodeProblems problems = new NodeProblems();
     /** What a message between two polls has thrown. The next poll throws it. */
     private @Nullable Throwable thrown;
@@ -89,8 +90,13 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
     private long nowNs;
 
     MemberConnection(
-            final ClientConfig config, final List<MemberAddress> nodes, final ClientWiring wiring, final long nowNs) {
+            final ClientConfig config,
+            final List<MemberAddress> nodes,
+            final ClientWiring wiring,
+            final Listener listener,
+            final long nowNs) {
         this.config = config;
+        this.listener = listener;
         this.wiring = wiring;
         search = new LeaderSearch(nodes);
         line = wiring.newLine(config, search, this);
@@ -98,14 +104,17 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
         phaseEndsNs = nowNs;
     }
 
-    /** See {@link Listener#onFound}. */
-    abstract void onFound(List<MemberAddress> otherMembers);
+    void onFound(final List<MemberAddress> otherMembers) {
+        listener.onFound();
+    }
 
-    /** See {@link Listener#onLost}. */
-    abstract void onLost();
+    void onLost() {
+        listener.onLost();
+    }
 
-    /** See {@link Listener#onMessage}. */
-    abstract boolean onAnswer(MessageHeaderDecoder header, DirectBuffer buffer, int offset, int length);
+    boolean onAnswer(final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
+        return listener.onMessage(header, buffer, offset, length);
+    }
 
     /** Returns the pause before the next attempt. The parameters are those of {@link NodeLine#pauseNs}. */
     abstract long pauseNs(long usualNs, boolean hasListened);
@@ -130,13 +139,9 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
     void onMiss(final boolean hasListened) {}
 
     @Override
-    public void onBusy() {}
-
-    /** See {@link Listener#onBacklog}. */
-    void onBacklog() {}
-
-    /** See {@link Listener#onOverloaded}. */
-    void onOverloaded() {}
+    public final void onBusy() {
+        listener.onBusy();
+    }
 
     /** Continues a pending connection attempt, checks the timeouts, and handles the received messages. */
     void poll(final long currentNs) {
@@ -224,7 +229,7 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
                     && header.blockLength() >= PongDecoder.BLOCK_LENGTH
                     && buffer.getLong(offset + PongDecoder.nonceEncodingOffset(), PongDecoder.BYTE_ORDER)
                             == ClientFrame.BACKLOG_NONCE) {
-                onBacklog();
+                listener.onBacklog(nowNs);
             }
             // If the members have changed, the body lists them.
             if (length > header.blockLength()) {
@@ -282,7 +287,7 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
             onWhereabouts(refused.buffer().getStringWithoutLengthUtf8(refused.limit(), end - refused.limit()));
         }
         if (reason == RefusalReason.OVERLOADED.value()) {
-            onOverloaded();
+            listener.onOverloaded();
         }
         fail("refused: " + text, nowNs);
         onRefused(

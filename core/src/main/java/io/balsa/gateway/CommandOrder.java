@@ -42,15 +42,25 @@ public final class CommandOrder {
     }
 
     /**
-     * Returns whether a command can be appended without breaking the order.
+     * Records what a command acknowledges, and returns whether it can be appended without breaking the order.
      *
      * @param ackedSequence the client knows the results of all commands up to this one
      * @param term the term in which this node is leader
      */
-    public boolean mayFollow(final long connectionId, final long sessionId, final long ackedSequence, final long term) {
+    public boolean mayFollow(
+            final long connectionId,
+            final long sessionId,
+            final long sequence,
+            final long ackedSequence,
+            final long term) {
         final Stream stream = streamOf(connectionId, sessionId);
         stream.enter(term);
         stream.acked = Math.max(stream.acked, ackedSequence);
+        if (stream.last == 0) {
+            // A connection begins with the oldest command of its client. The first release does not acknowledge the
+            // earlier ones in that command.
+            stream.acked = Math.max(stream.acked, sequence - 1);
+        }
         return ackedSequence >= stream.gapEnd;
     }
 
@@ -65,11 +75,6 @@ public final class CommandOrder {
     /** Returns whether a command would overtake a deferred one. Call this after {@link #mayFollow}. */
     public boolean followsDeferred(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
-        if (stream.last == 0) {
-            // A connection begins with the oldest command of its client. The first release does not say so in that
-            // command.
-            stream.acked = Math.max(stream.acked, sequence - 1);
-        }
         return stream.isDeferring && sequence > stream.acked + 1;
     }
 

@@ -225,7 +225,7 @@ final class Call<T extends @Nullable Object> {
         }
         needsPin = false;
         client.admission.withdraw();
-        return retry(0, Committer.Setback.of(Hindrance.Kind.OVERLOADED.reason));
+        return retry(0, Committer.Setback.of(Hindrance.Kind.OVERLOADED));
     }
 
     private CompletableFuture<Boolean> runAt(final VersionReader.Moment moment) {
@@ -277,7 +277,7 @@ final class Call<T extends @Nullable Object> {
         if (slowRuns == MOST_SLOW_RUNS) {
             throw new LimitExceededException(String.valueOf(error.getMessage()));
         }
-        return retry(attempt.ageNs(), Committer.Setback.of(hindrance.kind.reason));
+        return retry(attempt.ageNs(), Committer.Setback.of(hindrance.kind));
     }
 
     private CompletableFuture<Boolean> onRan(

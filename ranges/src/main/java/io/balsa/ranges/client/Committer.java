@@ -37,10 +37,11 @@ final class Committer {
      *
      * @param key the key of a conflict; null for another reason
      * @param claimsAhead number of older calls that wait for the attempt's keys
+     * @param isLate whether the attempt has waited too long for a store that answers
      */
-    record Setback(String reason, @Nullable Key key, int claimsAhead) {
+    record Setback(String reason, @Nullable Key key, int claimsAhead, boolean isLate) {
         static final Setback MOVED = of("its keys were moving");
-        static final Setback TOO_LATE = of("its commit came too late");
+        static final Setback TOO_LATE = new Setback("its commit came too late", null, 0, true);
         static final Setback FORMAT_ONE = of("add and clear need this release on all hosts");
 
         /** Returns whether the same reads and changes may commit a moment later, under another id. */
@@ -48,19 +49,17 @@ final class Committer {
             return equals(MOVED) || equals(FORMAT_ONE);
         }
 
-        /** Returns whether the attempt has waited too long for a store that answers. */
-        boolean isLate() {
-            return equals(TOO_LATE)
-                    || reason.equals(Hindrance.Kind.TOO_OLD.reason)
-                    || reason.equals(Hindrance.Kind.OVERLOADED.reason);
+        static Setback of(final Hindrance.Kind kind) {
+            return new Setback(
+                    kind.reason, null, 0, kind == Hindrance.Kind.TOO_OLD || kind == Hindrance.Kind.OVERLOADED);
         }
 
         static Setback of(final String reason) {
-            return new Setback(reason, null, 0);
+            return new Setback(reason, null, 0, false);
         }
 
         static Setback on(final Key key, final int claimsAhead) {
-            return new Setback("other transactions use the key", key, claimsAhead);
+            return new Setback("other transactions use the key", key, claimsAhead, false);
         }
     }
 
@@ -165,7 +164,7 @@ final class Committer {
             case CONFLICT -> Setback.on(reply.body().key(), reply.body().integer());
             case MOVED -> Setback.MOVED;
             case REFUSED -> Setback.FORMAT_ONE;
-            default -> Setback.of(Hindrance.Kind.TOO_OLD.reason);
+            default -> Setback.of(Hindrance.Kind.TOO_OLD);
         };
     }
 
@@ -264,7 +263,7 @@ final class Committer {
                     + ")");
         }
         return error instanceof Hindrance hindrance
-                ? CompletableFuture.completedFuture(Setback.of(hindrance.kind.reason))
+                ? CompletableFuture.completedFuture(Setback.of(hindrance.kind))
                 : CompletableFuture.failedFuture(error);
     }
 

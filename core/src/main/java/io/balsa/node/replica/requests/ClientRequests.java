@@ -225,7 +225,7 @@ public final class ClientRequests implements IngressHandler {
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
         final long ackedSequence = buffer.getLong(offset + ACKED_SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
-        if (!order.mayFollow(connectionId, sessionId, ackedSequence, raft.term())) {
+        if (!order.mayFollow(connectionId, sessionId, sequence, ackedSequence, raft.term())) {
             return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.NOT_LEADER);
         }
         if (mustDefer(state, connectionId, sessionId, sequence)) {

@@ -30,7 +30,6 @@ public final class MajorityPace implements Part {
 
     private final Raft raft;
     private final PeerReports reports;
-
     private final Backlog backlog;
     private final int reportTicks;
 
@@ -43,10 +42,8 @@ public final class MajorityPace implements Part {
     private long creditedNs;
 
     public MajorityPace(final Raft raft, final PeerReports reports, final Backlog backlog, final long tickNs) {
-
         this.raft = raft;
         this.reports = reports;
-
         this.backlog = backlog;
         reportTicks = MISSED_REPORTS * (int) ((Backlog.LOOK_NS + tickNs - 1) / tickNs);
     }
