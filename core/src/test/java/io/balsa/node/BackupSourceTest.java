@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.backup.GroupBackups;
@@ -40,7 +39,7 @@ class BackupSourceTest extends SplittingHosts {
                             throw new UncheckedIOException(new IOException("failed by the test"));
                         };
             }
-            await(send(0, Kind.ADD, 1));
+            Spin.join(send(0, Kind.ADD, 1));
 
             assertThat(savedCoins("from-" + healthyId)).isEqualTo(100 + healthyId);
         }
@@ -71,7 +70,7 @@ class BackupSourceTest extends SplittingHosts {
                 config -> config.set(NodeSetting.STATE_COMPARE_ENTRIES, 20));
         hosts.create(IntStream.of(0), 1, 2, 3);
         client = GroupClient.open(hosts.clientAddresses());
-        await(send(0, Kind.ADD, 100));
+        Spin.join(send(0, Kind.ADD, 100));
         IntStream.rangeClosed(1, 3).forEach(id -> catchUp(id, 0));
         // Among equal replicas, a backup asks the last follower first.
         final int oddId = hosts.leader(0).status().leaderId() == 3 ? 2 : 3;
@@ -80,7 +79,7 @@ class BackupSourceTest extends SplittingHosts {
         try (StatusProbe probe = StatusProbe.of(hosts.clientAddresses().split(",", -1)[oddId - 1], 45)) {
             probe.group(0);
             Spin.until(() -> {
-                await(send(0, Kind.ADD, 0));
+                Spin.join(send(0, Kind.ADD, 0));
                 return probe.ask(Duration.ofSeconds(30)).stateDifference().members() == 2;
             });
         }

@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.disk.ColdDisk;
@@ -120,7 +119,7 @@ class ColdLogTest {
                         .limit(10)
                         .toList();
                 awaitUnharmed(() -> sent.stream().allMatch(CompletableFuture::isDone));
-                sent.forEach(TestHosts::await);
+                sent.forEach(Spin::join);
             }
         }
 
@@ -218,8 +217,8 @@ class ColdLogTest {
         void shouldCompactAndCollectAColdLog() {
             launch(1, config -> config.set(NodeSetting.SNAPSHOT_LOG_BYTES, 4 << 20));
             hosts.create(IntStream.of(IDLE_GROUP, IDLE_GROUP + 1), 1);
-            await(hosts.host(1).group(IDLE_GROUP).submit(CountingMachine.ADD));
-            await(hosts.host(1).group(IDLE_GROUP + 1).submit(new byte[60_000]));
+            Spin.join(hosts.host(1).group(IDLE_GROUP).submit(CountingMachine.ADD));
+            Spin.join(hosts.host(1).group(IDLE_GROUP + 1).submit(new byte[60_000]));
 
             while (hosts.metric(1, "balsa_log_collections_total") < 3) {
                 write(50);

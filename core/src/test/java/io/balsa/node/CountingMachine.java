@@ -9,6 +9,7 @@ import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
@@ -40,7 +41,7 @@ final class CountingMachine implements TimedStateMachine, SessionStateMachine {
     }
 
     static long countOf(final CompletableFuture<byte[]> response) {
-        return new UnsafeBuffer(TestHosts.await(response)).getLong(0);
+        return new UnsafeBuffer(Spin.join(response)).getLong(0);
     }
 
     private synchronized void increment() {

@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -153,7 +152,7 @@ class DeletionGuardTest extends AdministeredHosts {
     }
 
     private void change(final Operation operation, final int hostId) {
-        await(hosts.leader(GROUP).changeMembership(MembershipChange.of(operation, hostId)));
+        Spin.join(hosts.leader(GROUP).changeMembership(MembershipChange.of(operation, hostId)));
     }
 
     private void assertKept(final int hostId) {

@@ -41,7 +41,7 @@ class EarlySnapshotTest extends CountingHosts {
             IntStream.range(0, 100)
                     .mapToObj(i -> hosts.host(1).group(1).submit(CountingMachine.ADD))
                     .toList()
-                    .forEach(TestHosts::await);
+                    .forEach(Spin::join);
         }
     }
 }

@@ -26,12 +26,12 @@ class FirstRequestsTest {
                 config -> config.set(NodeSetting.APPLY_THREAD, applyThread))) {
             IntStream.rangeClosed(running + 1, size).forEach(hosts::stop);
             for (int hostId = 1; hostId <= running; hostId++) {
-                TestHosts.await(hosts.host(hostId)
+                Spin.join(hosts.host(hostId)
                         .create(1, IntStream.rangeClosed(1, size).toArray()));
             }
             final RaftGroup group = hosts.host(1).group(1);
 
-            final byte[] response = TestHosts.await(group.submit(KvAlarmLayout.raise(1)));
+            final byte[] response = Spin.join(group.submit(KvAlarmLayout.raise(1)));
 
             assertThat(KvResponses.revision(response)).isOne();
             Spin.until(() -> group.status().whyNoWrites().contains("alarm NOSPACE"));

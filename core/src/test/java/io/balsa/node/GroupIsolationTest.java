@@ -2,7 +2,6 @@ package io.balsa.node;
 
 import static io.balsa.node.CountingMachine.ADD;
 import static io.balsa.node.CountingMachine.countOf;
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,7 +54,7 @@ class GroupIsolationTest extends CountingHosts {
             released.join();
         };
         final CompletableFuture<byte[]> unused = client.commandAsync(ADD);
-        await(entered);
+        Spin.join(entered);
     }
 
     /** Runs a check while the bad group is inside a command. */
@@ -111,7 +110,7 @@ class GroupIsolationTest extends CountingHosts {
             Spin.until(() -> admin.survey().problemOf(BAD).contains("the state machine is behind or hangs"));
         });
 
-        await(status.get(0));
+        Spin.join(status.get(0));
         assertThat(flood.finish() + 3).isEqualTo(add(1, BAD));
     }
 
@@ -197,7 +196,7 @@ class GroupIsolationTest extends CountingHosts {
         start(2, config -> config.set(NodeSetting.UNCOMMITTED_MAX, 4).set(NodeSetting.ELECTION_TICKS, 80));
         hosts.create(IntStream.of(BAD), 1, 2);
         hosts.create(IntStream.of(GOOD), 1);
-        await(hosts.leader(BAD).transferLeadership(1));
+        Spin.join(hosts.leader(BAD).transferLeadership(1));
         addToAll(1);
         final GroupLoad stuck = new GroupLoad(8);
 
@@ -229,11 +228,11 @@ class GroupIsolationTest extends CountingHosts {
 
         whileBlocked(() -> {
             removal.add(hosts.host(1).remove(BAD));
-            await(hosts.host(1).remove(GOOD));
+            Spin.join(hosts.host(1).remove(GOOD));
             assertThat(machine(1, BAD).isClosed).isFalse();
         });
 
-        await(removal.get(0));
+        Spin.join(removal.get(0));
         assertThat(machine(1, BAD).isClosed).isTrue();
     }
 
@@ -257,7 +256,7 @@ class GroupIsolationTest extends CountingHosts {
 
         assertGoodGroupWorks();
         assertThat(bad.failure()).hasStackTraceContaining("planted");
-        assertThatThrownBy(() -> await(bad.transferLeadership(1))).hasCauseInstanceOf(ChangeException.class);
+        assertThatThrownBy(() -> Spin.join(bad.transferLeadership(1))).hasCauseInstanceOf(ChangeException.class);
         assertThat(hosts.metric(1, "balsa_groups_failed")).isOne();
         hosts.stop(1);
         hosts.start(1);
@@ -269,15 +268,15 @@ class GroupIsolationTest extends CountingHosts {
     void shouldRebuildAFailedLeaderFromTheOtherMembers() {
         start(3, config -> config.set(NodeSetting.HOST_LOOPS, 2));
         hosts.create(IntStream.of(BAD), 1, 2, 3);
-        await(hosts.leader(BAD).transferLeadership(1));
+        Spin.join(hosts.leader(BAD).transferLeadership(1));
         machine(1, BAD).beforeApply = () -> {
             throw new ApplyException("planted", new IOException());
         };
 
         assertThat(add(1, BAD)).isOne();
         Spin.until(() -> hosts.host(1).group(BAD).failure() != null);
-        await(hosts.host(1).remove(BAD));
-        await(hosts.host(1).join(BAD, 1, 2, 3));
+        Spin.join(hosts.host(1).remove(BAD));
+        Spin.join(hosts.host(1).join(BAD, 1, 2, 3));
 
         Spin.until(() -> machine(1, BAD).count == 1);
     }
@@ -287,8 +286,8 @@ class GroupIsolationTest extends CountingHosts {
     void shouldCountAGroupThatLacksAVoterAndOneWhoseReplicasHaveAllStopped() {
         start(3, config -> config);
         hosts.create(IntStream.of(GOOD, BAD), 1, 2, 3);
-        await(hosts.leader(BAD).transferLeadership(1));
-        await(hosts.leader(GOOD).transferLeadership(1));
+        Spin.join(hosts.leader(BAD).transferLeadership(1));
+        Spin.join(hosts.leader(GOOD).transferLeadership(1));
         final Runnable fail = () -> {
             throw new AssertionError("planted");
         };
@@ -324,8 +323,8 @@ class GroupIsolationTest extends CountingHosts {
 
         assertGoodGroupWorks();
         assertThat(host.group(BAD).failure()).hasMessage("planted");
-        assertThatThrownBy(() -> await(host.create(9, 1))).hasRootCauseMessage("planted");
-        await(host.remove(BAD));
+        assertThatThrownBy(() -> Spin.join(host.create(9, 1))).hasRootCauseMessage("planted");
+        Spin.join(host.remove(BAD));
         assertThat(host.groups()).containsExactly(GOOD);
     }
 }

@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.node.PurseMachine.Kind;
@@ -33,11 +32,11 @@ class GroupListenerTest extends SplittingHosts {
         });
         hosts.host(1).addGroupListener(listener);
 
-        await(hosts.host(1).create(5, 1));
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(hosts.host(1).create(5, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
         Spin.until(() -> calls.size() == 3);
-        await(hosts.host(1).remove(5));
-        await(hosts.host(1).join(5, 1));
+        Spin.join(hosts.host(1).remove(5));
+        Spin.join(hosts.host(1).join(5, 1));
 
         Spin.until(() -> calls.size() == 5);
         assertThat(calls).containsExactly("+0", "+5", "+1", "-5", "+5");
@@ -48,7 +47,7 @@ class GroupListenerTest extends SplittingHosts {
         start(1, false);
         final CompletableFuture<Void> released = new CompletableFuture<>();
 
-        hosts.host(1).addGroupListener(group -> await(released));
+        hosts.host(1).addGroupListener(group -> Spin.join(released));
         Spin.until(() -> hosts.metric(1, "balsa_blocked_seconds") > 0
                 && hosts.metric(1, "balsa_blocked_group_listener_seconds_total") > 0);
         released.complete(null);
@@ -61,10 +60,10 @@ class GroupListenerTest extends SplittingHosts {
     void shouldReportTheNewReplicaWhenASplitReplacesAnEmptyOne() {
         start(1, false);
         hosts.host(1).addGroupListener(listener);
-        await(hosts.host(1).join(1, 1));
+        Spin.join(hosts.host(1).join(1, 1));
         Spin.until(() -> calls.size() == 2);
 
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
 
         Spin.until(() -> calls.size() == 4);
         assertThat(calls).containsExactly("+0", "+1", "-1", "+1");

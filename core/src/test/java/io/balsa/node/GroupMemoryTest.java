@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,12 +40,12 @@ class GroupMemoryTest {
                 IntStream.range(first, first + BATCH)
                         .mapToObj(hosts.host(1)::remove)
                         .toList()
-                        .forEach(TestHosts::await);
+                        .forEach(Spin::join);
             }
             hosts.stop(1);
             final RaftHost host = hosts.start(1);
 
-            assertThatThrownBy(() -> await(host.create(0, 1))).hasMessageContaining("was removed");
+            assertThatThrownBy(() -> Spin.join(host.create(0, 1))).hasMessageContaining("was removed");
             assertThatThrownBy(() -> hosts.create(IntStream.range(removedCount, removedCount + 100 * BATCH), 1))
                     .hasMessageContaining("raise -Xmx");
             assertThat(host.groups()).hasSizeGreaterThan(2000);

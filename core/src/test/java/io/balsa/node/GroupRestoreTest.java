@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -52,13 +51,13 @@ class GroupRestoreTest extends SplittingHosts {
     void shouldRestoreUnderANewIdAndReplaceOnlyOnRequest() {
         start(1, false);
         final Path file = save();
-        await(send(0, Kind.ADD, 1));
+        Spin.join(send(0, Kind.ADD, 1));
 
         backups().restore(file, 7, 1);
         assertThatThrownBy(() -> backups().restore(file, 0, 1)).hasMessageContaining("a group has this id");
         assertThat(List.of(coins(0), coins(7))).containsExactly(101L, 100L);
         backups().replace(file, 0);
-        await(send(0, Kind.ADD, 2));
+        Spin.join(send(0, Kind.ADD, 2));
         backups().replace(file, 0);
 
         assertThat(coins(0)).isEqualTo(102);
@@ -87,7 +86,7 @@ class GroupRestoreTest extends SplittingHosts {
         assertThat(host.group(0).failure()).hasMessageContaining("an administrator recovers");
         // Both replicas were due to start again at about the same time.
         Spin.until(() -> host.group(1).failure() == null);
-        await(send(1, Kind.ADD, 1));
+        Spin.join(send(1, Kind.ADD, 1));
         assertThat(host.group(0).failure()).hasMessageContaining("an administrator recovers");
     }
 
@@ -107,7 +106,7 @@ class GroupRestoreTest extends SplittingHosts {
         IntStream.rangeClosed(1, 3).forEach(hosts::kill);
         IntStream.rangeClosed(1, 3).forEach(hosts::start);
 
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
         assertThat(coins(0) + coins(1)).isEqualTo(105);
         Spin.until(() -> isEmpty(directory.resolve("host-1/restores")));
     }
@@ -117,11 +116,11 @@ class GroupRestoreTest extends SplittingHosts {
     @ValueSource(booleans = {false, true})
     void shouldRecoverAllEntriesOfTheSurvivorAndStopOldReplicasThatReturn(final boolean isOnDisk) {
         start(3, isOnDisk);
-        await(send(0, Kind.SPLIT, 1));
-        await(send(0, Kind.ADD, 3));
+        Spin.join(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.ADD, 3));
         catchUp(1, 0);
         hosts.kill(1);
-        await(send(0, Kind.ADD, 10));
+        Spin.join(send(0, Kind.ADD, 10));
         IntStream.of(2, 3).forEach(hosts::kill);
         // After its start, host 1 knows of no committed entry.
         IntStream.of(1, 4, 5).forEach(hosts::start);
@@ -154,9 +153,9 @@ class GroupRestoreTest extends SplittingHosts {
     void shouldRecoverTheEntriesAfterARefusedSplit() {
         start(3, false);
         hosts.create(IntStream.of(1), 1, 2, 3);
-        await(send(1, Kind.ADD, 7));
-        assertThatThrownBy(() -> await(send(0, Kind.SPLIT, 1))).hasMessageContaining("was used before");
-        await(send(0, Kind.ADD, 5));
+        Spin.join(send(1, Kind.ADD, 7));
+        assertThatThrownBy(() -> Spin.join(send(0, Kind.SPLIT, 1))).hasMessageContaining("was used before");
+        Spin.join(send(0, Kind.ADD, 5));
         catchUp(1, 0);
 
         assertThat(recoverCoinsFromHost1()).isEqualTo(105);
@@ -168,7 +167,7 @@ class GroupRestoreTest extends SplittingHosts {
         start(3, false);
         catchUp(1, 0);
         purse(1, 0).writesParts = false;
-        await(send(0, Kind.ADD, 0));
+        Spin.join(send(0, Kind.ADD, 0));
         final CompletableFuture<byte[]> unused = send(0, Kind.SPLIT, 1);
         Spin.until(() -> purse(1, 0).hasOpenPart);
 
@@ -222,14 +221,14 @@ class GroupRestoreTest extends SplittingHosts {
     void shouldCompleteARestoreThatHasEndedAtAnyHost(final int failingId) {
         start(3, false);
         final Path file = save();
-        await(send(0, Kind.ADD, 1));
+        Spin.join(send(0, Kind.ADD, 1));
         beforeMachine = (hostId, groupId) -> assertThat(hostId).isNotEqualTo(failingId);
         assertThatThrownBy(() -> backups().replace(file, 0)).isInstanceOf(ClientException.class);
         beforeMachine = (hostId, groupId) -> {};
         hosts.kill(failingId);
         hosts.start(failingId);
         if (failingId == 3) {
-            await(send(0, Kind.ADD, 5));
+            Spin.join(send(0, Kind.ADD, 5));
         }
 
         backups().replace(file, 0);
@@ -254,13 +253,13 @@ class GroupRestoreTest extends SplittingHosts {
         });
 
         for (int round = 0; round < 4; round++) {
-            await(send(0, Kind.ADD, 1));
+            Spin.join(send(0, Kind.ADD, 1));
             // Other voters make it another restore.
             backups().replace(file, 0, round % 2 + 1, 3, 4);
             assertThat(coins(0)).isEqualTo(100);
         }
         isOver.set(true);
-        await(moves);
+        Spin.join(moves);
 
         admin().balance(line -> {});
         assertThat(CountingMachine.countOf(send(0, Kind.ADD, 1))).isEqualTo(101);
@@ -393,12 +392,12 @@ class GroupRestoreTest extends SplittingHosts {
     @Test
     void shouldNameTheGroupsThatHaveSplitOffSinceTheBackup() {
         start(1, false);
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
         final Path file = save();
-        await(send(0, Kind.SPLIT, 2));
-        await(send(1, Kind.SPLIT, 3));
-        await(send(2, Kind.SPLIT, 4));
-        await(send(4, Kind.ADD, 0));
+        Spin.join(send(0, Kind.SPLIT, 2));
+        Spin.join(send(1, Kind.SPLIT, 3));
+        Spin.join(send(2, Kind.SPLIT, 4));
+        Spin.join(send(4, Kind.ADD, 0));
 
         backups().replace(file, 0);
 
@@ -417,7 +416,7 @@ class GroupRestoreTest extends SplittingHosts {
         IntStream.rangeClosed(1, 3).forEach(id -> catchUp(id, 0));
         hosts.stop(3);
         backups().replace(file, 0, 1, 2);
-        await(send(0, Kind.ADD, 1));
+        Spin.join(send(0, Kind.ADD, 1));
         hosts.start(3);
 
         Spin.until(() -> !events.linesWith("group 0: the old replica on host 3 has stopped")
@@ -438,7 +437,7 @@ class GroupRestoreTest extends SplittingHosts {
         hosts.stop(3);
         IntStream.of(1, 2).forEach(this::wipe);
         IntStream.of(1, 2).forEach(hosts::start);
-        IntStream.of(1, 2).forEach(id -> await(hosts.host(id).create(5, 1, 2, 3)));
+        IntStream.of(1, 2).forEach(id -> Spin.join(hosts.host(id).create(5, 1, 2, 3)));
         hosts.leader(5);
         hosts.start(3);
 

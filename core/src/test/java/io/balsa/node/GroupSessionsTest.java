@@ -55,7 +55,7 @@ class GroupSessionsTest {
 
             HostAdmin.of(ClientConfig.of(hosts.clientAddresses()))
                     .drain(hosts.leader(1).status().leaderId(), line -> {});
-            TestHosts.await(hosts.host(3).group(1).submit(large));
+            Spin.join(hosts.host(3).group(1).submit(large));
 
             Spin.until(() -> received.size() >= 3);
             assertThat(received).containsExactlyInAnyOrder("1/1", "2/1", "1/2");

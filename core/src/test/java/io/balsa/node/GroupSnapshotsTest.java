@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.snapshot.SnapshotSink;
@@ -67,8 +66,8 @@ class GroupSnapshotsTest {
             Spin.until(() -> openViews.get() == MOST_WRITES);
             send(hosts, MOST_WRITES, GROUPS);
 
-            await(hosts.host(1).remove(MOST_WRITES));
-            await(hosts.host(1).remove(0));
+            Spin.join(hosts.host(1).remove(MOST_WRITES));
+            Spin.join(hosts.host(1).remove(0));
 
             Spin.until(() -> IntStream.range(MOST_WRITES + 1, GROUPS)
                     .allMatch(id -> hosts.host(1).group(id).status().snapshotIndex() > 0));
@@ -88,7 +87,7 @@ class GroupSnapshotsTest {
         IntStream.range(50 * fromId, 50 * untilId)
                 .mapToObj(i -> hosts.host(1).group(i / 50).submit(new byte[8]))
                 .toList()
-                .forEach(TestHosts::await);
+                .forEach(Spin::join);
     }
 
     private final class Machine implements StateMachine {

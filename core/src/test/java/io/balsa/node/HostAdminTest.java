@@ -105,7 +105,7 @@ class HostAdminTest extends CountingHosts {
             assertThat(Thread.interrupted()).isTrue();
             final CompletableFuture<Void> second = Background.run(() -> admin().balance(System.out::println));
             admin().balance(System.out::println);
-            TestHosts.await(second);
+            Spin.join(second);
             assertThat(replicaCounts()).containsExactly(9, 9, 9, 9);
 
             admin().drain(1, System.out::println);
@@ -118,7 +118,7 @@ class HostAdminTest extends CountingHosts {
         } finally {
             isLoaded.set(false);
         }
-        TestHosts.await(load);
+        Spin.join(load);
     }
 
     @Test
@@ -186,8 +186,7 @@ class HostAdminTest extends CountingHosts {
         admin().create(7, 1, 1);
         add(1, 7);
         admin().join(7, 2);
-        TestHosts.await(
-                hosts.leader(7).changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2)));
+        Spin.join(hosts.leader(7).changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 2)));
         Spin.until(() -> hosts.host(2).group(7).status().commitIndex() > 0);
 
         // Another run completes the move between two answers to one survey.
@@ -259,7 +258,7 @@ class HostAdminTest extends CountingHosts {
         start(2, settings -> settings.adminUsers("*"));
         admin().create(7, 1, 1);
         add(1, 7);
-        beforeMachine = groupId -> TestHosts.await(hosts.host(1).remove(7));
+        beforeMachine = groupId -> Spin.join(hosts.host(1).remove(7));
 
         admin().drain(1, line -> {});
 

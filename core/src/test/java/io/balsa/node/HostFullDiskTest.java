@@ -1,7 +1,6 @@
 package io.balsa.node;
 
 import static io.balsa.node.CountingMachine.ADD;
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,7 +63,7 @@ class HostFullDiskTest extends CountingHosts {
 
     private void moveAllLeaders(final RaftHost full) {
         assertThat(full.failure()).isNull();
-        await(CompletableFuture.allOf(IntStream.range(0, GROUPS)
+        Spin.join(CompletableFuture.allOf(IntStream.range(0, GROUPS)
                         .mapToObj(hosts::leader)
                         .map(leader -> leader.transferLeadership(leader.status().leaderId() % 3 + 1))
                         .toArray(CompletableFuture<?>[]::new))
@@ -81,6 +80,6 @@ class HostFullDiskTest extends CountingHosts {
     }
 
     private void addWhenAccepted(final int groupId) {
-        Spin.until(() -> await(hosts.host(1).group(groupId).submit(ADD).handle((answer, error) -> error == null)));
+        Spin.until(() -> Spin.join(hosts.host(1).group(groupId).submit(ADD).handle((answer, error) -> error == null)));
     }
 }

@@ -26,8 +26,7 @@ class HostReportsTest extends CountingHosts {
                 (hostId, groupId) -> new JournaledMachine<>(new CountingMachine(), new FileDisk()),
                 settings -> settings);
         hosts.create(IntStream.of(7), 1);
-        IntStream.range(0, 5)
-                .forEach(i -> TestHosts.await(hosts.host(1).group(7).submit(new byte[20_000])));
+        IntStream.range(0, 5).forEach(i -> Spin.join(hosts.host(1).group(7).submit(new byte[20_000])));
         assertThat(report().sizeBytes()).as("the log").isBetween(99_000L, 110_000L);
 
         SnapshotRequest.send(
@@ -36,7 +35,7 @@ class HostReportsTest extends CountingHosts {
         assertThat(report().sizeBytes()).as("the table of the machine").isBetween(10_000L, 50_000L);
         hosts.stop(1);
         hosts.start(1);
-        TestHosts.await(hosts.host(1).group(7).query(CountingMachine.ADD));
+        Spin.join(hosts.host(1).group(7).query(CountingMachine.ADD));
 
         assertThat(report().sizeBytes()).as("after a restart").isBetween(10_000L, 50_000L);
         Spin.until(() -> report().queryCount() == 1);
@@ -87,9 +86,9 @@ class HostReportsTest extends CountingHosts {
         start(3, settings -> settings);
         hosts.create(IntStream.range(0, 2), 1, 2, 3);
         addToAll(1);
-        IntStream.range(0, 2).forEach(id -> TestHosts.await(hosts.host(2).remove(id)));
+        IntStream.range(0, 2).forEach(id -> Spin.join(hosts.host(2).remove(id)));
         hosts.stop(3);
-        IntStream.range(0, 2).forEach(id -> TestHosts.await(hosts.host(2).join(id, 1, 2, 3)));
+        IntStream.range(0, 2).forEach(id -> Spin.join(hosts.host(2).join(id, 1, 2, 3)));
 
         Spin.until(() -> run(0, "status").contains("replicas that still catch up: 2 on host 2"));
         hosts.start(3);

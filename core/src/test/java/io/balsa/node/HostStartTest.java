@@ -39,7 +39,7 @@ class HostStartTest extends CountingHosts {
         final CompletableFuture<Void> mayOpenLast = new CompletableFuture<>();
         beforeMachine = groupId -> {
             if (groupId == LAST) {
-                TestHosts.await(mayOpenLast);
+                Spin.join(mayOpenLast);
             }
         };
         final CompletableFuture<Void> launched = Background.run(() -> hosts.start(1));
@@ -52,7 +52,7 @@ class HostStartTest extends CountingHosts {
             assertThat(last).isNotDone();
 
             mayOpenLast.complete(null);
-            TestHosts.await(launched);
+            Spin.join(launched);
             assertThat(CountingMachine.countOf(last)).isEqualTo(2);
         }
     }
@@ -81,7 +81,7 @@ class HostStartTest extends CountingHosts {
         };
         final RaftHost host = hosts.start(1);
         assertThat(host.group(1).failure()).hasMessageContaining("full");
-        TestHosts.await(host.remove(0));
+        Spin.join(host.remove(0));
 
         beforeMachine = groupId -> {};
 
@@ -93,7 +93,7 @@ class HostStartTest extends CountingHosts {
 
     @Test
     void shouldDeleteAStateWhenACrashHasFollowedItsTombstone() throws IOException {
-        TestHosts.await(hosts.start(1).remove(1));
+        Spin.join(hosts.start(1).remove(1));
         hosts.close();
         final Path state = Files.createDirectories(directory.resolve("host-1/groups/1/state"));
         final List<String> calls = new CopyOnWriteArrayList<>();

@@ -332,9 +332,9 @@ class HostToolsTest {
             final NodeConfig config =
                     hosts.config(1).dataDirectory(root.resolve("node")).build();
             try (RaftNode node = RaftNode.launch(config, machines.of(1, 0))) {
-                TestHosts.await(node.submit(CountingMachine.ADD));
+                Spin.join(node.submit(CountingMachine.ADD));
                 backup("create --to ROOT/first --at " + hosts.clientAddresses());
-                TestHosts.await(node.submit(CountingMachine.ADD));
+                Spin.join(node.submit(CountingMachine.ADD));
             }
             log(0, "convert ROOT/node");
             assertThat(root.resolve("node/groups/0/state")).isNotEmptyDirectory();
@@ -356,15 +356,15 @@ class HostToolsTest {
         final TestHosts.Machines machines = (hostId, groupId) -> new PurseMachine();
         try (TestHosts hosts = new TestHosts(root.resolve("old"), 1, machines, config -> config)) {
             hosts.create(IntStream.of(0), 1);
-            TestHosts.await(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 1)));
+            Spin.join(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 1)));
             backup("create --all-groups --to ROOT/all --at " + hosts.clientAddresses());
         }
         backup("restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 2 --replicas 1");
 
         try (TestHosts hosts = new TestHosts(root.resolve("new"), 2, machines, config -> config.clusterId(46))) {
-            TestHosts.await(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 2)));
+            Spin.join(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 2)));
             hosts.stop(1);
-            TestHosts.await(hosts.start(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 3)));
+            Spin.join(hosts.start(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, 3)));
 
             assertThat(hosts.host(1).groups()).containsExactly(0, 2, 3);
             assertThat(hosts.host(2).groups()).containsExactly(1);
@@ -376,13 +376,13 @@ class HostToolsTest {
         final TestHosts.Machines machines = (hostId, groupId) -> new PurseMachine();
         try (TestHosts hosts = new TestHosts(root.resolve("old"), 1, machines, config -> config)) {
             hosts.create(IntStream.of(0), 1);
-            TestHosts.await(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.ADD, 127)));
+            Spin.join(hosts.host(1).group(0).submit(PurseMachine.command(PurseMachine.Kind.ADD, 127)));
             final CompletableFuture<Void> saved =
                     Background.run(() -> backup("create --all-groups --to ROOT/all --at " + hosts.clientAddresses()));
             for (int id = 1; id < 127 && !saved.isDone(); id++) {
-                TestHosts.await(hosts.leader(id / 2).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, id)));
+                Spin.join(hosts.leader(id / 2).submit(PurseMachine.command(PurseMachine.Kind.SPLIT, id)));
             }
-            TestHosts.await(saved);
+            Spin.join(saved);
         }
         backup("restore ROOT/all --to ROOT/new --cluster-id 46 --nodes 1");
 

@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,7 +52,7 @@ class HostWhereaboutsTest {
                 .members(hosts.clientAddresses())
                 .group(groupId)
                 .build())) {
-            await(client.commandAsync(PurseMachine.command(Kind.ADD, 1)));
+            Spin.join(client.commandAsync(PurseMachine.command(Kind.ADD, 1)));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,14 +61,14 @@ class ManyGroupsTest extends CountingHosts {
         final int port = Ports.free();
         start(1, config -> config.set(NodeSetting.MONITORING_PORT, port).set(NodeSetting.HOST_LOOPS, 2));
         final long lines = get(port, "/metrics").lines().count();
-        await(hosts.host(1).join(1000, 1, 2));
+        Spin.join(hosts.host(1).join(1000, 1, 2));
         assertThat(get(port, "/readyz")).contains(" 503 ", "without leader=1");
         assertThat(get(port, "/livez")).contains(" 200 ");
 
         hosts.create(IntStream.range(0, 400), 1);
         Spin.until(() -> hosts.metric(1, "balsa_groups_led") == 400);
         add(1, 1);
-        await(hosts.host(1).remove(1));
+        Spin.join(hosts.host(1).remove(1));
 
         assertThat(get(port, "/metrics").lines().count()).isEqualTo(lines);
         assertThat(get(port, "/readyz")).contains(" 200 ", "groups=400, without leader=1");
@@ -91,14 +90,14 @@ class ManyGroupsTest extends CountingHosts {
         final CompletableFuture<Void> mayOpen = new CompletableFuture<>();
         beforeMachine = groupId -> {
             isOpening.complete(null);
-            await(mayOpen);
+            Spin.join(mayOpen);
         };
         final CompletableFuture<Void> launched = Background.run(() -> hosts.start(1));
-        await(isOpening);
+        Spin.join(isOpening);
 
         final String metrics = get(port, "/metrics");
         mayOpen.complete(null);
-        await(launched);
+        Spin.join(launched);
         assertThat(metrics).containsPattern("(?m)^balsa_groups_without_leader\\S* 3\\b");
     }
 

@@ -95,7 +95,7 @@ class NodeMonitoringTest {
                 .build();
         if (isHost) {
             try (RaftHost host = RaftHost.launch(config, groupId -> new NearlyFull())) {
-                TestHosts.await(host.create(1, 1));
+                Spin.join(host.create(1, 1));
                 assertShowsRejection(host.group(1).client());
             }
         } else {

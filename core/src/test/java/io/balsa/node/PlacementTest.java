@@ -114,7 +114,7 @@ class PlacementTest extends AdministeredHosts {
         admin().pausePlacement(true);
         admin().create(0, 2, 1);
         addToAll(1);
-        beforeMachine = groupId -> TestHosts.await(hosts.host(1).remove(groupId));
+        beforeMachine = groupId -> Spin.join(hosts.host(1).remove(groupId));
 
         admin().pausePlacement(false);
 

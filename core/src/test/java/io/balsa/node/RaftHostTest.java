@@ -2,7 +2,6 @@ package io.balsa.node;
 
 import static io.balsa.node.CountingMachine.ADD;
 import static io.balsa.node.CountingMachine.countOf;
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -36,7 +35,7 @@ class RaftHostTest extends CountingHosts {
         hosts.create(IntStream.of(0, 1, 3, Integer.MAX_VALUE), 1);
         assertThat(addToAll(1)).containsOnly(1L);
         add(1, 1);
-        await(hosts.host(1).remove(3));
+        Spin.join(hosts.host(1).remove(3));
         assertThat(machine(1, 3).isClosed).isTrue();
         hosts.stop(1);
 
@@ -46,7 +45,7 @@ class RaftHostTest extends CountingHosts {
 
         assertThat(host.groups()).containsExactly(0, 1, 5, Integer.MAX_VALUE);
         assertThat(addToAll(1)).containsExactly(2L, 3L, 1L, 2L);
-        assertThatThrownBy(() -> await(host.create(3, 1))).hasMessageContaining("was removed");
+        assertThatThrownBy(() -> Spin.join(host.create(3, 1))).hasMessageContaining("was removed");
         assertThatThrownBy(() -> host.group(3)).isInstanceOf(NoSuchElementException.class);
     }
 
@@ -56,13 +55,13 @@ class RaftHostTest extends CountingHosts {
         final RaftHost host = hosts.host(1);
 
         List.of(host.create(1, 1), host.remove(1), host.join(1, 1), host.create(2, 1), host.remove(2), host.remove(9))
-                .forEach(TestHosts::await);
+                .forEach(Spin::join);
 
         assertThatThrownBy(() -> host.create(-1, 1)).hasMessageContaining("groupId=-1");
         assertThatThrownBy(() -> host.join(4)).hasMessageContaining("needs members");
         assertThatThrownBy(() -> host.create(4, 2)).hasMessageContaining("use join");
-        assertThatThrownBy(() -> await(host.create(4, 1, 2))).hasMessageContaining("no address");
-        assertThatThrownBy(() -> await(host.create(1, 1, 2))).hasMessageContaining("other first members");
+        assertThatThrownBy(() -> Spin.join(host.create(4, 1, 2))).hasMessageContaining("no address");
+        assertThatThrownBy(() -> Spin.join(host.create(1, 1, 2))).hasMessageContaining("other first members");
         assertThat(host.groups()).containsExactly(1);
     }
 
@@ -94,7 +93,7 @@ class RaftHostTest extends CountingHosts {
         hosts.stop(1);
 
         assertThat(open).allMatch(CompletableFuture::isDone);
-        assertThatThrownBy(() -> await(host.remove(1))).hasMessageContaining("has stopped");
+        assertThatThrownBy(() -> Spin.join(host.remove(1))).hasMessageContaining("has stopped");
     }
 
     @ParameterizedTest
@@ -131,7 +130,7 @@ class RaftHostTest extends CountingHosts {
         hosts.kill(2);
 
         assertThat(addToAll(1)).hasSize(30).containsOnly(3L);
-        await(hosts.host(3).group(7).submit(CountingMachine.TIMER));
+        Spin.join(hosts.host(3).group(7).submit(CountingMachine.TIMER));
         Spin.until(() -> machine(1, 7).count == 5);
         assertThat(countOf(hosts.host(3).group(7).query(ADD))).isEqualTo(5);
     }
@@ -190,7 +189,7 @@ class RaftHostTest extends CountingHosts {
         hosts.create(IntStream.range(0, 3), 1);
         addToAll(1);
 
-        await(hosts.host(1).remove(1));
+        Spin.join(hosts.host(1).remove(1));
         hosts.kill(1);
         hosts.start(1);
 
@@ -204,11 +203,11 @@ class RaftHostTest extends CountingHosts {
         start(2, config -> config.set(NodeSetting.TICK_MS, 5));
         hosts.create(IntStream.of(1), 1, 2);
         add(1, 1);
-        List.of(hosts.host(1).remove(1), hosts.host(2).remove(1)).forEach(TestHosts::await);
+        List.of(hosts.host(1).remove(1), hosts.host(2).remove(1)).forEach(Spin::join);
 
         for (final int hostId : new int[] {1, 2}) {
-            await(hosts.host(hostId).join(1, 1, 2));
-            await(hosts.host(hostId).join(2, 1, 2));
+            Spin.join(hosts.host(hostId).join(1, 1, 2));
+            Spin.join(hosts.host(hostId).join(2, 1, 2));
         }
         // Three elections in a row leave enough time for one.
         for (int groupId = 3; groupId < 6; groupId++) {
@@ -221,10 +220,10 @@ class RaftHostTest extends CountingHosts {
     }
 
     private void move(final int from, final int to) {
-        await(hosts.host(to).join(7, hosts.leader(7).firstMembers()));
-        await(hosts.leader(7).changeMembership(MembershipChange.of(Operation.ADD_VOTER, to)));
-        await(hosts.leader(7).transferLeadership(to));
-        await(hosts.leader(7).changeMembership(MembershipChange.of(Operation.REMOVE, from)));
-        await(hosts.host(from).remove(7));
+        Spin.join(hosts.host(to).join(7, hosts.leader(7).firstMembers()));
+        Spin.join(hosts.leader(7).changeMembership(MembershipChange.of(Operation.ADD_VOTER, to)));
+        Spin.join(hosts.leader(7).transferLeadership(to));
+        Spin.join(hosts.leader(7).changeMembership(MembershipChange.of(Operation.REMOVE, from)));
+        Spin.join(hosts.host(from).remove(7));
     }
 }

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.balsa.client.GroupClient;
-import io.balsa.statemachine.CommittedCommand;
-import io.balsa.statemachine.ResponseWriter;
-import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateMemory;
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.Spin;
@@ -21,7 +18,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.management.JMException;
 import javax.management.ObjectName;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +46,8 @@ class ReplicaFootprintTest {
 
     public static void main(final String[] args) throws JMException {
         final Path root = Path.of(args[0]);
-        try (TestHosts hosts = new TestHosts(root, HOSTS, (hostId, groupId) -> new Stateless(), config -> config)) {
+        try (TestHosts hosts =
+                new TestHosts(root, HOSTS, (hostId, groupId) -> new StatelessMachine(), config -> config)) {
             // The first groups fill the pools of the hosts.
             create(hosts, 0);
             use(hosts, 0);
@@ -84,7 +81,7 @@ class ReplicaFootprintTest {
                         .map(group ->
                                 group.commandAsync(new byte[256]).thenCompose(done -> group.queryAsync(new byte[8])))
                         .toList()
-                        .forEach(TestHosts::await);
+                        .forEach(Spin::join);
             }
         }
         Spin.poll(() ->
@@ -119,19 +116,5 @@ class ReplicaFootprintTest {
                         row.group(2).replaceAll(".*Lambda.*", "lambdas"), Long.parseLong(row.group(1)), Long::sum));
         bytes.put("direct memory", StateMemory.limitBytes() - StateMemory.freeBytes());
         return bytes;
-    }
-
-    static final class Stateless implements StateMachine {
-        @Override
-        public void apply(final CommittedCommand command, final ResponseWriter response) {
-            response.length(Long.BYTES);
-        }
-
-        @Override
-        public void query(
-                final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
-
-        @Override
-        public void close() {}
     }
 }

@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,10 +74,10 @@ class RestoreEvidenceTest extends SplittingHosts {
     void shouldStopAnOldReplicaWhenNoAnsweringHostKnewItsGroup() {
         startAndSave(2);
         admin().create(7, 1, 2);
-        await(send(7, Kind.ADD, 5));
+        Spin.join(send(7, Kind.ADD, 5));
         hosts.stop(2);
         backups().replace(file, 7, 1);
-        await(send(7, Kind.ADD, 1));
+        Spin.join(send(7, Kind.ADD, 1));
 
         hosts.start(2);
 
@@ -92,7 +91,7 @@ class RestoreEvidenceTest extends SplittingHosts {
     void shouldStopAnOldReplicaWhenItReachesOnlyAHostWithoutTheGroup() {
         startAndSave(3);
         admin().create(7, 1, 2);
-        await(send(7, Kind.ADD, 5));
+        Spin.join(send(7, Kind.ADD, 5));
         hosts.stop(2);
         backups().replace(file, 7, 3);
         IntStream.of(1, 3).forEach(hosts::stop);
@@ -123,7 +122,7 @@ class RestoreEvidenceTest extends SplittingHosts {
         startAndSave(2);
         backups().replace(file, 0);
 
-        await(hosts.leader(0)
+        Spin.join(hosts.leader(0)
                 .changeMembership(MembershipChange.builder().addLearner(2).build()));
 
         catchUp(2, 0);
@@ -133,7 +132,7 @@ class RestoreEvidenceTest extends SplittingHosts {
     @ValueSource(booleans = {false, true})
     void shouldKeepTheZoneRuleAndTheLearnersWhenAGroupIsReplaced(final boolean isInterrupted) {
         startInZones();
-        await(hosts.leader(0)
+        Spin.join(hosts.leader(0)
                 .changeMembership(MembershipChange.builder().addLearner(3).build()));
         catchUp(3, 0);
         final Membership before = hosts.leader(0).status().membership();
@@ -164,10 +163,10 @@ class RestoreEvidenceTest extends SplittingHosts {
     @Test
     void shouldKeepOnlyTheIncomingVotersWhenTheVotersAreChanging() {
         startAndSave(2);
-        await(hosts.leader(0)
+        Spin.join(hosts.leader(0)
                 .changeMembership(MembershipChange.builder().addLearner(2).build()));
         catchUp(2, 0);
-        await(hosts.leader(0)
+        Spin.join(hosts.leader(0)
                 .changeMembership(MembershipChange.builder()
                         .addVoter(2)
                         .remove(1)
@@ -189,9 +188,9 @@ class RestoreEvidenceTest extends SplittingHosts {
                         hosts.start(hosts.config(id).set(NodeSetting.ZONE, id).build()));
         Spin.until(() -> admin().survey().hosts().size() == 3);
         admin().join(0, 2);
-        await(hosts.leader(0)
+        Spin.join(hosts.leader(0)
                 .changeMembership(MembershipChange.builder().addVoter(2).build()));
-        await(hosts.leader(0).changeMembership(MembershipChange.twoZones(true)));
+        Spin.join(hosts.leader(0).changeMembership(MembershipChange.twoZones(true)));
     }
 
     /** Only host 1 has group 0. */

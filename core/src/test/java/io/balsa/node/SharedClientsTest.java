@@ -110,7 +110,7 @@ class SharedClientsTest {
 
         inThreads(() -> {
             try (client) {
-                TestHosts.await(group.submit(SessionEcho.COMMAND));
+                Spin.join(group.submit(SessionEcho.COMMAND));
                 client.command(SessionEcho.COMMAND);
             }
         });
@@ -182,6 +182,6 @@ class SharedClientsTest {
         Stream.generate(() -> Background.run(() -> IntStream.range(0, 10).forEach(round -> block.run())))
                 .limit(4)
                 .toList()
-                .forEach(TestHosts::await);
+                .forEach(Spin::join);
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A greedy client uses a group whose members apply commands at different speeds. */
+/** A greedy client uses a group whose members, on hosts, apply commands at different speeds. */
 class SlowFollowersTest extends SteppedHosts {
     /** The commands per second of the leader, and the steps per second of the test. */
     private static final int FAST = 400;
@@ -23,7 +23,7 @@ class SlowFollowersTest extends SteppedHosts {
     @BeforeEach
     void startGroup() {
         settings = config -> config.set(NodeSetting.APPLY_THREAD, 1).set(NodeSetting.APPLY_BATCH, 1);
-        machines = groupId -> new ReplicaFootprintTest.Stateless();
+        machines = groupId -> new StatelessMachine();
         create(1, 1, 2, 3);
         ticksUntil(this::areAllLed);
         leaderId = leaderId(0);

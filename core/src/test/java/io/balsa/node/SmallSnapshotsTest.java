@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.disk.FileDisk;
@@ -44,7 +43,7 @@ class SmallSnapshotsTest extends CountingHosts {
             IntStream.range(0, 20)
                     .mapToObj(id -> host.group(id).submit(new byte[500]))
                     .toList()
-                    .forEach(TestHosts::await);
+                    .forEach(Spin::join);
         }
 
         hosts.stop(1);
@@ -77,8 +76,8 @@ class SmallSnapshotsTest extends CountingHosts {
         hosts.create(IntStream.of(7), 1);
         addAndCompact();
 
-        await(hosts.host(1).remove(7));
-        await(hosts.host(1).join(7, 1));
+        Spin.join(hosts.host(1).remove(7));
+        Spin.join(hosts.host(1).join(7, 1));
         hosts.stop(1);
 
         final StoredLog log =

@@ -1,7 +1,6 @@
 package io.balsa.node;
 
 import static io.balsa.node.CountingMachine.countOf;
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ClientConfig;
@@ -28,7 +27,7 @@ class SplitCopiesTest extends SplittingHosts {
     void shouldKeepThePartWhenTheOnlyHostWithTheChildLosesItsDisk(final boolean isOnDisk) {
         snapshotEntries = 1;
         start(3, isOnDisk);
-        await(hosts.leader(0).transferLeadership(1));
+        Spin.join(hosts.leader(0).transferLeadership(1));
         hosts.stop(3);
         purse(2, 0).writesParts = false;
         final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
@@ -47,13 +46,13 @@ class SplitCopiesTest extends SplittingHosts {
     @ValueSource(booleans = {false, true})
     void shouldElectALeaderWithAMemberWhoseParentWasRemovedBeforeTheSplit(final boolean joins) {
         start(3, false);
-        await(hosts.host(3).remove(0));
+        Spin.join(hosts.host(3).remove(0));
         if (joins) {
-            await(hosts.host(3).join(1, 1, 2, 3));
+            Spin.join(hosts.host(3).join(1, 1, 2, 3));
         }
         hosts.stop(3);
-        await(send(0, Kind.SPLIT, 1));
-        IntStream.of(1, 2).forEach(id -> await(hosts.host(id).remove(0)));
+        Spin.join(send(0, Kind.SPLIT, 1));
+        IntStream.of(1, 2).forEach(id -> Spin.join(hosts.host(id).remove(0)));
         wipe(1);
 
         hosts.start(3);
@@ -65,8 +64,8 @@ class SplitCopiesTest extends SplittingHosts {
     void shouldLetASlowMemberSplitByItselfDespiteInvitations() {
         start(3, false);
         hosts.stop(3);
-        IntStream.range(0, 20).forEach(i -> await(send(0, Kind.ADD, 0)));
-        await(send(0, Kind.SPLIT, 1));
+        IntStream.range(0, 20).forEach(i -> Spin.join(send(0, Kind.ADD, 0)));
+        Spin.join(send(0, Kind.SPLIT, 1));
         commandNs = 100_000_000;
 
         hosts.start(hosts.config(3).set(NodeSetting.APPLY_THREAD, 1).build());
@@ -78,7 +77,7 @@ class SplitCopiesTest extends SplittingHosts {
     @Test
     void shouldHandOverWhileOnlyTheLeaderIsPaused() {
         start(3, false);
-        await(hosts.leader(0).transferLeadership(1));
+        Spin.join(hosts.leader(0).transferLeadership(1));
         purse(1, 0).writesParts = false;
 
         assertThat(countOf(send(0, Kind.SPLIT, 1))).isEqualTo(50);
@@ -96,7 +95,7 @@ class SplitCopiesTest extends SplittingHosts {
     @CsvSource({"1, true", "2, false"})
     void shouldGetTheChildFromTheOthersWhenThePartCannotBeWritten(final int failing, final boolean isOnDisk) {
         start(3, isOnDisk);
-        await(hosts.leader(0).transferLeadership(1));
+        Spin.join(hosts.leader(0).transferLeadership(1));
         IntStream.rangeClosed(1, failing).forEach(id -> purse(id, 0).failsParts = true);
 
         assertThat(countOf(send(0, Kind.SPLIT, 1))).isEqualTo(50);
@@ -108,9 +107,9 @@ class SplitCopiesTest extends SplittingHosts {
     @Test
     void shouldNotWaitForFormerMembersWhenItAppliesASplitAgain() {
         start(3, false);
-        await(hosts.leader(0).transferLeadership(1));
-        await(send(0, Kind.SPLIT, 1));
-        await(hosts.leader(0)
+        Spin.join(hosts.leader(0).transferLeadership(1));
+        Spin.join(send(0, Kind.SPLIT, 1));
+        Spin.join(hosts.leader(0)
                 .changeMembership(MembershipChange.builder().remove(2).remove(3).build()));
         IntStream.of(3, 2, 1).forEach(hosts::kill);
 
@@ -124,7 +123,7 @@ class SplitCopiesTest extends SplittingHosts {
         start(3, false);
         holdAtVersion8(2, 3);
 
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
 
         IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 1));
         assertThat(List.of(coins(0), coins(1))).containsOnly(50L);
@@ -171,8 +170,8 @@ class SplitCopiesTest extends SplittingHosts {
         start(3, false);
         hosts.stop(3);
         for (int parentId = 0; parentId < 3; parentId++) {
-            await(send(parentId, Kind.SPLIT, parentId + 1));
-            await(CompletableFuture.allOf(
+            Spin.join(send(parentId, Kind.SPLIT, parentId + 1));
+            Spin.join(CompletableFuture.allOf(
                     hosts.host(1).remove(parentId), hosts.host(2).remove(parentId)));
         }
         wipe(2);
@@ -186,9 +185,9 @@ class SplitCopiesTest extends SplittingHosts {
     void shouldNotReviveARemovedChildOnALateMember() {
         start(3, false);
         hosts.stop(3);
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
         IntStream.of(1, 2).forEach(id -> catchUp(id, 0));
-        IntStream.of(1, 2).forEach(id -> await(hosts.host(id).remove(1)));
+        IntStream.of(1, 2).forEach(id -> Spin.join(hosts.host(id).remove(1)));
 
         hosts.start(3);
         catchUp(3, 0);
@@ -199,10 +198,10 @@ class SplitCopiesTest extends SplittingHosts {
     @Test
     void shouldKeepARemovedJoinRemovedWhenTheSplitArrives() {
         start(3, false);
-        await(hosts.host(3).join(1, 1, 2, 3));
-        await(hosts.host(3).remove(1));
+        Spin.join(hosts.host(3).join(1, 1, 2, 3));
+        Spin.join(hosts.host(3).remove(1));
 
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
         catchUp(3, 0);
 
         assertThat(admin().survey().problemOf(1)).contains("host 3 has no replica");
@@ -215,7 +214,7 @@ class SplitCopiesTest extends SplittingHosts {
         snapshotEntries = 4;
         start(3, false);
         admin().create(1, 1, 1);
-        await(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
+        Spin.join(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
         final HostCall late = HostCall.of(HostCall.Operation.REMOVE, 1, 1, List.of())
                 .with(List.of(admin().survey(1).groups().get(1).get(0).logOrigin()));
         admin().remove(1, 1);

@@ -1,7 +1,6 @@
 package io.balsa.node;
 
 import static io.balsa.node.CountingMachine.countOf;
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,11 +25,11 @@ class SplitRefusalTest extends SplittingHosts {
     private void useTheId(final int firstHostId, final int lastHostId) {
         hosts.create(
                 IntStream.of(1), IntStream.rangeClosed(firstHostId, lastHostId).toArray());
-        await(send(1, Kind.ADD, 7));
+        Spin.join(send(1, Kind.ADD, 7));
     }
 
     private static void assertRefused(final CompletableFuture<byte[]> split) {
-        assertThatThrownBy(() -> await(split)).hasMessageContaining("was used before");
+        assertThatThrownBy(() -> Spin.join(split)).hasMessageContaining("was used before");
     }
 
     private void assertWhole(final int... hostIds) {
@@ -61,7 +60,7 @@ class SplitRefusalTest extends SplittingHosts {
         start(3, false);
         useTheId(3, 3);
         hosts.create(IntStream.of(5), 1, 2);
-        await(send(5, Kind.ADD, 10));
+        Spin.join(send(5, Kind.ADD, 10));
 
         assertRefused(send(5, Kind.SPLIT, 1));
 
@@ -72,8 +71,8 @@ class SplitRefusalTest extends SplittingHosts {
     void shouldRefuseAnIdWhoseEmptyReplicasAMajorityHasRemoved() {
         start(3, false);
         for (final int id : List.of(2, 3)) {
-            await(hosts.host(id).join(1, 1, 2, 3));
-            await(hosts.host(id).remove(1));
+            Spin.join(hosts.host(id).join(1, 1, 2, 3));
+            Spin.join(hosts.host(id).remove(1));
         }
 
         assertRefused(send(0, Kind.SPLIT, 1));
@@ -84,8 +83,8 @@ class SplitRefusalTest extends SplittingHosts {
     @Test
     void shouldGiveAnIdToAtMostOneOfTwoParents() {
         start(3, false);
-        await(send(0, Kind.SPLIT, 1));
-        await(send(1, Kind.ADD, 0));
+        Spin.join(send(0, Kind.SPLIT, 1));
+        Spin.join(send(1, Kind.ADD, 0));
 
         final List<CompletableFuture<byte[]>> splits = List.of(send(0, Kind.SPLIT, 2), send(1, Kind.SPLIT, 2));
 
@@ -124,9 +123,9 @@ class SplitRefusalTest extends SplittingHosts {
         useTheId(1, 1);
         final List<CompletableFuture<byte[]>> splits = List.of(send(0, Kind.SPLIT, 1), send(0, Kind.SPLIT, 1));
         splits.forEach(SplitRefusalTest::assertRefused);
-        await(send(0, Kind.SPLIT, 2));
+        Spin.join(send(0, Kind.SPLIT, 2));
         client.group(1).close();
-        await(hosts.host(1).remove(1));
+        Spin.join(hosts.host(1).remove(1));
 
         hosts.kill(1);
         hosts.start(1);
@@ -142,7 +141,7 @@ class SplitRefusalTest extends SplittingHosts {
         IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
         IntStream.of(3, 2, 1).forEach(hosts::stop);
         IntStream.of(1, 2).forEach(hosts::start);
-        await(send(0, Kind.SPLIT, 2));
+        Spin.join(send(0, Kind.SPLIT, 2));
 
         assertRefused(send(2, Kind.SPLIT, 1));
     }
@@ -221,7 +220,7 @@ class SplitRefusalTest extends SplittingHosts {
         start(3, false);
         IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
         hosts.stop(3);
-        await(send(0, Kind.ADD, 0));
+        Spin.join(send(0, Kind.ADD, 0));
         final NodeStatus leader = hosts.leader(0).status();
         final long verdictIndex = leader.lastIndex() + 2;
         final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
@@ -230,7 +229,7 @@ class SplitRefusalTest extends SplittingHosts {
         hosts.start(3);
         Spin.until(() -> !events.linesWith("failed by the test").isEmpty());
 
-        assertThatThrownBy(() -> await(hosts.host(3).create(1, 3))).hasMessageContaining("a split is creating");
+        assertThatThrownBy(() -> Spin.join(hosts.host(3).create(1, 3))).hasMessageContaining("a split is creating");
 
         IntStream.of(1, 2).forEach(id -> purse(id, 0).writesParts = true);
         assertThat(List.of(countOf(split), coins(1))).containsOnly(50L);

@@ -1,7 +1,6 @@
 package io.balsa.node;
 
 import static io.balsa.node.CountingMachine.countOf;
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +33,7 @@ class SplitTest extends SplittingHosts {
         assertThat(hosts.host(1).groups()).containsExactly(0, 1);
         Spin.until(() -> coins(0) == 1050 && coins(1) == 2050);
         for (final int id : new int[] {-1, 0, 1}) {
-            assertThatThrownBy(() -> await(send(0, Kind.SPLIT, id))).hasMessageContaining("used before");
+            assertThatThrownBy(() -> Spin.join(send(0, Kind.SPLIT, id))).hasMessageContaining("used before");
         }
         assertThat(coins(0)).isEqualTo(1050);
     }
@@ -64,19 +63,19 @@ class SplitTest extends SplittingHosts {
     @ValueSource(booleans = {false, true})
     void shouldNeitherResetNorReviveAChildAfterARestart(final boolean isOnDisk) {
         start(1, isOnDisk);
-        IntStream.of(1, 2, 3).forEach(id -> await(send(0, Kind.SPLIT, id)));
-        await(send(1, Kind.ADD, 7));
-        await(hosts.host(1).remove(2));
-        await(hosts.host(1).remove(3));
-        await(hosts.host(1).join(3, 1));
-        await(hosts.host(1).remove(3));
+        IntStream.of(1, 2, 3).forEach(id -> Spin.join(send(0, Kind.SPLIT, id)));
+        Spin.join(send(1, Kind.ADD, 7));
+        Spin.join(hosts.host(1).remove(2));
+        Spin.join(hosts.host(1).remove(3));
+        Spin.join(hosts.host(1).join(3, 1));
+        Spin.join(hosts.host(1).remove(3));
 
         hosts.stop(1);
         hosts.start(1);
 
         assertThat(List.of(coins(0), coins(1))).containsExactly(13L, 57L);
         assertThat(hosts.host(1).groups()).containsExactly(0, 1);
-        assertThatThrownBy(() -> await(send(0, Kind.SPLIT, 2))).hasMessageContaining("used before");
+        assertThatThrownBy(() -> Spin.join(send(0, Kind.SPLIT, 2))).hasMessageContaining("used before");
     }
 
     @Test
@@ -90,15 +89,15 @@ class SplitTest extends SplittingHosts {
         try {
             Spin.until(() -> countOf(send(9, Kind.ADD, 1)) > 0 && gate.getQueueLength() == 2);
 
-            await(send(0, Kind.SPLIT, 1));
+            Spin.join(send(0, Kind.SPLIT, 1));
 
             assertThat(List.of(coins(0), coins(1))).containsExactly(50L, 50L);
-            await(hosts.host(1).remove(1));
+            Spin.join(hosts.host(1).remove(1));
             assertThat(blocked).isNotDone();
         } finally {
             gate.release(Integer.MAX_VALUE);
         }
-        await(blocked);
+        Spin.join(blocked);
     }
 
     @Thorough
@@ -107,7 +106,7 @@ class SplitTest extends SplittingHosts {
         peerVersion = 9;
         start(1, false);
         hosts.create(IntStream.of(1), 1);
-        await(send(1, Kind.ADD, 7));
+        Spin.join(send(1, Kind.ADD, 7));
 
         final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
 
@@ -115,7 +114,7 @@ class SplitTest extends SplittingHosts {
         assertThat(coins(1)).isEqualTo(7);
         assertThat(split).isNotDone();
         client.group(1).close();
-        await(hosts.host(1).remove(1));
+        Spin.join(hosts.host(1).remove(1));
         assertThat(List.of(countOf(split), coins(1))).containsExactly(50L, 50L);
     }
 
@@ -140,8 +139,8 @@ class SplitTest extends SplittingHosts {
         snapshotEntries = 4;
         start(3, false);
         hosts.stop(3);
-        await(send(0, Kind.SPLIT, 1));
-        await(send(1, Kind.SPLIT, 2));
+        Spin.join(send(0, Kind.SPLIT, 1));
+        Spin.join(send(1, Kind.SPLIT, 2));
         Spin.until(() -> hosts.host(1).groups().length + hosts.host(2).groups().length == 6);
         shortenLog(0, 1, 2);
         shortenLog(1, 1, 2);
@@ -157,18 +156,18 @@ class SplitTest extends SplittingHosts {
     @Test
     void shouldGiveTheChildOnlyTheMembersAtTheSplit() {
         start(3, false);
-        await(hosts.leader(0).transferLeadership(1));
-        await(hosts.start(4).join(0, 1, 2, 3));
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(hosts.leader(0).transferLeadership(1));
+        Spin.join(hosts.start(4).join(0, 1, 2, 3));
+        Spin.join(send(0, Kind.SPLIT, 1));
         Spin.until(() -> hosts.host(1).hosts().size() == 4);
-        final Membership joint = await(hosts.leader(0)
+        final Membership joint = Spin.join(hosts.leader(0)
                 .changeMembership(MembershipChange.builder()
                         .addLearner(4)
                         .remove(3)
                         .transition(MembershipChange.Transition.EXPLICIT)
                         .build()));
 
-        assertThatThrownBy(() -> await(send(0, Kind.SPLIT_AND_THROW, 2))).hasCauseInstanceOf(ClientException.class);
+        assertThatThrownBy(() -> Spin.join(send(0, Kind.SPLIT_AND_THROW, 2))).hasCauseInstanceOf(ClientException.class);
 
         assertThat(countOf(send(2, Kind.ADD, 1))).isEqualTo(26);
         assertThat(joint.isJoint()).isTrue();
@@ -182,14 +181,14 @@ class SplitTest extends SplittingHosts {
     void shouldElectNoLeaderAmongMembersThatHaveSkippedTheSplit() {
         snapshotEntries = 4;
         start(3, false);
-        await(hosts.leader(0).transferLeadership(1));
+        Spin.join(hosts.leader(0).transferLeadership(1));
         for (final int hostId : new int[] {2, 3}) {
-            await(hosts.leader(0)
+            Spin.join(hosts.leader(0)
                     .changeMembership(
                             MembershipChange.builder().addLearner(hostId).build()));
         }
         IntStream.of(2, 3).forEach(hosts::stop);
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
         shortenLog(0, 1);
         // The only replica with the state goes after both invitations, and before it can send the state.
         final AtomicInteger invited = new AtomicInteger();
@@ -200,7 +199,7 @@ class SplitTest extends SplittingHosts {
         };
         IntStream.of(2, 3).forEach(hosts::start);
         Spin.until(() -> invited.get() == 2);
-        await(first.remove(1));
+        Spin.join(first.remove(1));
         Spin.until(() -> hosts.host(2).groups().length + hosts.host(3).groups().length == 4);
 
         final NodeStatus child = hosts.host(3).group(1).status();
@@ -215,7 +214,7 @@ class SplitTest extends SplittingHosts {
     @CsvSource({"2, false", "3, true"})
     void shouldStartTheChildWhenJoinsOvertakeTheSplit(final int joins, final boolean isOnDisk) {
         start(3, isOnDisk);
-        IntStream.rangeClosed(1, joins).forEach(id -> await(hosts.host(id).join(1, 1, 2, 3)));
+        IntStream.rangeClosed(1, joins).forEach(id -> Spin.join(hosts.host(id).join(1, 1, 2, 3)));
 
         assertThat(countOf(send(0, Kind.SPLIT, 1))).isEqualTo(50);
 
@@ -229,10 +228,10 @@ class SplitTest extends SplittingHosts {
     void shouldLetAJoinedReplicaVoteWhenItsHostSkipsTheSplit() {
         snapshotEntries = 4;
         start(3, false);
-        await(hosts.host(3).join(1, 1, 2, 3));
+        Spin.join(hosts.host(3).join(1, 1, 2, 3));
         splitWithoutHost3();
         // This leader raises the loss mark of the joined replica, but cannot end it without host 1.
-        await(hosts.leader(1).transferLeadership(2));
+        Spin.join(hosts.leader(1).transferLeadership(2));
         hosts.stop(1);
 
         hosts.start(3);
@@ -246,18 +245,18 @@ class SplitTest extends SplittingHosts {
     void shouldMarkAnInvitedChildWhenAWipedHostHasRecoveredItsParent(final int hostId) throws IOException {
         start(3, false);
         if (hostId == 4) {
-            await(hosts.start(4).join(0, 1, 2, 3));
+            Spin.join(hosts.start(4).join(0, 1, 2, 3));
             Spin.until(() ->
                     IntStream.of(1, 2, 3).allMatch(id -> hosts.host(id).hosts().size() == 4));
-            await(hosts.leader(0)
+            Spin.join(hosts.leader(0)
                     .changeMembership(MembershipChange.builder().addVoter(4).build()));
         }
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
         catchUp(hostId, 1);
         wipe(hostId);
         beforeMachine = (id, groupId) ->
                 assertThat(groupId).as("only the parent may start").isZero();
-        await(hosts.start(hostId).join(0, 1, 2, 3));
+        Spin.join(hosts.start(hostId).join(0, 1, 2, 3));
         catchUp(hostId, 0);
         Spin.until(() -> mayVote(hostId, 0));
         hosts.stop(hostId);
@@ -266,8 +265,8 @@ class SplitTest extends SplittingHosts {
         // The other replicas of the child go after the invitation, so no peer reports the loss or ends it.
         final List<RaftHost> others =
                 IntStream.range(1, hostId).mapToObj(hosts::host).toList();
-        beforeMachine =
-                (id, groupId) -> others.stream().filter(other -> groupId == 1).forEach(other -> await(other.remove(1)));
+        beforeMachine = (id, groupId) ->
+                others.stream().filter(other -> groupId == 1).forEach(other -> Spin.join(other.remove(1)));
 
         hosts.start(hostId);
 
@@ -281,9 +280,9 @@ class SplitTest extends SplittingHosts {
     void shouldKeepBothPartsWhenTwoParentsChooseOneIdWithoutVerdicts() {
         peerVersion = 9;
         start(1, false);
-        await(send(0, Kind.SPLIT, 1));
-        await(send(1, Kind.ADD, 10));
-        await(send(0, Kind.SPLIT, 2));
+        Spin.join(send(0, Kind.SPLIT, 1));
+        Spin.join(send(1, Kind.ADD, 10));
+        Spin.join(send(0, Kind.SPLIT, 2));
         final CompletableFuture<byte[]> second = send(1, Kind.SPLIT, 2);
         Spin.until(() -> !events.linesWith("another group has this id").isEmpty());
         hosts.stop(1);
@@ -292,13 +291,13 @@ class SplitTest extends SplittingHosts {
         assertThat(second).isNotDone();
 
         client.group(2).close();
-        await(hosts.host(1).remove(2));
+        Spin.join(hosts.host(1).remove(2));
         assertThat(countOf(second)).isEqualTo(30);
         hosts.stop(1);
         hosts.start(1);
         assertThat(List.of(coins(0), coins(1), coins(2))).containsExactly(25L, 30L, 30L);
 
-        await(hosts.host(1).remove(2));
+        Spin.join(hosts.host(1).remove(2));
         hosts.stop(1);
         hosts.start(1);
         assertThat(List.of(coins(0), coins(1))).containsExactly(25L, 30L);
@@ -311,13 +310,13 @@ class SplitTest extends SplittingHosts {
         snapshotEntries = 4;
         start(3, false);
         hosts.create(IntStream.of(1), 3);
-        await(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
+        Spin.join(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
         splitWithoutHost3();
 
         hosts.start(3);
 
         Spin.until(() -> !events.linesWith("another group has this id").isEmpty());
-        await(send(0, Kind.SPLIT, 2));
+        Spin.join(send(0, Kind.SPLIT, 2));
         Spin.until(() -> hosts.host(3).groups().length == 3);
         Spin.until(() -> purse(3, 1).coins == 7 && purse(1, 1).coins == 50);
     }

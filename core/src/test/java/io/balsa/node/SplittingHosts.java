@@ -1,7 +1,6 @@
 package io.balsa.node;
 
 import static io.balsa.node.CountingMachine.countOf;
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.apply.JournaledMachine;
@@ -53,7 +52,7 @@ abstract class SplittingHosts {
 
     void splitWithoutHost3() {
         hosts.stop(3);
-        await(send(0, Kind.SPLIT, 1));
+        Spin.join(send(0, Kind.SPLIT, 1));
         shortenLog(0, 1, 2);
     }
 
@@ -89,7 +88,7 @@ abstract class SplittingHosts {
                         .adminUsers("*"));
         hosts.create(IntStream.of(0), IntStream.rangeClosed(1, hostCount).toArray());
         client = GroupClient.open(hosts.clientAddresses());
-        await(send(0, Kind.ADD, 100));
+        Spin.join(send(0, Kind.ADD, 100));
     }
 
     HostAdmin admin() {
@@ -105,7 +104,7 @@ abstract class SplittingHosts {
 
     /** Waits until a replica has applied all that its leader has now. */
     void catchUp(final int hostId, final int groupId) {
-        await(send(groupId, Kind.ADD, 0));
+        Spin.join(send(groupId, Kind.ADD, 0));
         final long index = hosts.leader(groupId).status().lastIndex();
         Spin.until(() -> hosts.host(hostId).find(groupId) != null
                 && hosts.host(hostId).group(groupId).status().appliedIndex() >= index);

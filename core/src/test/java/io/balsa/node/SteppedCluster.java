@@ -313,7 +313,7 @@ final class SteppedCluster implements AutoCloseable {
     private String command(final long sessionId, final int sequence) {
         // This client acknowledges nothing, so today's leader would defer its commands. A leader of an earlier release
         // appends them.
-        return ask(port -> leader().tryAppend(EntryType.COMMAND, entry(sessionId, sequence, filling(sequence))));
+        return ask(port -> leader().tryAppend(EntryType.COMMAND, entry(sessionId, sequence, 0, filling(sequence))));
     }
 
     /** Sends a command on a connection to the leader, and returns a digest of the answer. */
@@ -324,6 +324,13 @@ final class SteppedCluster implements AutoCloseable {
     /** Sends a command to a node without waiting for the answer. */
     void send(final int nodeId, final long sessionId, final int sequence, final byte[] command) {
         assertThat(offer(Objects.requireNonNull(ports[nodeId - 1]), 1, sessionId, sequence, command))
+                .isTrue();
+    }
+
+    /** Sends an empty command that acknowledges the replies up to a sequence number. */
+    void sendAcknowledging(final int nodeId, final long sessionId, final int sequence, final long ackedSequence) {
+        final UnsafeBuffer entry = entry(sessionId, sequence, ackedSequence, new byte[0]);
+        assertThat(Objects.requireNonNull(ports[nodeId - 1]).ingress.offerCommand(1, entry, 0, entry.capacity()))
                 .isTrue();
     }
 
@@ -339,17 +346,18 @@ final class SteppedCluster implements AutoCloseable {
 
     private static boolean offer(
             final Port port, final long connectionId, final long sessionId, final int sequence, final byte[] command) {
-        final UnsafeBuffer entry = entry(sessionId, sequence, command);
+        final UnsafeBuffer entry = entry(sessionId, sequence, 0, command);
         return port.ingress.offerCommand(connectionId, entry, 0, entry.capacity());
     }
 
-    private static UnsafeBuffer entry(final long sessionId, final int sequence, final byte[] command) {
+    private static UnsafeBuffer entry(
+            final long sessionId, final int sequence, final long ackedSequence, final byte[] command) {
         final UnsafeBuffer entry = new UnsafeBuffer(new byte[256 + command.length]);
         final int headLength = new CommandEntryEncoder()
                 .wrapAndApplyHeader(entry, 0, new MessageHeaderEncoder())
                 .sessionId(sessionId)
                 .sequence(sequence)
-                .ackedSequence(0)
+                .ackedSequence(ackedSequence)
                 .limit();
         entry.putBytes(headLength, command);
         return new UnsafeBuffer(entry, 0, headLength + command.length);

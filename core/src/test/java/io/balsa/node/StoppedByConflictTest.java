@@ -103,7 +103,7 @@ class StoppedByConflictTest {
             try {
                 final CompletableFuture<byte[]> unused =
                         hosts.host(keptId).group(GROUP).query(new byte[1], ReadMode.LOCAL);
-                TestHosts.await(paused);
+                Spin.join(paused);
                 others.forEach(hosts::kill);
                 putBack("host-", others);
                 others.forEach(hosts::start);
@@ -154,7 +154,7 @@ class StoppedByConflictTest {
     /** Returns the index that the given hosts have applied afterwards. */
     private static long write(final TestHosts hosts, final List<Integer> ids, final int count) {
         final RaftGroup leader = hosts.leader(GROUP);
-        IntStream.range(0, count).forEach(i -> TestHosts.await(leader.submit(new byte[1])));
+        IntStream.range(0, count).forEach(i -> Spin.join(leader.submit(new byte[1])));
         final long index = leader.status().lastIndex();
         Spin.until(() ->
                 ids.stream().allMatch(id -> hosts.host(id).group(GROUP).status().appliedIndex() >= index));

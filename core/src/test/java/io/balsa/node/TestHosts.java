@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,10 +43,6 @@ public final class TestHosts implements AutoCloseable {
         this.settings = settings;
         founders = IntStream.rangeClosed(1, count).mapToObj(this::address).toArray(Member[]::new);
         IntStream.rangeClosed(1, count).forEach(this::start);
-    }
-
-    public static <T> T await(final CompletableFuture<T> future) {
-        return Spin.join(future);
     }
 
     private Member address(final int hostId) {
@@ -106,7 +101,7 @@ public final class TestHosts implements AutoCloseable {
                 .flatMap(groupId ->
                         IntStream.of(memberIds).mapToObj(hostId -> host(hostId).create(groupId, memberIds)))
                 .toList()
-                .forEach(TestHosts::await);
+                .forEach(Spin::join);
     }
 
     /** Waits for a leader that has applied its whole log, and returns its replica. */
@@ -141,7 +136,7 @@ public final class TestHosts implements AutoCloseable {
         running.values().stream()
                 .map(host -> Background.run(host::close))
                 .toList()
-                .forEach(TestHosts::await);
+                .forEach(Spin::join);
         for (final RaftHost host : running.values()) {
             if (host.failure() != null) {
                 throw new AssertionError("a host has failed", host.failure());

@@ -95,9 +95,9 @@ class ThrowingCallbacksTest {
             final RaftHost host = hosts.start(1);
 
             assertThat(host.group(1).failure()).isSameAs(thrown);
-            assertThatThrownBy(() -> TestHosts.await(host.create(3, 1))).hasCause(thrown);
+            assertThatThrownBy(() -> Spin.join(host.create(3, 1))).hasCause(thrown);
             assertThat(log.linesWith("threw an exception: nodeId=1, groupId=3")).hasSize(1);
-            TestHosts.await(host.group(2).submit(SessionEcho.COMMAND));
+            Spin.join(host.group(2).submit(SessionEcho.COMMAND));
         }
     }
 

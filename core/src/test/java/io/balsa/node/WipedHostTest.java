@@ -1,7 +1,6 @@
 package io.balsa.node;
 
 import static io.balsa.node.CountingMachine.countOf;
-import static io.balsa.node.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ClientConfig;
@@ -49,7 +48,7 @@ class WipedHostTest {
         wipe(3);
 
         for (final int groupId : new int[] {firstId, 1 - firstId}) {
-            await(hosts.host(3).join(groupId, 1, 2, 3));
+            Spin.join(hosts.host(3).join(groupId, 1, 2, 3));
             catchUp(3, groupId);
         }
 
@@ -66,7 +65,7 @@ class WipedHostTest {
         hosts.stop(3);
         wipe(3);
 
-        await(hosts.host(3).join(0, 1, 2, 3));
+        Spin.join(hosts.host(3).join(0, 1, 2, 3));
 
         catchUp(3, 0);
         assertThat(hosts.host(3).groups()).containsExactly(0);
@@ -84,8 +83,8 @@ class WipedHostTest {
         admin().drain(1, line -> {});
         wipe(2);
 
-        await(hosts.host(2).join(0, 1));
-        await(hosts.leader(0)
+        Spin.join(hosts.host(2).join(0, 1));
+        Spin.join(hosts.leader(0)
                 .changeMembership(MembershipChange.builder().addVoter(2).build()));
 
         catchUp(2, 0);
@@ -100,7 +99,7 @@ class WipedHostTest {
         start(1);
         hosts.stop(1);
 
-        await(hosts.host(2).join(0, 1));
+        Spin.join(hosts.host(2).join(0, 1));
         hosts.stop(2);
 
         assertThat(hosts.start(2).group(0).status().impairment().cause()).isEqualTo(Impairment.Cause.REJOIN);

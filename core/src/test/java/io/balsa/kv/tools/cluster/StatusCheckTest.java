@@ -58,7 +58,7 @@ class StatusCheckTest {
             hosts.create(IntStream.of(2, 3), 1, 2);
             Spin.until(() -> cluster(at, "status --check").startsWith("0 "));
 
-            TestHosts.await(hosts.leader(3)
+            Spin.join(hosts.leader(3)
                     .changeMembership(MembershipChange.builder().addLearner(3).build()));
             hosts.stop(3);
 
