@@ -95,7 +95,7 @@ final class MutantHunt {
         final Mutant.Probe probe = bug.plant().probe(MutantHunt.class, "violated");
         final LongFunction<@Nullable String> run = seed -> {
             final RunSpec spec = specOf(plan, seed);
-            watchdog.begin(() -> "with the bug " + name + ": " + spec.replay(), Watchdog.RUN_LOOKS);
+            watchdog.begin(() -> "with the bug " + name + ": " + spec.replay(), Watchdog.RUN_SECONDS);
             final Object property = probe.call(plan.name(), seed, spec.nodeCount());
             watchdog.end();
             return (String) property;
@@ -131,7 +131,7 @@ final class MutantHunt {
         if (cleanRuns.contains(spec.replay())) {
             return true;
         }
-        watchdog.begin(spec::replay, Watchdog.RUN_LOOKS);
+        watchdog.begin(spec::replay, Watchdog.RUN_SECONDS);
         final SimViolation violation = original.apply(spec).violation();
         watchdog.end();
         if (violation != null) {

@@ -289,7 +289,7 @@ public final class SimulateCommand {
     }
 
     private boolean holds(final RunSpec spec) throws IOException {
-        watchdog.begin(spec::replay, Watchdog.RUN_LOOKS);
+        watchdog.begin(spec::replay, Watchdog.RUN_SECONDS);
         final RunResult result = spec.run(RunTrace.NONE);
         watchdog.end();
         runs++;
@@ -315,7 +315,7 @@ public final class SimulateCommand {
     }
 
     private void explain(final RunSpec spec, final SimViolation violation) throws IOException {
-        watchdog.begin(() -> "while it is shrunk: " + spec.replay(), Watchdog.SHRINK_LOOKS);
+        watchdog.begin(() -> "while it is shrunk: " + spec.replay(), Watchdog.SHRINK_SECONDS);
         final RunSpec small = Shrinker.shrink(spec, violation.property());
         out.print(FailureReport.of(spec, violation, small));
         out.println("page      " + RunFiles.writeAll(pages, small));

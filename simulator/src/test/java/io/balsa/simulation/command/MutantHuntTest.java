@@ -35,7 +35,7 @@ class MutantHuntTest {
 
     private int hunt(final String bugs, final @Nullable Count count) throws Exception {
         final PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
-        return new MutantHunt(home, printed, count, new Watchdog(), original).run(bugs);
+        return new MutantHunt(home, printed, count, new Watchdog(threadId -> 0), original).run(bugs);
     }
 
     private String printed() {
