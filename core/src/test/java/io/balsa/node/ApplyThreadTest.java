@@ -27,8 +27,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -62,12 +66,15 @@ class ApplyThreadTest {
     private final CompletableFuture<Void> release = new CompletableFuture<>();
     private final BalsaClient client = BalsaClient.open(ClientConfig.builder()
             .members(Arrays.stream(members).map(Member::clientAddress).collect(Collectors.joining(",")))
-            .requestTimeout(Duration.ofSeconds(30))
+            .requestTimeout(Duration.ofSeconds(30).plusMillis(3 * BLOCK_MS))
             .build());
     /** Pattern for the kind of the slow call and the id of its node. */
     private volatile String slowCall = "";
     /** Time of a slow call, 0 if it lasts until the release. */
     private volatile long slowCallMs;
+
+    /** The ids of the leaders that were offered commands, in the order of their terms. */
+    private final Deque<Integer> askedLeaders = new ConcurrentLinkedDeque<>();
 
     private volatile IntPredicate isFull = nodeId -> false;
     private Disk disk = new FileDisk();
@@ -234,11 +241,15 @@ class ApplyThreadTest {
         final long term = start(3).status().term();
         isFull = nodeId -> true;
 
-        Spin.until(() -> !tryCommand() && leader().status().term() >= term + 3);
+        // The nodes notice their full disks at different times. So the leadership returns after two or three steps.
+        Spin.until(() ->
+                !tryCommand() && askedLeaders.size() > Set.copyOf(askedLeaders).size());
+        final int handOvers = askedLeaders.size() - 1;
         block();
 
         assertThat(tryCommand()).isFalse();
-        assertThat(leader().status().term()).isEqualTo(term + 3);
+        assertThat(handOvers).isBetween(2, 3);
+        assertThat(leader().status().term()).isEqualTo(term + handOvers);
         assertThat(leader().status().rejectsWrites()).isTrue();
         assertThat(leader().status().whyNoWrites()).isNotEmpty();
         isFull = nodeId -> false;
@@ -343,6 +354,9 @@ class ApplyThreadTest {
         @Override
         public boolean canTake(
                 final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
+            if (!Objects.equals(askedLeaders.peekLast(), nodeId)) {
+                askedLeaders.add(nodeId);
+            }
             return length == REQUEST.length && !isDiskFull();
         }
 

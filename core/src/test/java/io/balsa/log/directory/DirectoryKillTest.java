@@ -22,7 +22,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -51,6 +53,7 @@ class DirectoryKillTest {
     }
 
     @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS) // the long run
     void shouldHaveAllAcknowledgedDataWhenItsProcessIsKilled() throws Exception {
         final Random random = new Random(1);
         for (int round = 1; round <= ROUNDS; round++) {
