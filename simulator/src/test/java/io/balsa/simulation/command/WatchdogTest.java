@@ -35,17 +35,18 @@ class WatchdogTest {
     }
 
     @Test
-    void shouldReportARunThatIsBlocked() {
+    void shouldReportARunThatIsBlocked() throws InterruptedException {
         final CompletableFuture<Void> released = new CompletableFuture<>();
-        final CompletableFuture<Void> blocked = CompletableFuture.runAsync(() -> {
+        final Thread blocked = new Thread(() -> {
             watchdog.begin(() -> "--seed 7", 3);
             Spin.join(released);
         });
+        blocked.start();
 
         Spin.poll(() -> watchdog.look() != null);
 
         released.complete(null);
-        Spin.join(blocked);
+        blocked.join();
     }
 
     @Test
