@@ -6,9 +6,11 @@ import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.ClassLog.Load;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -57,6 +59,15 @@ public final class ChangedCode {
     /** The changed resources on the class path of each module. */
     private final Map<List<String>, Set<String>> seen = new HashMap<>();
 
+    /** The edited sources, by the files that they may be compiled to. */
+    private final Map<String, String> sources = new HashMap<>();
+
+    /** For a changed class that is not known to be the project's own, its jar. In a jar with benchmarks, its first two packages. */
+    private final Map<String, String> libraries = new HashMap<>();
+
+    /** For a class with a changed constant, the changed classes that name it. A compiler names a class whose constants it has copied. */
+    private final Map<String, Set<String>> users = new HashMap<>();
+
     private ChangedCode(final Arm armA, final Arm armB, final Edits edits) throws IOException {
         this.armA = armA;
         this.armB = armB;
@@ -72,6 +83,13 @@ public final class ChangedCode {
         code.findClasses();
         code.findResources();
         edits.files().forEach(code::follow);
+        if (!code.classes.isEmpty()) {
+            try (ClassFiles old = new ClassFiles(BenchmarkModule.of(armA.jar()));
+                    ClassFiles young = new ClassFiles(BenchmarkModule.of(armB.jar()))) {
+                code.findLibraries(young);
+                code.findConstants(old, young);
+            }
+        }
         return code;
     }
 
@@ -109,6 +127,52 @@ public final class ChangedCode {
         }
     }
 
+    private void findLibraries(final ClassFiles young) throws IOException {
+        final Map<Path, String> origins = BuildStore.origins(armB.jar());
+        final Set<Path> shaded = young.homes.entrySet().stream()
+                .filter(home -> BenchmarkCode.isGenerated(home.getKey()))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toSet());
+        for (final String file : classes) {
+            final Path jar = young.homes.get(file);
+            if (jar != null && Files.isRegularFile(jar) && !now.compiled.has(file) && source(file).isEmpty()) {
+                final Path real = jar.toRealPath();
+                final boolean isShaded = shaded.contains(jar);
+                final String packages = file.replaceFirst("^((?:[^/]+/){0,2}).*", "$1*").replace('/', '.');
+                libraries.put(file, isShaded ? packages : new File(origins.getOrDefault(real, real.toString())).getName());
+            }
+        }
+    }
+
+    private void findConstants(final ClassFiles old, final ClassFiles young) throws IOException {
+        for (final String user : classes) {
+            young.texts(user).stream()
+                    .map(text -> text + ".class")
+                    .filter(file -> classes.contains(file) && !file.equals(user))
+                    .forEach(file -> users.computeIfAbsent(file, none -> new HashSet<>()).add(user));
+        }
+        for (final String file : List.copyOf(users.keySet())) {
+            if (old.constants(file).equals(young.constants(file))) {
+                users.remove(file);
+            }
+        }
+    }
+
+    /** Returns the edited source of a class; empty if none is known. */
+    Optional<String> source(final String file) {
+        return Optional.ofNullable(sources.get(file.replaceFirst("\\$[^/]*$", ".class")));
+    }
+
+    /** Returns the dependency that has a changed class; empty for a class of the project. */
+    Optional<String> library(final String file) {
+        return Optional.ofNullable(libraries.get(file));
+    }
+
+    /** Returns whether a class has a changed constant, and one of the loaded classes uses the class. */
+    boolean hasConstantsIn(final String file, final Set<String> loaded) {
+        return users.getOrDefault(file, Set.of()).stream().anyMatch(loaded::contains);
+    }
+
     /** Looks for the effect of an edited source. */
     private void follow(final String source) {
         final boolean isCode = SOURCE.matcher(source).matches();
@@ -119,6 +183,7 @@ public final class ChangedCode {
         final List<String> files = (isCode ? Stream.of(stem + ".class", stem + "Kt.class") : Stream.of(source))
                 .flatMap(ChangedCode::ends)
                 .toList();
+        files.forEach(file -> sources.put(file, source));
         final boolean hasEffect = files.stream().anyMatch(this::differs);
         final boolean isDropped = !now.compiled.sums().isEmpty()
                 && files.stream().anyMatch(file -> then.compiled.has(file) && !now.compiled.has(file));
@@ -126,7 +191,7 @@ public final class ChangedCode {
             return;
         }
         unbuilt.add(source);
-        files.stream().filter(file -> isCode && !now.compiled.has(file)).forEach(file -> borrowed.put(file, source));
+        files.stream().filter(file -> isCode && edits.mayBeCopied() && !now.compiled.has(file)).forEach(file -> borrowed.put(file, source));
     }
 
     private boolean differs(final String file) {

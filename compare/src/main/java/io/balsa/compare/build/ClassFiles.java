@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,20 +50,54 @@ final class ClassFiles implements AutoCloseable {
     }
 
     static List<String> texts(final byte[] bytes, final String file) throws IOException {
-        final List<String> texts = new ArrayList<>();
-        final DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-        int left = in.skipBytes(Long.BYTES) == 0 ? 0 : in.readUnsignedShort() - 1;
-        while (left > 0) {
+        return pool(new DataInputStream(new ByteArrayInputStream(bytes)), file).stream()
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .toList();
+    }
+
+    /** Returns the fields of a class whose values a compiler copies into other classes, by name; see section 4.7.2. */
+    Map<Object, Object> constants(final String file) throws IOException {
+        final DataInputStream in = new DataInputStream(new ByteArrayInputStream(read(file)));
+        final List<Object> pool = pool(in, file);
+        final Map<Object, Object> constants = new HashMap<>();
+        if (in.skipBytes(3 * Short.BYTES) == 0) { // flags, class and superclass
+            return constants;
+        }
+        in.skipNBytes((long) Short.BYTES * in.readUnsignedShort()); // interfaces
+        for (int fields = in.readUnsignedShort(); fields > 0; fields--) {
+            in.skipNBytes(Short.BYTES); // flags
+            final Object name = pool.get(in.readUnsignedShort());
+            in.skipNBytes(Short.BYTES); // type
+            for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
+                final Object kind = pool.get(in.readUnsignedShort());
+                final ByteBuffer content = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+                if (kind.equals("ConstantValue")) {
+                    final ByteBuffer value = (ByteBuffer) pool.get(content.getChar(0));
+                    // A string is the index of its text.
+                    constants.put(name, value.limit() == Short.BYTES ? pool.get(value.getChar(0)) : value);
+                }
+            }
+        }
+        return constants;
+    }
+
+    /** Reads the constant pool, by index. An entry is a text, or else a buffer. */
+    private static List<Object> pool(final DataInputStream in, final String file) throws IOException {
+        final ByteBuffer unused = ByteBuffer.allocate(0);
+        final List<Object> pool = new ArrayList<>(List.of(unused));
+        final int count = in.skipBytes(Long.BYTES) == 0 ? 0 : in.readUnsignedShort();
+        while (pool.size() < count) {
             final int tag = in.readUnsignedByte();
             if (tag >= CONSTANT_BYTES.length) {
                 throw new IOException("not a class: file=" + file);
             }
-            if (tag == 1) {
-                texts.add(in.readUTF());
+            pool.add(tag == 1 ? in.readUTF() : ByteBuffer.wrap(in.readNBytes(CONSTANT_BYTES[tag])));
+            if (CONSTANT_BYTES[tag] == Long.BYTES) {
+                pool.add(unused);
             }
-            left -= in.skipBytes(CONSTANT_BYTES[tag]) == Long.BYTES ? 2 : 1;
         }
-        return texts;
+        return pool;
     }
 
     @Override

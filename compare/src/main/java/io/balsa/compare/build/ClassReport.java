@@ -60,7 +60,7 @@ public final class ClassReport implements ClassLog.Listener {
 
     /** Returns whether the {@link #remarks} of a continued comparison replace this one. */
     public static boolean isOwn(final String remark) {
-        return Stream.of(NOT_MEASURED, LOADED).anyMatch(remark::startsWith);
+        return Stream.of(NOT_MEASURED, LOADED, Unmeasured.CONSTANTS).anyMatch(remark::startsWith);
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class ClassReport implements ClassLog.Listener {
         if (lines.size() > known || Files.notExists(file)) {
             Files.write(
                     file,
-                    Stream.concat(lines.stream(), unloaded().stream().map(name -> name + "\t" + NOT_MEASURED))
+                    Stream.concat(lines.stream(), unmeasured().names.stream().map(name -> name + "\t" + NOT_MEASURED))
                             .toList());
         }
     }
@@ -142,35 +142,33 @@ public final class ClassReport implements ClassLog.Listener {
                         .map(one -> few(one.getValue(), ", ") + " in " + one.getKey())
                         .toList(),
                 "; ");
-        if (!warnings.contains(UNCHECKED)) {
-            add(remarks, NOT_MEASURED + ", because no benchmark loaded these changed classes: ", unloaded(), ", ");
-        }
-        add(remarks, NOT_MEASURED + ", because these edits changed no built file: ", changes.unbuilt, ", ");
+        remarks.addAll(unmeasured().remarks());
         add(remarks, RESOURCES, changes.resources, ", ");
         warnings.stream().limit(TOLD_NAMES).forEach(remarks::add);
         return remarks;
     }
 
-    private List<String> unloaded() {
+    private Unmeasured unmeasured() {
         final Set<String> loaded = measured().keySet().stream()
                 .map(name -> name.replace('.', '/') + ".class")
                 .collect(Collectors.toSet());
-        return changes.unloaded(loaded).stream().map(ClassReport::name).toList();
+        // Without a log, any class may have been loaded.
+        return new Unmeasured(changes, warnings.contains(UNCHECKED) ? changes.classes : loaded);
     }
 
-    private static void add(
+    static void add(
             final List<String> remarks, final String start, final Collection<String> names, final String separator) {
         if (!names.isEmpty()) {
             remarks.add(start + few(names, separator));
         }
     }
 
-    private static String few(final Collection<String> names, final String separator) {
+    static String few(final Collection<String> names, final String separator) {
         return names.stream().limit(TOLD_NAMES).collect(Collectors.joining(separator))
                 + (names.size() > TOLD_NAMES ? " and " + (names.size() - TOLD_NAMES) + " more" : "");
     }
 
-    private static String name(final String file) {
+    static String name(final String file) {
         return BuildContent.isClass(file) ? file.replaceFirst("\\.class$", "").replace('/', '.') : file;
     }
 }

@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
  * @param files their paths within the repository
  * @param kinds finds out what has happened to a file
  * @param allowsStale whether the user accepts that a benchmark runs a copy of changed code that lacks the change
+ * @param mayBeCopied whether a jar may have an edited class from elsewhere, such as a release
  */
-public record Edits(List<String> files, Function<String, Kind> kinds, boolean allowsStale) {
+public record Edits(List<String> files, Function<String, Kind> kinds, boolean allowsStale, boolean mayBeCopied) {
     /** The edits of builds whose sources are unknown. */
     public static final Edits UNKNOWN = new Edits(List.of(), file -> Kind.CODE, false);
 
@@ -27,6 +28,16 @@ public record Edits(List<String> files, Function<String, Kind> kinds, boolean al
         COMMENTS,
         /** The new build lacks the file. */
         DELETED
+    }
+
+    /** Creates the edits of any project. */
+    public Edits(final List<String> files, final Function<String, Kind> kinds, final boolean allowsStale) {
+        this(files, kinds, allowsStale, true);
+    }
+
+    /** Returns these edits for jars that are known to be built from them. An unchanged class then compiles to the same bytes, and is not stale. */
+    public Edits withoutOtherCopies() {
+        return new Edits(files, kinds, allowsStale, false);
     }
 
     static boolean hasSameCode(final String one, final String other) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +111,70 @@ class ClassReportTest {
         assertThat(report.remarks())
                 .hasSize(kind == Edits.Kind.COMMENTS ? 0 : isStale ? 2 : 1)
                 .allMatch(one -> one.startsWith("not measured"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', B.jar", "x/jmh_generated/B_jmhTest.class=1, org.lib.*"})
+    void shouldNameEditedSourcesBeforeEachDependency(final String benchmark, final String library) throws IOException {
+        edits = new Edits(List.of("src/z/Half.java", "src/z/Own.java", "other/Far.java"), file -> Edits.Kind.CODE, false);
+        final String own = "z/Half.class=# z/Half$In.class=# z/Own.class=# z/Own$1.class=# z/Generated.class=#";
+        final List<Arm> arms = new ArrayList<>();
+        for (final String name : List.of("A", "B")) {
+            final Path jar = folder.resolve(name + "-lib").resolve(name + ".jar");
+            Files.createDirectory(jar.getParent());
+            run("jar", "cf", jar, "-C", files(name + ".lib", "org/lib/a/X.class=# org/lib/Y.class=# ".replace("#", name) + benchmark), ".");
+            arms.add(with(arm(name, own.replace("#", name), ""), name + 2, new BenchmarkModule(List.of(jar), List.of())));
+        }
+        final ClassReport report = report(arms.get(0), arms.get(1));
+
+        load(report, arms.get(1), "z/Half.class");
+
+        assertThat(report.remarks())
+                .endsWith(
+                        "not measured, because no benchmark loaded these edits: src/z/Own.java, src/z/Half.java (only Half$In)",
+                        "not measured, because these edits changed no built file: other/Far.java",
+                        "not measured, because no benchmark loaded these changed classes: z.Generated",
+                        "not measured, because no benchmark loaded these changed classes of " + library + ": org.lib.Y, org.lib.a.X");
+    }
+
+    @Test
+    void shouldFollowAConstantIntoTheClassesThatCopyIt() throws IOException {
+        final String source = """
+                class Count { static final long N = #; }
+                interface Text extends Cloneable { double D = 0.5; String S = "#"; }
+                class Unused { static final int N = #; }
+                class Method { static final int N = 7; int work() { return #; } }
+                class User { Object[] all = {Count.N, Text.S, Method.N}; }
+                """;
+        final List<Arm> arms = new ArrayList<>();
+        for (final String name : List.of("1", "2")) {
+            run("javac", "-proc:none", "-cp", folder, "-d", folder.resolve(name), Files.writeString(folder.resolve("All.java"), source.replace("#", name)));
+            arms.add(new Arm(name, name, name, folder.resolve(name), List.of(), false));
+        }
+        final ClassReport report = report(arms.get(0), arms.get(1));
+
+        load(report, arms.get(1), "User.class");
+
+        assertThat(report.remarks())
+                .endsWith(
+                        "not measured, because no benchmark loaded these changed classes: Method, Unused",
+                        "not loaded, but loaded classes have copies of their constants: Count, Text");
+    }
+
+    @Test
+    void shouldAcceptAnEditWithoutEffectWhenTheJarHasNoOtherCopies() throws IOException {
+        edits = new Edits(List.of("src/L.java"), file -> Edits.Kind.CODE, false).withoutOtherCopies();
+        final Arm now = arm("B", "L.class=1", "");
+        final ClassReport report = report(arm("A", "L.class=1", ""), now);
+
+        load(report, now, "L.class");
+
+        assertThat(report.remarks()).singleElement().asString().endsWith("no built file: src/L.java");
+    }
+
+    private static void run(final String tool, final Object... arguments) {
+        final String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
+        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, words)).isZero();
     }
 
     @Test
