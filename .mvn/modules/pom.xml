@@ -19,7 +19,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <checkstyle.skip>true</checkstyle.skip>
-    <!-- Any command of scripts/bench: `mvn -Pbench verify -Dverb=elections`. MavenRun lists the other properties. -->
+    <!-- Any command of scripts/bench: `mvn -Pbench verify -Dverb=elections`. The other properties are those of Versus. -->
     <verb/>
   </properties>
 

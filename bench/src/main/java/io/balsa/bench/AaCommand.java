@@ -97,7 +97,7 @@ final class AaCommand implements Callable<Integer> {
             System.out.println("curve: " + curve.toAbsolutePath().normalize());
             return 0;
         }
-        final Comparisons comparisons = options.open(home, options.profile(home), false);
+        final Comparisons comparisons = options.open(home, options.profile(home));
         final Suite suite = comparisons.suite();
         final SideBySide sides = comparisons.sides();
         final Arm own = suite.here("A");
@@ -125,7 +125,7 @@ final class AaCommand implements Callable<Integer> {
         if (record) {
             options.defaultMinutes(60);
         }
-        final Comparisons comparisons = options.open(home, load.checked(options.profile(home)), false);
+        final Comparisons comparisons = options.open(home, load.checked(options.profile(home)));
         final Suite suite = comparisons.suite();
         final LoadArm one = comparisons.cluster(suite.here(Replay.ARM_A));
         final SideBySide.Found found = comparisons

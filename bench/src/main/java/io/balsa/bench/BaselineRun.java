@@ -7,6 +7,7 @@ import io.balsa.bench.load.Workloads;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
+import io.balsa.compare.SharedOptions;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.build.Edits;
 import io.balsa.compare.comparison.Baseline;
@@ -110,11 +111,13 @@ final class BaselineRun {
             return new ServiceBaseline(home, profile, dataPlace).prepare(save, baseline, resumes);
         }
         final Suite suite = Suite.find(home, dataPlace);
+        final SharedOptions options = new SharedOptions();
+        options.resumes = resumes;
         final Comparisons comparisons = new Comparisons(
                 suite,
                 new Profile(profile.name(), settings, profile.nodes()),
                 suite.results().resolve("comparisons"),
-                resumes);
+                options);
         if (baseline == null) {
             return () -> alone(comparisons, null);
         }

@@ -64,7 +64,7 @@ final class BisectCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "name exactly one benchmark with --benchmarks: found=" + benchmarks);
         }
-        final Comparisons comparisons = options.open(home, options.profile(home), false);
+        final Comparisons comparisons = options.open(home, options.profile(home));
         final Commits commits = new Commits(home);
         if (commits.resolve(bad).equals(comparisons.suite().environment().commit())) {
             options.checkBenchmarks(settings);

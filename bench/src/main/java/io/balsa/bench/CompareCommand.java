@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,36 +54,6 @@ final class CompareCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", hidden = true)
     private List<String> words = new ArrayList<>();
 
-    @Option(names = "--base", paramLabel = "A", description = "Compare this work tree with A.")
-    private @Nullable String base;
-
-    @Option(
-            names = "--baseline",
-            paramLabel = "NAME",
-            description = "Compare this work tree with the build that was saved under this name.")
-    private @Nullable String baseline;
-
-    @Option(
-            names = "--save",
-            paramLabel = "NAME",
-            description = "Save the build of this work tree and its times under this name.")
-    private @Nullable String save;
-
-    @Option(names = "--list", description = "Only print the selected benchmarks of this work tree.")
-    private boolean lists;
-
-    @Option(names = "--new-benchmarks", description = "Run the benchmarks of B against the library of A, too.")
-    private boolean sharesBenchmarks;
-
-    @Option(
-            names = "--flames",
-            description =
-                    "Afterwards, draw a differential flame graph of each benchmark that REGRESSED or allocates more.")
-    private boolean wantsFlames;
-
-    @Option(names = "--resume", description = "Continue the latest comparison of the same two builds.")
-    private boolean resumes;
-
     @Mixin
     private CompareOptions options;
 
@@ -100,18 +69,6 @@ final class CompareCommand implements Callable<Integer> {
             description = "With --load: the profile for the nodes of B. The load is always that of --profile.")
     private @Nullable String profileB;
 
-    @Option(
-            names = {"--old-jdk", "--jdk-a"},
-            paramLabel = "DIR",
-            description = "With --load: the JDK for nodes and client of A.")
-    private @Nullable Path jdkA;
-
-    @Option(
-            names = {"--new-jdk", "--jdk-b"},
-            paramLabel = "DIR",
-            description = "The same for B.")
-    private @Nullable Path jdkB;
-
     private CompareCommand() {}
 
     @Override
@@ -123,7 +80,7 @@ final class CompareCommand implements Callable<Integer> {
         if (!comparesClusters && revisionB.equals(ArmBuilder.HERE)) {
             options.checkBenchmarks(profile.settings());
         }
-        if (lists) {
+        if (options.lists) {
             ComparisonPlans.of(profile.settings())
                     .benchmarks()
                     .forEach(plan -> spec.commandLine().getOut().println(plan.text()));
@@ -132,26 +89,26 @@ final class CompareCommand implements Callable<Integer> {
         if (comparesClusters) {
             return compareClusters(home, profile, revisionB);
         }
-        final BaselineRun baselines = new BaselineRun(spec.commandLine(), home, profile, save, baseline, resumes);
-        final Comparisons comparisons = options.open(home, profile, resumes);
+        final BaselineRun baselines = new BaselineRun(spec.commandLine(), home, profile, options.save, options.baseline, options.resumes);
+        final Comparisons comparisons = options.open(home, profile);
         try (ScratchFolder scratch = ScratchFolder.create(Suite.arms(home))) {
-            if (base == null && baseline == null) {
+            if (options.base == null && options.baseline == null) {
                 final Suite suite = comparisons.suite();
                 final SoloRun run = SoloRun.measure(
                         new ForkRunner(suite.jar(), scratch.path()),
-                        suite.here("B"),
+                        options.newJvm().applyTo(suite.here("B")),
                         comparisons.plan(),
                         comparisons.folder());
                 return ComparisonOutcome.worse(
                         baselines.save(comparisons, run.forks()), run.standing().exitCode());
             }
             final List<String> remarks = new ArrayList<>();
-            final Arm old = older(comparisons, revisionB, remarks);
-            final Arm armB = comparisons.builder().build("B", revisionB);
-            final Arm armA = sharesBenchmarks ? BenchmarkCode.onOldLibrary(old, armB, scratch.path(), remarks) : old;
+            final Arm old = options.oldJvm().applyTo(older(comparisons, revisionB, remarks));
+            final Arm armB = options.newJvm().applyTo(comparisons.builder().build("B", revisionB));
+            final Arm armA = options.sharesBenchmarks ? BenchmarkCode.onOldLibrary(old, armB, scratch.path(), remarks) : old;
             final SideBySide.Found found =
                     comparisons.ofBenchmarks(Comparisons.words("ab", armA, armB), armA, armB, remarks);
-            if (wantsFlames) {
+            if (options.explains) {
                 RegressionFlames.draw(
                         found.directory(),
                         found.record(),
@@ -168,8 +125,8 @@ final class CompareCommand implements Callable<Integer> {
     /** Returns B. Without an option that names a build, the first two words are A and B. All other words are benchmarks. */
     private String readWords() {
         String revisionB = ArmBuilder.HERE;
-        if (base == null && baseline == null && save == null && !lists && !words.isEmpty()) {
-            base = words.remove(0);
+        if (options.base == null && options.baseline == null && options.save == null && !options.lists && !words.isEmpty()) {
+            options.base = words.remove(0);
             revisionB = words.isEmpty() ? revisionB : words.remove(0);
         }
         options.select(words);
@@ -178,18 +135,15 @@ final class CompareCommand implements Callable<Integer> {
 
     private void check() {
         load.rejectOthers(comparesClusters);
-        final boolean hasOlder = base != null || baseline != null;
+        final boolean hasOlder = options.base != null || options.baseline != null;
         require(
-                hasOlder || save != null || lists || options.namesBenchmarks(),
+                hasOlder || options.save != null || options.lists || options.namesBenchmarks(),
                 "Missing required parameter: 'A'; name a branch, or use --base, --baseline or --save");
-        require(base == null || baseline == null, "--base and --baseline both name the old build; use one of them");
-        require(
-                Stream.of(base, baseline, save).noneMatch(name -> name != null && name.isBlank()),
-                "--base, --baseline and --save need a name");
-        require(!lists || save == null, "--list keeps nothing, so it takes no --save");
-        require(
-                hasOlder || !(resumes || wantsFlames || sharesBenchmarks),
-                "--resume, --flames and --new-benchmarks need --base or --baseline");
+        if (!hasOlder && !options.lists) {
+            options.checking(options::checkAlone);
+        }
+        require(options.save == null || (options.newJdk == null && options.newFlags.isEmpty()),
+                "--save records the times of this JVM, so it takes no --new-jdk or --new-jvm-arg");
         require(!comparesClusters || words.isEmpty(), "--load takes no benchmarks: found=" + words);
     }
 
@@ -201,19 +155,19 @@ final class CompareCommand implements Callable<Integer> {
 
     private Arm older(final Comparisons comparisons, final String revisionB, final List<String> remarks)
             throws IOException, InterruptedException {
-        if (base != null) {
-            return comparisons.builder().base(base, revisionB, remarks);
+        if (options.base != null) {
+            return comparisons.builder().base(options.base, revisionB, remarks);
         }
         final Suite suite = comparisons.suite();
         final BaselineBuilds builds = new BaselineBuilds(suite.home(), comparisons.builder());
-        return builds.find(builds.load(suite, Objects.requireNonNull(baseline)), "A")
-                .orElseThrow(() -> new IOException("the build of this baseline no longer exists: name=" + baseline
+        return builds.find(builds.load(suite, Objects.requireNonNull(options.baseline)), "A")
+                .orElseThrow(() -> new IOException("the build of this baseline no longer exists: name=" + options.baseline
                         + "; save it again with --save"));
     }
 
     /** The history follows commits, so it must not get the effect of a profile, a JDK or other benchmarks. */
     private int conclude(final Path home, final SideBySide.Found found) throws IOException {
-        return profileB == null && Objects.equals(jdkA, jdkB) && !sharesBenchmarks
+        return profileB == null && (comparesClusters ? Objects.equals(options.oldJdk, options.newJdk) : !options.choosesJvm()) && !options.sharesBenchmarks
                 ? ComparisonOutcome.conclude(home, found)
                 : ComparisonOutcome.tell(found.directory());
     }
@@ -221,12 +175,12 @@ final class CompareCommand implements Callable<Integer> {
     private int compareClusters(final Path home, final Profile profile, final String revisionB)
             throws IOException, InterruptedException {
         final Profile other = profileB == null ? profile : load.applyTo(options.load(home, profileB));
-        final String javaA = load.javaOf(jdkA);
-        final String javaB = load.javaOf(jdkB);
-        final Comparisons comparisons = options.open(home, profile, resumes);
+        final String javaA = javaOf(options.oldJdk);
+        final String javaB = javaOf(options.newJdk);
+        final Comparisons comparisons = options.open(home, profile);
         final List<String> remarks = new ArrayList<>();
-        final Arm armA = labelled(older(comparisons, revisionB, remarks), profile, jdkA);
-        final Arm armB = labelled(comparisons.builder().build("B", revisionB), other, jdkB);
+        final Arm armA = labelled(older(comparisons, revisionB, remarks), profile, options.oldJdk);
+        final Arm armB = labelled(comparisons.builder().build("B", revisionB), other, options.newJdk);
         final Path jar = comparisons.suite().jar();
         final SideBySide.Found found = comparisons
                 .ofClusters()
@@ -235,9 +189,14 @@ final class CompareCommand implements Callable<Integer> {
                         Comparisons.words("ab", armA, armB),
                         LoadArm.of(armA, profile, javaA, jar),
                         LoadArm.of(armB, other, javaB, jar),
-                        resumes);
+                        options.resumes);
         found.directory().write(found.record().remarking(remarks));
         return conclude(home, found);
+    }
+
+    /** Returns the program {@code java} of a JDK; empty for null, which stands for this JDK. */
+    private static String javaOf(final @Nullable Path jdk) {
+        return jdk == null ? "" : jdk.toAbsolutePath().resolve("bin/java").toString();
     }
 
     private Arm labelled(final Arm arm, final Profile profile, final @Nullable Path jdk) {

@@ -6,59 +6,30 @@ import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
+import io.balsa.compare.SharedOptions;
 import io.balsa.compare.comparison.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
-/** The options that all comparisons share. */
-final class CompareOptions {
+/** The options of Versus, with defaults from a profile. */
+final class CompareOptions extends SharedOptions {
     private static final double MOST_MINUTES = 1_440;
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
             defaultValue = "quick",
             description =
-                    "The profile whose compare.* settings apply: a directory in profiles/. Default: ${DEFAULT-VALUE}.")
+                    "The profile whose compare.* settings replace the defaults of the other options: a directory in profiles/. Default: ${DEFAULT-VALUE}.")
     private String profile;
-
-    @Option(
-            names = {"--benchmarks", "--benchmark"},
-            paramLabel = "REGEX",
-            description = "Compare this benchmark instead of the profile's benchmarks. Give a name, such as"
-                    + " 'LogAppendBenchmark.append{payloadLength=256}', or a regular expression for JMH."
-                    + " If the name omits a parameter, all values of that parameter are measured. Add @sample"
-                    + " at the end to compare percentiles too. This option may be given more than once.")
-    private List<String> benchmarks = new ArrayList<>();
-
-    @Option(names = "--exclude", paramLabel = "REGEX", description = "Leave these benchmarks out. Repeatable.")
-    private List<String> unwanted = new ArrayList<>();
-
-    @Option(
-            names = "--minutes",
-            paramLabel = "M",
-            description = "Time limit for measuring. A comparison ends as soon as its verdict is certain. Default: the"
-                    + " profile's compare.minutes, normally 10.")
-    private @Nullable Double minutes;
-
-    @Option(
-            names = "--margin",
-            paramLabel = "PERCENT",
-            description =
-                    "Largest accepted slowdown of B, in percent. Default: the profile's compare.margin, normally 5.")
-    private @Nullable Double margin;
 
     @Option(
             names = "--output",
@@ -66,23 +37,41 @@ final class CompareOptions {
             description = "Create the directory of this comparison here. Default: results/comparisons.")
     private @Nullable Path output;
 
+    /** Removes the options that choose the two sides from a command that chooses them itself, except for the kept ones. */
+    static void withoutSides(final CommandSpec command, final String... kept) {
+        Stream.of("--base", "--baseline", "--save", "--list", "--resume", "--flames", "--new-benchmarks", "--old-jdk", "--new-jdk", "--old-jvm-arg", "--new-jvm-arg")
+                .filter(option -> !List.of(kept).contains(option))
+                .forEach(option -> command.remove(command.findOption(option)));
+    }
+
+    /** Runs a check of the options, and reports its failure as a usage error. */
+    void checking(final Runnable check) {
+        try {
+            check.run();
+        } catch (final IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
     /** Returns the profile's settings, overridden by the options of the command line. */
     BenchSettings settings(final Path home) {
+        checking(this::check);
         BenchSettings settings = load(home, profile).settings();
         if (minutes != null) {
             settings = with(settings, "--minutes", BenchSetting.COMPARE_MINUTES, minutes.toString());
         }
-        if (margin != null) {
-            settings = with(settings, "--margin", BenchSetting.COMPARE_MARGIN, margin.toString());
-            settings = with(settings, "--margin", BenchSetting.TURNS_MARGIN, margin.toString());
-        }
-        final WantedBenchmarks wanted = new WantedBenchmarks(spec.commandLine());
-        final List<String> found = benchmarks.isEmpty() ? wanted.of(settings) : wanted.find(benchmarks);
+        settings = given(settings, "--margin", BenchSetting.COMPARE_MARGIN, margin);
+        settings = given(settings, "--margin", BenchSetting.TURNS_MARGIN, margin);
+        settings = given(settings, "--warmup-iterations", BenchSetting.COMPARE_WARMUP_ITERATIONS, warmupIterations);
+        settings = given(settings, "--iterations", BenchSetting.COMPARE_ITERATIONS, iterations);
+        settings = given(settings, "--iteration-ms", BenchSetting.COMPARE_ITERATION_MS, iterationMs);
+        final WantedBenchmarks known = new WantedBenchmarks(spec.commandLine());
+        final List<String> found = wanted.isEmpty() ? known.of(settings) : known.find(wanted);
         settings = with(settings, "--benchmarks", BenchSetting.COMPARE_BENCHMARKS, String.join(";", found));
         if (!unwanted.isEmpty()) {
             settings = settings.with(
                     BenchSetting.COMPARE_BENCHMARKS,
-                    wanted.without(ComparisonPlans.of(settings).benchmarks(), unwanted));
+                    known.without(ComparisonPlans.of(settings).benchmarks(), unwanted));
         }
         // A pattern may select more benchmarks than the profile has time for.
         final double needed = Math.min(
@@ -94,11 +83,11 @@ final class CompareOptions {
 
     /** Adds the benchmarks that the command line names without an option. */
     void select(final List<String> words) {
-        benchmarks.addAll(words);
+        wanted.addAll(words);
     }
 
     boolean namesBenchmarks() {
-        return !benchmarks.isEmpty();
+        return !wanted.isEmpty();
     }
 
     /** Sets the duration, unless the command line gives one. */
@@ -120,6 +109,10 @@ final class CompareOptions {
         }
     }
 
+    private BenchSettings given(final BenchSettings settings, final String option, final BenchSetting setting, final Number value) {
+        return isGiven(option) ? with(settings, option, setting, value.toString()) : settings;
+    }
+
     private BenchSettings with(
             final BenchSettings settings, final String option, final BenchSetting setting, final String value) {
         try {
@@ -138,9 +131,9 @@ final class CompareOptions {
     }
 
     /** Creates the directory of the comparisons, and keeps a copy of this build. */
-    Comparisons open(final Path home, final Profile chosen, final boolean resumes) throws IOException {
+    Comparisons open(final Path home, final Profile chosen) throws IOException {
         final Path folder =
                 Files.createDirectories(output == null ? home.resolve("results").resolve("comparisons") : output);
-        return new Comparisons(Suite.find(home, folder), chosen, folder, resumes);
+        return new Comparisons(Suite.find(home, folder), chosen, folder, this);
     }
 }

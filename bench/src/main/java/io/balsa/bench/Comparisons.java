@@ -7,7 +7,10 @@ import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
+import io.balsa.compare.SharedOptions;
 import io.balsa.compare.SideBySide;
+import io.balsa.compare.build.Commits;
+import io.balsa.compare.build.Edits;
 import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
@@ -24,19 +27,19 @@ import java.util.List;
  *
  * @param profile the settings, with those of the command line
  * @param folder parent directory of all comparisons
- * @param resumes whether to continue the latest comparison of the same builds
+ * @param options the options that have no setting in a profile
  */
-record Comparisons(Suite suite, Profile profile, Path folder, boolean resumes) {
+record Comparisons(Suite suite, Profile profile, Path folder, SharedOptions options) {
     ArmBuilder builder() {
         return new ArmBuilder(suite, System.out::println);
     }
 
     ComparisonPlan plan() {
-        return ComparisonPlans.of(profile.settings());
+        return ComparisonPlans.of(profile.settings(), options.recorded());
     }
 
     SideBySide sides() throws IOException {
-        return new SideBySide(suite, plan(), folder).resuming(resumes);
+        return new SideBySide(suite, plan(), folder).resuming(options.resumes);
     }
 
     /** Returns the end of a directory's name. */
@@ -52,7 +55,8 @@ record Comparisons(Suite suite, Profile profile, Path folder, boolean resumes) {
             all.addAll(SameBytes.remarks(
                     armA, BenchmarkModule.of(armA.jar()), armB, BenchmarkModule.of(armB.jar()), hasEdits));
         }
-        return sides().compare(ComparisonRecord.Kind.BRANCHES, words, armA, armB, all);
+        final Edits edits = new Commits(suite.home()).edits(armA, armB, options.allowsIdentical);
+        return sides().knowing(edits.withoutOtherCopies()).compare(ComparisonRecord.Kind.BRANCHES, words, armA, armB, all);
     }
 
     LoadArm cluster(final Arm build) throws IOException {
@@ -86,7 +90,7 @@ record Comparisons(Suite suite, Profile profile, Path folder, boolean resumes) {
                                     words("ab", earlier, here),
                                     cluster(earlier),
                                     cluster(here),
-                                    resumes));
+                                    options.resumes));
         } catch (final IOException e) {
             // An exception would hide the other checks.
             System.err.println("clusters not compared: " + Main.reason(e) + "; to skip them, leave turns.loads empty");

@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -45,11 +44,6 @@ final class GateCommand implements Callable<Integer> {
             description = "The target branch of the merge. Default: main.")
     private String base;
 
-    @Option(
-            names = "--resume",
-            description = "In steps 3 and 4, continue the latest comparison of the same two builds.")
-    private boolean resumes;
-
     @Mixin
     private CompareOptions options;
 
@@ -73,7 +67,7 @@ final class GateCommand implements Callable<Integer> {
                 : profile.settings();
         options.checkBenchmarks(settings);
         final Comparisons comparisons =
-                options.open(home, new Profile(profile.name(), settings, profile.nodes()), resumes);
+                options.open(home, new Profile(profile.name(), settings, profile.nodes()));
         System.out.println("1 of 4: counters");
         final int counters = counters(home);
         System.out.println("2 of 4: allocation");

@@ -4,8 +4,6 @@ import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -40,12 +38,10 @@ final class LoadOptions {
     /** Rejects the options of the other kind of comparison. */
     void rejectOthers(final boolean isOn) {
         for (final String option : isOn
-                ? List.of("--benchmarks", "--exclude", "--list", "--new-benchmarks", "--save", "--flames", "--curve")
+                ? List.of("--benchmarks", "--exclude", "--list", "--new-benchmarks", "--save", "--flames", "--curve", "--warmup-iterations", "--iterations", "--iteration-ms", "--allocation", "--allocation-margin", "--allow-identical", "--old-jvm-arg", "--new-jvm-arg")
                 : List.of(
                         "--loads",
                         "--profile-b",
-                        "--old-jdk",
-                        "--new-jdk",
                         "--workload",
                         "--clients",
                         "--service",
@@ -79,17 +75,5 @@ final class LoadOptions {
                     spec.commandLine(), "no load to compare; name one, such as --loads closed-256");
         }
         return profile;
-    }
-
-    /** Returns the program {@code java} of a JDK; empty for null, which stands for this JDK. */
-    String javaOf(final @Nullable Path jdk) {
-        if (jdk == null) {
-            return "";
-        }
-        final Path java = jdk.toAbsolutePath().resolve("bin").resolve("java");
-        if (!Files.isExecutable(java)) {
-            throw new ParameterException(spec.commandLine(), "not the home directory of a JDK: missing=" + java);
-        }
-        return java.toString();
     }
 }

@@ -133,6 +133,12 @@ public final class Main {
         command.getCommandSpec().version(version);
         command.getSubcommands().forEach((name, subcommand) -> {
             subcommand.getCommandSpec().version(version);
+            if (name.matches("aa|bisect")) {
+                CompareOptions.withoutSides(subcommand.getCommandSpec());
+            }
+            if (name.equals("gate")) {
+                CompareOptions.withoutSides(subcommand.getCommandSpec(), "--resume");
+            }
             if (name.equals("peers")) {
                 PeersCommand.useProfile(subcommand);
             }

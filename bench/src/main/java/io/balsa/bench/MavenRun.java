@@ -1,12 +1,14 @@
 package io.balsa.bench;
 
 import io.balsa.bench.compare.ComparisonPlans;
+import io.balsa.compare.MavenProperties;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,22 +18,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * a JVM of its own. The paths of the reports are held back until Maven exits, so that they follow its summary.
  */
 public final class MavenRun {
-    private static final List<String> OPTIONS = List.of(
-            "profile",
-            "base",
-            "baseline",
-            "save",
-            "benchmarks",
-            "minutes",
-            "margin",
-            "resume",
-            "versus.exclude",
-            "versus.list",
-            "versus.flames",
-            "versus.newBenchmarks");
+    private static final MavenProperties PROPERTIES = new MavenProperties("--profile");
 
     /** With only these properties, the whole profile is measured. */
-    private static final Set<String> OF_RUN = Set.of("profile", "baseline", "save", "resume");
+    private static final Set<String> OF_RUN = Set.of("--profile", "--baseline", "--save", "--resume");
 
     private MavenRun() {}
 
@@ -55,7 +45,7 @@ public final class MavenRun {
         String refusal = "";
         try (BufferedReader output = suite.inputReader()) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
-                refusal = line.startsWith("bench ") ? line + "; " : refusal;
+                refusal = line.startsWith("bench ") ? PROPERTIES.translate(line) + "; " : refusal;
                 if (line.startsWith("report: ")) {
                     reports.add(line);
                 } else {
@@ -71,14 +61,10 @@ public final class MavenRun {
 
     /** Returns the command line. Each property becomes an option, so the command refuses what it cannot use. */
     static List<String> words(final List<String> verb, final Properties properties) {
-        final List<String> given = OPTIONS.stream()
-                .filter(name -> !properties.getProperty(name, "").isEmpty())
-                .toList();
+        final Map<String, String> given = PROPERTIES.read(properties);
         final List<String> words =
-                new ArrayList<>(verb.isEmpty() ? List.of(OF_RUN.containsAll(given) ? "run" : "compare") : verb);
-        for (final String name : given) {
-            words.add("--" + name.replace("versus.", "").replace("newB", "new-b") + "=" + properties.getProperty(name));
-        }
+                new ArrayList<>(verb.isEmpty() ? List.of(OF_RUN.containsAll(given.keySet()) ? "run" : "compare") : verb);
+        words.addAll(MavenProperties.arguments(given));
         return words;
     }
 }

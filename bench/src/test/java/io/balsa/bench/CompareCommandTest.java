@@ -2,8 +2,10 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.comparison.ComparisonPlan;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,17 +15,22 @@ class CompareCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "ab . --jdk-b x|--new-jdk needs --load",
+                "ab . --jdk-b x|--new-jdk: not a JDK",
+                "compare . --load --iterations 3|--iterations does not work with --load",
+                "compare --save a --new-jvm-arg=-Xint|takes no --new-jdk or --new-jvm-arg",
+                "compare . --allocation warn|found=warn",
+                "gate --new-jvm-arg=-Xint|Unknown option: '--new-jvm-arg",
+                "aa --resume|Unknown option: '--resume",
                 "compare --base main --baseline old|both name the old build",
                 "compare --minutes 1|use --base, --baseline or --save",
                 "compare --base main --minutes 0|a positive number of minutes",
                 "compare --save ../up|not a valid name",
-                "compare --save old --resume|need --base or --baseline",
+                "compare --save old --resume|takes no --resume",
                 "compare --base main appendd|no such benchmark",
                 "compare main --exclude .|all benchmarks are excluded",
                 "compare main . append --load|takes no benchmarks",
                 "ab . --load --flames|--flames does not work with --load",
-                "ab . --load --jdk-a x|not the home directory of a JDK",
+                "ab . --load --jdk-a x|--old-jdk: not a JDK",
                 "ab . --load --profile-b nowhere|nowhere",
                 "aa --load --loads=closed-0|closed-256,open-5000",
                 "aa --load --loads=open-5,|closed-256,open-5000",
@@ -38,6 +45,18 @@ class CompareCommandTest {
         assertThat(run("compare --list --exclude Cluster|Transport|Entry --exclude Propose", 0)
                         .lines())
                 .containsExactly("LogAppendBenchmark.append{payloadLength=256}");
+    }
+
+    @Test
+    void shouldPlanWithTheOptionsOfVersus() {
+        final String line = "compare . --warmup-iterations=0 --iterations=3 --iteration-ms=7 --allocation=report --new-jvm-arg=-Xint";
+        final CompareOptions options = (CompareOptions) Main.commandLine()
+                .parseArgs(line.split(" ", -1)).subcommand().commandSpec().mixins().get("options").userObject();
+
+        final ComparisonPlan plan = new Comparisons(null, options.profile(Path.of("..")), null, options).plan();
+
+        assertThat(plan.benchmarks()).allMatch(fork -> fork.warmupIterations() == 0 && fork.iterations() == 3 && fork.iterationMs() == 7);
+        assertThat(plan.settings()).containsEntry("compare.allocation", "report").containsEntry("compare.jvms", "old, new with -Xint");
     }
 
     private static String run(final String arguments, final int exitCode) {

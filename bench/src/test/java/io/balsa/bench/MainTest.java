@@ -56,7 +56,8 @@ class MainTest {
         "'', run",
         "save=a;baseline=, run --save=a",
         "base=main;minutes=2, compare --base=main --minutes=2",
-        "baseline=a;benchmarks=x\"|y, compare --baseline=a --benchmarks=x\"|y",
+        "baseline=a;benchmarks=x\"|y, compare --benchmarks=x\"|y --baseline=a",
+        "base=a;versus.newJdk=b;versus.iterationMs=5, compare --base=a --iteration-ms=5 --new-jdk=b",
         "base=v1;versus.newBenchmarks=true, compare --base=v1 --new-benchmarks=true"
     })
     void shouldTurnMavensPropertiesIntoOptions(final String given, final String expected) throws IOException {

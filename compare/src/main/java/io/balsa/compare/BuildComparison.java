@@ -7,7 +7,6 @@ import io.balsa.compare.build.Edits;
 import io.balsa.compare.build.ProjectBuilder;
 import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.build.Workplace;
-import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
@@ -69,8 +68,8 @@ final class BuildComparison {
         this.place = place;
         this.options = options;
         jvmArguments = options.isMaven ? List.of() : Suite.jvmArguments();
-        oldJvm = new JvmChoice(options.oldJdk, options.oldFlags);
-        newJvm = new JvmChoice(options.newJdk, options.newFlags);
+        oldJvm = options.oldJvm();
+        newJvm = options.newJvm();
     }
 
     /** Lists or runs the benchmarks of one build. */
@@ -333,13 +332,9 @@ final class BuildComparison {
         settings.put("compare.iteration.ms", Integer.toString(options.iterationMs));
         settings.put("compare.minutes", Double.toString(minutes));
         settings.put("compare.margin", Percent.unsigned(question.margin()));
-        settings.put(AllocationChange.MARGIN, Double.toString(options.allocationMargin));
-        settings.put(AllocationChange.CONSEQUENCE, options.allocation);
+        settings.putAll(options.recorded());
         if (options.isMaven) {
             settings.put(ComparisonRecord.BY_MAVEN, "true");
-        }
-        if (!oldJvm.equals(JvmChoice.SAME) || !newJvm.equals(JvmChoice.SAME)) {
-            settings.put("compare.jvms", "old" + oldJvm.suffix() + ", new" + newJvm.suffix());
         }
         return new ComparisonPlan(benchmarks, SECONDS_PER_MINUTE * minutes, question, settings);
     }

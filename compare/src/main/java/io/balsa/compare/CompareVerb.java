@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,8 +82,13 @@ public final class CompareVerb implements Callable<Integer> {
         this.recipe = recipe;
     }
 
-    /** Makes the reports name Maven's properties instead of flags. */
-    public CompareVerb forMaven() {
+    /**
+     * Makes the reports name Maven's properties instead of flags.
+     *
+     * @param configured the flags that come from the POM, and not from the command line
+     */
+    public CompareVerb forMaven(final Set<String> configured) {
+        options.configured = configured;
         options.isMaven = true;
         return this;
     }
@@ -110,6 +116,7 @@ public final class CompareVerb implements Callable<Integer> {
         options.check();
         final ProfileEvent event = ProfileEvent.parse(options.event);
         final String verb = takeVerb();
+        options.checkFor(verb);
         if (verb.equals("compare")
                 && options.build == null
                 && words.size() >= 2
@@ -119,6 +126,7 @@ public final class CompareVerb implements Callable<Integer> {
                     words.size() == 2,
                     "result files cannot be filtered; they are compared as a whole: unexpected="
                             + String.join(" ", words.subList(2, words.size())));
+            options.refuseAll("result files are only shown, so they take no %s");
             System.out.print(ScoreComparison.read(Path.of(words.get(0)), Path.of(words.get(1)))
                     .render());
             return Standing.PASS;
@@ -130,12 +138,10 @@ public final class CompareVerb implements Callable<Integer> {
                 recipe != null || !verb.equals("bisect"),
                 "bisect needs --build and --jar, or a Maven or Gradle project");
         final List<String> builds = takeBuilds(verb.equals("run"));
+        checkBuilds(verb, builds);
         final Workplace place = Workplace.at(root.resolve(options.output));
         final BuildComparison comparison = new BuildComparison(root, place, options);
         if (verb.equals("bisect")) {
-            CompareOptions.require(
-                    builds.size() == 2 && !options.resumes && !options.lists && options.save == null,
-                    "bisect needs two commits, and takes no --resume, --list, --save or --baseline");
             return comparison.bisect(builder(place), builds.get(0), builds.get(1));
         }
         final BuildStore store = place.builds();
@@ -176,12 +182,20 @@ public final class CompareVerb implements Callable<Integer> {
         final boolean hasOlder = options.base != null || options.baseline != null;
         if (verb.equals("run")
                 || (verb.equals("compare") && !hasOlder && words.isEmpty() && !options.wanted.isEmpty())) {
-            CompareOptions.require(
-                    !hasOlder && !options.resumes && !options.explains,
-                    "a run of one build takes no --base, --baseline, --resume or --flames; to compare two builds, use compare with --base or --baseline");
+            options.checkAlone();
             return "run";
         }
         return verb;
+    }
+
+    private void checkBuilds(final String verb, final List<String> builds) {
+        if (builds.size() == 1 && options.baseline == null && !options.lists && !verb.equals("run")) {
+            CompareOptions.require(verb.equals("compare"), verb + " needs two builds");
+            options.checkAlone();
+        }
+        if (builds.stream().allMatch(this::isJar)) {
+            options.refuse(List.of("--build-arg"), "jars are not built, so they take no %s");
+        }
     }
 
     private static boolean isResult(final String word) throws IOException {

@@ -55,7 +55,7 @@ public final class SideBySide {
     }
 
     /** Names the sources that differ between the builds. Without them, only the built classes and resources are examined. */
-    SideBySide knowing(final Edits sources) {
+    public SideBySide knowing(final Edits sources) {
         edits = sources;
         return this;
     }

@@ -28,6 +28,11 @@ public final class ComparisonPlans {
      * @throws IllegalArgumentException if the name of a benchmark is invalid
      */
     public static ComparisonPlan of(final BenchSettings settings) {
+        return of(settings, Map.of());
+    }
+
+    /** Creates a plan with more settings, which a profile does not have. */
+    public static ComparisonPlan of(final BenchSettings settings, final Map<String, String> more) {
         return new ComparisonPlan(
                 ForkPlan.distinct(
                         Stream.of(settings.text(BenchSetting.COMPARE_BENCHMARKS).split(";", -1))
@@ -35,12 +40,13 @@ public final class ComparisonPlans {
                                 .toList()),
                 SECONDS_PER_MINUTE * settings.seconds(BenchSetting.COMPARE_MINUTES),
                 Question.ofPercent(settings.seconds(BenchSetting.COMPARE_MARGIN)),
-                recorded(settings.of("compare")));
+                recorded(settings.of("compare"), more));
     }
 
     /** Returns the settings to save with a comparison. Under Maven, they make the report advise properties instead of flags. */
-    private static Map<String, String> recorded(final Map<String, String> settings) {
+    private static Map<String, String> recorded(final Map<String, String> settings, final Map<String, String> more) {
         final Map<String, String> all = new LinkedHashMap<>(settings);
+        all.putAll(more);
         all.computeIfAbsent(ComparisonRecord.BY_MAVEN, key -> System.getenv(BY_MAVEN));
         return all;
     }

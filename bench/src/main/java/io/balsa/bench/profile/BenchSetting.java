@@ -137,7 +137,7 @@ public enum BenchSetting {
      * Minimum number of unmeasured iterations in each fork (benchmark JVM) of a comparison. The warm-up goes on until compilation and speed
      * have settled in both arms, at most five times as long.
      */
-    COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.COUNT, "14"),
+    COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.NUMBER, "14"),
     /** Regular expression for the benchmarks that get four times that minimum; empty for none. */
     COMPARE_WARMUP_LONG("compare.warmup.long", Kind.PATTERN, ""),
     /** Number of measured iterations in each fork. */

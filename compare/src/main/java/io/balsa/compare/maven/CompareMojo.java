@@ -2,7 +2,6 @@ package io.balsa.compare.maven;
 
 import io.balsa.compare.report.comparison.Standing;
 import java.io.IOException;
-import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -74,21 +73,16 @@ public final class CompareMojo extends ProjectMojo {
         option("allocation", allocation);
         option("allocation-margin", allocationMargin);
         option("allow-identical", allowIdentical);
-        jvm("old", oldJdk, oldJvmArgs);
-        jvm("new", newJdk, newJvmArgs);
+        option("old-jdk", oldJdk);
+        option("old-jvm-arg", oldJvmArgs);
+        option("new-jdk", newJdk);
+        option("new-jvm-arg", newJvmArgs);
         final Standing standing = versus("compare");
         if (standing == Standing.REGRESSED || standing == Standing.INVALID) {
             throw new MojoFailureException(standing + ", see above");
         }
         if (standing == Standing.CANNOT_TELL) {
             getLog().warn("CANNOT TELL whether this work tree is slower, see above");
-        }
-    }
-
-    private void jvm(final String side, final @Nullable String jdk, final @Nullable String flags) {
-        option(side + "-jdk", jdk);
-        if (flags != null && !flags.isBlank()) {
-            Stream.of(flags.strip().split("\\s+")).forEach(flag -> option(side + "-jvm-arg", flag));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.balsa.compare.maven;
 import java.io.IOException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.jspecify.annotations.Nullable;
 
 /** Draws differential flame graphs of this work tree against another commit. */
 @Mojo(name = "flame", aggregator = true)
@@ -13,11 +14,11 @@ public final class FlameMojo extends ProjectMojo {
 
     /** The event to sample: cpu, wall, alloc or lock. Default: cpu. */
     @Parameter(property = "versus.event")
-    private String event = "cpu";
+    private @Nullable String event;
 
     /** Sampling time of each fork. */
-    @Parameter(property = "versus.seconds", defaultValue = "5")
-    private double seconds;
+    @Parameter(property = "versus.seconds")
+    private @Nullable String seconds;
 
     @Override
     void run() throws IOException, InterruptedException {

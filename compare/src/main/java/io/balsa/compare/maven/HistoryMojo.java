@@ -3,18 +3,21 @@ package io.balsa.compare.maven;
 import io.balsa.compare.HistoryVerb;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
+import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /** Shows the results of each compared commit, and which commits changed them. */
 @Mojo(name = "history", aggregator = true)
 public final class HistoryMojo extends AbstractMojo {
-    @Parameter(defaultValue = "${session.executionRootDirectory}", readonly = true)
-    private String root = "";
+    @Parameter(defaultValue = "${session}", readonly = true, required = true)
+    private @Nullable MavenSession session;
 
     /** Show only metrics whose name contains a match of this regular expression. */
     @Parameter(property = "benchmarks")
@@ -26,15 +29,21 @@ public final class HistoryMojo extends AbstractMojo {
 
     @Override
     public void execute() throws MojoFailureException {
+        final MavenSession here = Objects.requireNonNull(session);
         try {
+            for (final String flag : ProjectMojo.typed(here).keySet()) {
+                if (!flag.matches("--benchmarks|--across-machines")) {
+                    throw new MojoFailureException(ProjectMojo.PROPERTIES.translate("history takes no " + flag));
+                }
+            }
             CommandLine.populateCommand(
-                            new HistoryVerb(Path.of(root)),
+                            new HistoryVerb(Path.of(here.getExecutionRootDirectory())),
                             "--html",
                             "--across-machines=" + acrossMachines,
                             "--",
                             benchmarks)
                     .call();
-        } catch (final IOException | ParameterException e) {
+        } catch (final IOException | ParameterException | IllegalArgumentException e) {
             throw new MojoFailureException(String.valueOf(e.getMessage()), e);
         }
     }

@@ -1,12 +1,16 @@
 package io.balsa.compare.maven;
 
 import io.balsa.compare.CompareVerb;
+import io.balsa.compare.MavenProperties;
 import io.balsa.compare.build.Recipe;
 import io.balsa.compare.report.comparison.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.maven.execution.MavenExecutionRequest;
@@ -20,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What the goals share that build the project and run its benchmarks. */
 public abstract class ProjectMojo extends AbstractMojo {
-    private static final Set<String> OWN =
-            Set.of("base", "benchmarks", "baseline", "save", "minutes", "margin", "resume", "good", "bad");
+    /** The properties of all goals. The fields of a goal only let a POM configure it; the command has the defaults and the checks. */
+    static final MavenProperties PROPERTIES = new MavenProperties("--event", "--seconds", "--across-machines");
 
     @Parameter(defaultValue = "${session}", readonly = true, required = true)
     private @Nullable MavenSession session;
@@ -46,22 +50,22 @@ public abstract class ProjectMojo extends AbstractMojo {
     private @Nullable String minutes;
 
     /** The slowdown that you accept, in percent. */
-    @Parameter(property = "margin", defaultValue = "5")
-    private double margin;
+    @Parameter(property = "margin")
+    private @Nullable String margin;
 
     /** Unmeasured iterations in each fork. */
-    @Parameter(property = "versus.warmupIterations", defaultValue = "14")
-    private int warmupIterations;
+    @Parameter(property = "versus.warmupIterations")
+    private @Nullable String warmupIterations;
 
     /** Measured iterations in each fork. */
-    @Parameter(property = "versus.iterations", defaultValue = "10")
-    private int iterations;
+    @Parameter(property = "versus.iterations")
+    private @Nullable String iterations;
 
     /** Length of each iteration, in ms. */
-    @Parameter(property = "versus.iterationMs", defaultValue = "100")
-    private int iterationMs;
+    @Parameter(property = "versus.iterationMs")
+    private @Nullable String iterationMs;
 
-    private final List<String> arguments = new ArrayList<>();
+    private final Map<String, String> values = new LinkedHashMap<>();
 
     ProjectMojo() {}
 
@@ -71,9 +75,9 @@ public abstract class ProjectMojo extends AbstractMojo {
             run();
         } catch (final IllegalArgumentException e) {
             // Maven would append the message of e, with its flags.
-            throw new MojoFailureException(withProperties(String.valueOf(e.getMessage())), e.getCause());
+            throw new MojoFailureException(PROPERTIES.translate(String.valueOf(e.getMessage())), e.getCause());
         } catch (final IOException e) {
-            throw new MojoExecutionException(withProperties(String.valueOf(e.getMessage())), e.getCause());
+            throw new MojoExecutionException(PROPERTIES.translate(String.valueOf(e.getMessage())), e.getCause());
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new MojoExecutionException("interrupted", e);
@@ -85,7 +89,7 @@ public abstract class ProjectMojo extends AbstractMojo {
     /** Passes an option to the command, unless its value is null. */
     final void option(final String name, final @Nullable Object value) {
         if (value != null) {
-            arguments.add("--" + name + "=" + value);
+            values.put("--" + name, value.toString());
         }
     }
 
@@ -99,20 +103,23 @@ public abstract class ProjectMojo extends AbstractMojo {
         option("warmup-iterations", warmupIterations);
         option("iterations", iterations);
         option("iteration-ms", iterationMs);
+        final Set<String> configured = new HashSet<>(values.keySet());
+        final Map<String, String> typed = typed(required(session));
+        configured.removeAll(typed.keySet());
+        values.putAll(typed);
+        final List<String> arguments = new ArrayList<>(MavenProperties.arguments(values));
         arguments.addAll(List.of(words));
         final Recipe recipe =
                 Recipe.ofMaven(command(required(session)), required(execution).getVersion());
         return new CompareVerb(Path.of(required(session).getExecutionRootDirectory()), recipe)
-                .forMaven()
+                .forMaven(configured)
                 .run(arguments.toArray(String[]::new));
     }
 
-    /** Replaces the flags in a message with the properties that set them. */
-    static String withProperties(final String message) {
-        return message.replaceAll("--(" + String.join("|", OWN) + ")\\b", "-D$1")
-                .replace("--new-benchmarks", "-Dversus.newBenchmarks")
-                .replace("--allow-identical", "-Dversus.allowIdentical")
-                .replaceAll("--(allocation|list)\\b", "-Dversus.$1");
+    /** Returns the options on Maven's command line that a goal must follow or refuse. Among several goals, each takes only its own. */
+    static Map<String, String> typed(final MavenSession here) {
+        final Map<String, String> typed = PROPERTIES.read(here.getUserProperties());
+        return here.getGoals().stream().filter(goal -> goal.contains("versus:")).count() > 1 ? Map.of() : typed;
     }
 
     /** Returns a command that runs Maven with the options of this process. */
@@ -133,7 +140,7 @@ public abstract class ProjectMojo extends AbstractMojo {
             command.addAll(List.of("-s", request.getUserSettingsFile().getPath()));
         }
         here.getUserProperties().forEach((key, value) -> {
-            if (!OWN.contains(key.toString())) {
+            if (!PROPERTIES.has(key.toString()) && !key.toString().matches("good|bad")) {
                 command.add("-D" + key + "=" + value);
             }
         });
