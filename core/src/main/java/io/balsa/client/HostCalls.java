@@ -130,7 +130,7 @@ public final class HostCalls implements AutoCloseable {
                     : replicas.get(replicas.size() - 1).groupId() + 1L;
         } while (nextId <= lastId);
         replicas.removeIf(replica -> replica.groupId() > lastId);
-        return page.with(address, replicas);
+        return page.with(probe.answeringAddress(), replicas);
     }
 
     /**

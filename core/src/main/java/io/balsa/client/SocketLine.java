@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.connection.AddressTurns;
 import io.balsa.client.connection.LeaderSearch;
 import io.balsa.client.connection.MessageReader;
 import io.balsa.client.connection.NodeConnection;
@@ -14,6 +15,9 @@ import io.balsa.link.MemberLookup;
 import io.balsa.link.SendBuffer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -46,6 +50,7 @@ final class SocketLine implements NodeLine {
     private final NodeConnection connection;
     private final MessageReader messages;
     private final MemberLookup lookup;
+    private final Map<MemberAddress, AddressTurns> turns = new HashMap<>();
     private final SilenceTimer silence;
     private final PongDecoder pong = new PongDecoder();
 
@@ -68,7 +73,7 @@ final class SocketLine implements NodeLine {
         this.receiver = receiver;
         connection = new NodeConnection(wiring.selector(), config.connectionBufferBytes());
         messages = new MessageReader(connection.receiveBuffer(), this::onMessage);
-        lookup = new MemberLookup(MemberAddress::resolve, wiring.wakeUp());
+        lookup = new MemberLookup(MemberAddress::resolveAll, wiring.wakeUp());
         silence = new SilenceTimer(config.pingIntervalNs(), config.silenceTimeoutNs());
     }
 
@@ -109,11 +114,11 @@ final class SocketLine implements NodeLine {
 
     /** Resolves the host name. If a lookup takes too long, it continues in the background while the client tries other members. */
     private void lookUp(final long nowNs) throws IOException {
-        final InetSocketAddress found = lookup.find(Objects.requireNonNull(address));
+        final List<InetSocketAddress> found = lookup.find(Objects.requireNonNull(address));
         if (found != null) {
             stage = Stage.CONNECTING;
             stageEndsNs = nowNs + search.connectTimeoutNs(config.connectTimeoutNs());
-            connection.open(found);
+            connection.open(found.size() == 1 ? found.get(0) : turns.computeIfAbsent(address, any -> new AddressTurns()).next(found));
         } else if (nowNs - stageEndsNs >= 0) {
             throw new IOException("no answer from the name server yet");
         }
@@ -184,6 +189,10 @@ final class SocketLine implements NodeLine {
         connection.checkCertificate(welcome.clusterId(), welcome.nodeId());
         messages.largestFrame(ClientFrame.largestLength(welcome.maxCommandBytes(), welcome.maxResponseBytes()));
         stage = Stage.OPEN;
+        final AddressTurns ofName = turns.get(address);
+        if (ofName != null) {
+            ofName.onAnswer();
+        }
         silence.onSent(nowNs);
     }
 

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.connection.AddressTurns;
 import io.balsa.client.connection.MemberList;
 import io.balsa.client.connection.MessageReader;
 import io.balsa.client.connection.NodeConnection;
@@ -29,6 +30,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.spi.SelectorProvider;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #ask(String, long, Duration)} sends a single request. To send requests repeatedly, reuse a probe object.
  * The probe keeps its connection open, so the node does not have to accept a new connection each time.
+ *
+ * <p>If a name has several addresses, the probe stays with the first one that answers, as long as the name has it.
  *
  * <p>Threading: one thread at a time; the calls block.
  */
@@ -72,6 +76,14 @@ public final class StatusProbe implements AutoCloseable {
     /** Whether the node has sent anything over this connection. */
     private boolean heard;
 
+    /** The addresses of the name at the last lookup. */
+    private List<InetSocketAddress> found = List.of();
+    /** The addresses that have not answered the current request. */
+    private final List<InetSocketAddress> silent = new ArrayList<>();
+
+    private @Nullable InetSocketAddress dialed;
+    private @Nullable InetSocketAddress answering;
+
     private String memberList = "";
     private @Nullable StatusReport report;
     /** Body of the last reply. */
@@ -84,7 +96,7 @@ public final class StatusProbe implements AutoCloseable {
         connection = new NodeConnection(selector, BUFFER_BYTES);
         messages = new MessageReader(connection.receiveBuffer(), this::onMessage);
         messages.largestFrame(MOST_BYTES);
-        lookup = new MemberLookup(MemberAddress::resolve, selector::wakeup);
+        lookup = new MemberLookup(MemberAddress::resolveAll, selector::wakeup);
     }
 
     /**
@@ -208,6 +220,16 @@ public final class StatusProbe implements AutoCloseable {
         return hasGroups;
     }
 
+    /** Returns an address that leads only to the node that has answered. A name with several nodes may lead to another one next time. */
+    String answeringAddress() {
+        final InetSocketAddress node = Objects.requireNonNull(answering);
+        if (found.stream().allMatch(other -> other.equals(node) || !AddressTurns.isSameVersion(node, other))) {
+            return address.toString();
+        }
+        final String host = node.getAddress().getHostAddress();
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + node.getPort();
+    }
+
     long foundClusterId() {
         return foundClusterId;
     }
@@ -231,7 +253,7 @@ public final class StatusProbe implements AutoCloseable {
         final long timeoutNs = Settings.nanosOfMillis("timeoutMs", timeout.toMillis());
         final long deadlineNs = System.nanoTime() + timeoutNs;
         try {
-            askAgainIfCut(deadlineNs, question, isAnswered);
+            askEachAddress(deadlineNs, question, isAnswered);
         } catch (final IOException e) {
             throw new ClientException(
                     "the request to the node failed: address=" + address + ", reason=" + e.getMessage(), e);
@@ -240,6 +262,50 @@ public final class StatusProbe implements AutoCloseable {
             throw new ClientException("the request to the node failed: address=" + address
                     + ", reason=no answer within " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms");
         }
+    }
+
+    /** Throws the first failure if no address answers. */
+    private void askEachAddress(final long deadlineNs, final Runnable question, final BooleanSupplier isAnswered)
+            throws IOException {
+        silent.clear();
+        IOException failure = null;
+        do {
+            try {
+                askAgainIfCut(deadlineNs, question, isAnswered);
+            } catch (final IOException e) {
+                failure = failure == null || heard ? e : failure;
+            }
+            if (dialed != null) {
+                silent.add(dialed);
+            }
+        } while (!isAnswered.getAsBoolean() && !candidates().isEmpty() && System.nanoTime() - deadlineNs < 0);
+        if (failure != null && !isAnswered.getAsBoolean()) {
+            throw failure;
+        }
+    }
+
+    /** Returns the addresses that the current request may still try. */
+    private List<InetSocketAddress> candidates() {
+        final List<InetSocketAddress> left =
+                new ArrayList<>(answering != null && found.contains(answering) ? List.of(answering) : found);
+        left.removeAll(silent);
+        return left;
+    }
+
+    /** Connects, and returns the time by which the node must greet. Each other machine of the name keeps an equal share of the time. */
+    private long dial(final List<InetSocketAddress> addresses, final long deadlineNs) throws IOException {
+        found = addresses;
+        final List<InetSocketAddress> left = candidates();
+        final InetSocketAddress next = (left.isEmpty() ? found : left).get(0);
+        dialed = next;
+        heard = false;
+        connection.open(next);
+        int shares = 1;
+        for (int i = 1; i < left.size(); i++) {
+            shares += AddressTurns.isSameVersion(next, left.get(i)) ? 1 : 0;
+        }
+        final long nowNs = System.nanoTime();
+        return nowNs + (deadlineNs - nowNs) / shares;
     }
 
     /**
@@ -268,6 +334,7 @@ public final class StatusProbe implements AutoCloseable {
             throws IOException {
         try {
             boolean isOpen = greeted;
+            long greetByNs = deadlineNs;
             if (greeted) {
                 question.run();
                 connection.flush();
@@ -278,11 +345,11 @@ public final class StatusProbe implements AutoCloseable {
                     // Stop here: a selector does not wait while its thread is interrupted, so the loop would spin.
                     throw new ClientException("interrupted while asking a node: address=" + address);
                 }
-                final InetSocketAddress found = isOpen ? null : lookup.find(address);
-                if (found != null) {
-                    connection.open(found);
+                final List<InetSocketAddress> addresses = isOpen ? null : lookup.find(address);
+                if (addresses != null) {
+                    greetByNs = dial(addresses, deadlineNs);
                     isOpen = true;
-                    heard = false;
+                    leftMs = Math.max(1, TimeUnit.NANOSECONDS.toMillis(greetByNs - System.nanoTime()));
                 }
                 connection.updateInterest();
                 selector.select(NO_ACTION, leftMs);
@@ -295,7 +362,7 @@ public final class StatusProbe implements AutoCloseable {
                     connection.flush();
                     receive();
                 }
-                leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
+                leftMs = TimeUnit.NANOSECONDS.toMillis((heard ? deadlineNs : greetByNs) - System.nanoTime());
             }
         } finally {
             if (!isAnswered.getAsBoolean()) {
@@ -336,6 +403,7 @@ public final class StatusProbe implements AutoCloseable {
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
             throws IOException {
         heard = true;
+        answering = dialed;
         switch (header.templateId()) {
             case ClientRefusedDecoder.TEMPLATE_ID -> {
                 final ClientRefusedDecoder refused =

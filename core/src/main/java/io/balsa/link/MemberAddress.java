@@ -1,6 +1,10 @@
 package io.balsa.link;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +78,19 @@ public record MemberAddress(String host, int port) {
     /** Resolves the host name. Blocks during the lookup, unless the host {@link #isNumeric}. */
     public InetSocketAddress resolve() {
         return new InetSocketAddress(host, port);
+    }
+
+    /** Like {@link #resolve}, but returns all addresses of the name. An unknown name has one unresolved address. */
+    public List<InetSocketAddress> resolveAll() {
+        try {
+            final List<InetSocketAddress> all = new ArrayList<>();
+            for (final InetAddress each : InetAddress.getAllByName(host)) {
+                all.add(new InetSocketAddress(each, port));
+            }
+            return all;
+        } catch (final UnknownHostException e) {
+            return List.of(InetSocketAddress.createUnresolved(host, port));
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.balsa.link;
 
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -27,10 +28,10 @@ public final class MemberLookup {
      */
     static final int MAX_SPELLINGS = 1024;
 
-    private final Function<MemberAddress, InetSocketAddress> resolver;
+    private final Function<MemberAddress, List<InetSocketAddress>> resolver;
     private final Runnable onDone;
     private final Executor threads;
-    private final Map<MemberAddress, CompletableFuture<InetSocketAddress>> lookups = new HashMap<>();
+    private final Map<MemberAddress, CompletableFuture<List<InetSocketAddress>>> lookups = new HashMap<>();
     /** For each member whose last connection failed, the spelling of its host name for the next lookup. */
     private final Map<MemberAddress, MemberAddress> spellings = new HashMap<>();
 
@@ -40,24 +41,24 @@ public final class MemberLookup {
      * @param resolver resolves a name; may block
      * @param onDone called by another thread when a result may be available
      */
-    public MemberLookup(final Function<MemberAddress, InetSocketAddress> resolver, final Runnable onDone) {
+    public MemberLookup(final Function<MemberAddress, List<InetSocketAddress>> resolver, final Runnable onDone) {
         this(resolver, onDone, MemberLookup::startThread);
     }
 
     /** Creates a lookup that uses the given threads. */
     MemberLookup(
-            final Function<MemberAddress, InetSocketAddress> resolver, final Runnable onDone, final Executor threads) {
+            final Function<MemberAddress, List<InetSocketAddress>> resolver, final Runnable onDone, final Executor threads) {
         this.resolver = resolver;
         this.onDone = onDone;
         this.threads = threads;
     }
 
-    /** Returns the address of a member, or null while the lookup runs. A result is returned only once, because the address may change. */
-    public @Nullable InetSocketAddress find(final MemberAddress member) {
+    /** Returns the addresses of a member, or null while the lookup runs. A result is returned only once, because it may change. */
+    public @Nullable List<InetSocketAddress> find(final MemberAddress member) {
         if (member.isNumeric()) {
             return resolver.apply(member);
         }
-        final CompletableFuture<InetSocketAddress> lookup = lookups.computeIfAbsent(member, this::begin);
+        final CompletableFuture<List<InetSocketAddress>> lookup = lookups.computeIfAbsent(member, this::begin);
         if (!lookup.isDone()) {
             return null;
         }
@@ -75,10 +76,10 @@ public final class MemberLookup {
         }
     }
 
-    private CompletableFuture<InetSocketAddress> begin(final MemberAddress member) {
+    private CompletableFuture<List<InetSocketAddress>> begin(final MemberAddress member) {
         final MemberAddress spelled = spellings.remove(member);
-        final CompletableFuture<InetSocketAddress> lookup = new CompletableFuture<>();
-        final InetSocketAddress unknown = InetSocketAddress.createUnresolved(member.host(), member.port());
+        final CompletableFuture<List<InetSocketAddress>> lookup = new CompletableFuture<>();
+        final List<InetSocketAddress> unknown = List.of(InetSocketAddress.createUnresolved(member.host(), member.port()));
         try {
             threads.execute(() -> {
                 try {
@@ -101,9 +102,9 @@ public final class MemberLookup {
      * Resolves a name. If the changed spelling is not found, tries the original name, because the hosts file is case-sensitive on some
      * systems.
      */
-    private InetSocketAddress resolve(final MemberAddress member, final MemberAddress spelled) {
-        final InetSocketAddress found = resolver.apply(spelled);
-        return found.isUnresolved() && !spelled.equals(member) ? resolver.apply(member) : found;
+    private List<InetSocketAddress> resolve(final MemberAddress member, final MemberAddress spelled) {
+        final List<InetSocketAddress> found = resolver.apply(spelled);
+        return found.get(0).isUnresolved() && !spelled.equals(member) ? resolver.apply(member) : found;
     }
 
     private static void startThread(final Runnable work) {

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberLookupTest {
-    private static final InetSocketAddress ANSWER = new InetSocketAddress("127.0.0.1", 1);
+    private static final List<InetSocketAddress> ANSWER = List.of(new InetSocketAddress("127.0.0.1", 1));
 
-    private final CompletableFuture<InetSocketAddress> nameServer = new CompletableFuture<>();
+    private final CompletableFuture<List<InetSocketAddress>> nameServer = new CompletableFuture<>();
     private final CountDownLatch done = new CountDownLatch(1);
     private final MemberLookup lookup = new MemberLookup(member -> nameServer.join(), done::countDown);
 
@@ -44,14 +44,14 @@ class MemberLookupTest {
         final MemberLookup spelling = new MemberLookup(
                 address -> {
                     asked.add(address.host());
-                    return address.equals(member) ? ANSWER : InetSocketAddress.createUnresolved("unknown", 1);
+                    return address.equals(member) ? ANSWER : List.of(InetSocketAddress.createUnresolved("unknown", 1));
                 },
                 done::countDown,
                 Runnable::run);
 
         spelling.find(member);
         spelling.onFailed(member, 5_000_000_000L);
-        final InetSocketAddress found = spelling.find(member);
+        final List<InetSocketAddress> found = spelling.find(member);
         spelling.find(member);
 
         assertThat(asked).containsExactly("node-1.alpha", "NoDe-1.alpha", "node-1.alpha", "node-1.alpha");
@@ -88,9 +88,9 @@ class MemberLookupTest {
                 done::countDown,
                 work -> assertThatThrownBy(work::run).isInstanceOf(OutOfMemoryError.class));
 
-        final InetSocketAddress found = failing.find(MemberAddress.parse("alpha:1"));
+        final List<InetSocketAddress> found = failing.find(MemberAddress.parse("alpha:1"));
 
-        assertThat(found).isEqualTo(InetSocketAddress.createUnresolved("alpha", 1));
+        assertThat(found).isEqualTo(List.of(InetSocketAddress.createUnresolved("alpha", 1)));
         assertThat(done.getCount()).isZero();
     }
 
@@ -105,9 +105,9 @@ class MemberLookupTest {
         final MemberLookup tried = new MemberLookup(
                 address -> ANSWER, done::countDown, work -> threads.remove().execute(work));
 
-        final InetSocketAddress first = tried.find(member);
+        final List<InetSocketAddress> first = tried.find(member);
 
-        assertThat(first).isEqualTo(InetSocketAddress.createUnresolved("alpha", 1));
+        assertThat(first).isEqualTo(List.of(InetSocketAddress.createUnresolved("alpha", 1)));
         assertThat(tried.find(member)).isEqualTo(ANSWER);
     }
 

@@ -21,6 +21,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private final Selector selector;
     private final PeerLink link;
     private final Handshake handshake;
-    private final MemberLookup lookup = new MemberLookup(MemberAddress::resolve, () -> {});
+    private final MemberLookup lookup = new MemberLookup(MemberAddress::resolveAll, () -> {});
     private final TcpSettings settings;
     private final NetworkCounters counters;
     private final ReconnectBackoff backoff;
@@ -242,10 +243,12 @@ final class PeerDialer implements Consumer<SelectionKey> {
     }
 
     private int resolve(final long nowNs) {
-        final InetSocketAddress address = lookup.find(address());
-        if (address == null) {
+        final List<InetSocketAddress> found = lookup.find(address());
+        if (found == null) {
             return 0;
         }
+        // A member listens on one address. A refusal at another one would wrongly show that it is down.
+        final InetSocketAddress address = found.get(0);
         try {
             if (address.isUnresolved()) {
                 fail("unknown host");
