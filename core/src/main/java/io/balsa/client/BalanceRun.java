@@ -83,7 +83,7 @@ final class BalanceRun {
                     spreads,
                     weights,
                     Tolerance.NARROW,
-                    new Faults(survey, failures, Set.of(), Long.MAX_VALUE));
+                    new Faults(survey, failures));
             final List<List<BalanceStep>> groups = plan.steps();
             final int work = groups.stream().mapToInt(List::size).sum()
                     + PROBLEM_STEPS * plan.problems().size();

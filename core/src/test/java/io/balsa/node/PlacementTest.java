@@ -7,6 +7,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.RequestRejectedException;
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;
@@ -105,6 +106,26 @@ class PlacementTest extends AdministeredHosts {
         Spin.until(() -> first.survey().hosts().containsKey(3));
         run(0, "hosts readmit 3");
         Spin.until(() -> replicaCounts(admin()).equals(List.of(2, 2, 2)));
+    }
+
+    @Test
+    @Thorough
+    void shouldBringALearnerUpToDateWhenItsReplacedHostReturns() {
+        start(3, settings -> placing(settings).adminUsers("*"));
+        admin().pausePlacement(true);
+        admin().create(0, 1, 1, 2);
+        admin().join(0, 3);
+        Spin.join(hosts.leader(0).changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 3)));
+        admin().pausePlacement(false);
+        hosts.stop(3);
+        Spin.until(() -> run(0, "status").contains("leaves out host 3"));
+        addToAll(1);
+        final long index = hosts.leader(0).status().commitIndex();
+
+        hosts.start(3);
+
+        assertThat(hosts.leader(0).status().membership().learners()).containsExactly(3);
+        Spin.until(() -> hosts.host(3).group(0).status().appliedIndex() >= index);
     }
 
     @Test

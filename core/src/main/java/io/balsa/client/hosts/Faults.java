@@ -9,13 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.LongHashSet;
 
 /** The faults that a plan works around: failed moves, lost replicas, and cut links. */
 public final class Faults {
     public static final Faults NONE =
-            new Faults(new HostSurvey(Set.of(), List.of()), Targets.Failures.NONE, Set.of(), Long.MAX_VALUE);
+            new Faults(new HostSurvey(Set.of(), List.of()), Targets.Failures.NONE);
 
     /** The other causes are no fault of the replica's host. */
     private static final Set<Cause> OWN_CAUSES =
@@ -24,17 +25,26 @@ public final class Faults {
     private final LongHashSet cuts = new LongHashSet();
     private final Set<Integer> avoidedIds;
     private final Map<Targets.Move, Boolean> failedMoves;
+    private final IntPredicate isAway;
     private final long lastingMs;
+
+    /** For a plan in which only an operator lets hosts leave. */
+    public Faults(final HostSurvey survey, final Targets.Failures failures) {
+        this(survey, failures, Set.of(), id -> false, Long.MAX_VALUE);
+    }
 
     /**
      * @param missedIds hosts that most others miss. They get no replicas, and their silence is no cut link
+     * @param isAway returns whether a host is missed, but not drained
      * @param lastingMs time after which an impaired replica counts as lost, and a silent link as cut
      */
     public Faults(
             final HostSurvey survey,
             final Targets.Failures failures,
             final Set<Integer> missedIds,
+            final IntPredicate isAway,
             final long lastingMs) {
+        this.isAway = isAway;
         this.lastingMs = lastingMs;
         failedMoves = failures.failedMoves();
         avoidedIds = new HashSet<>(missedIds);
@@ -64,6 +74,10 @@ public final class Faults {
 
     boolean avoids(final int hostId) {
         return avoidedIds.contains(hostId);
+    }
+
+    boolean isAway(final int hostId) {
+        return isAway.test(hostId);
     }
 
     boolean hasFailed(final int groupId, final int hostId) {

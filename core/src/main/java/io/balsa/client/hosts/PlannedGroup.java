@@ -143,13 +143,19 @@ final class PlannedGroup {
         return steps;
     }
 
-    /** An operator's learner may run again after a restart. So a stopped one goes only if a move has left it or needs its place. */
+    /**
+     * An operator's learner may run again after a restart, and only the membership remembers it. So a learner that has stopped, or whose
+     * host is away, goes only if a move has left it or needs its place.
+     */
     private boolean isSpareLearner(final int hostId) {
         final boolean isTarget = plannedVoters.contains(hostId);
+        final boolean isLeft = faults.hasFailed(now.groupId(), hostId) || isForMove(hostId, true);
+        if (faults.isAway(hostId) && !isLeft) {
+            return false;
+        }
         return leaving.contains(hostId)
                 || (answeringIds.contains(hostId) && !isOn(hostId) && !isTarget)
-                || (hasStopped(hostId)
-                        && (isTarget || faults.hasFailed(now.groupId(), hostId) || isForMove(hostId, true)));
+                || (hasStopped(hostId) && (isTarget || isLeft));
     }
 
     /** Returns whether an operator has added a learner on a host. Making it a voter would cost the group a copy. */

@@ -30,6 +30,7 @@ class RepairPlanTest {
     private Map<Integer, Long> missedByFirst = Map.of();
     private List<Integer> zones = List.of(0, 0, 0, 0, 0, 0);
     private boolean isMoving;
+    private boolean isAway;
     private int groups = 1;
     private long spareDiskBytes = Long.MAX_VALUE;
     private long spareHeapBytes = Long.MAX_VALUE;
@@ -101,6 +102,19 @@ class RepairPlanTest {
         assertThat(steps(false, 3)).as("a drain").contains("move the voter from host 3 to host 4");
     }
 
+    /** Host 4 answers, and host 5 is silent. */
+    @ParameterizedTest
+    @CsvSource({"5, true, false, false", "4, true, false, false", "4, true, true, true", "5, false, false, true"})
+    void shouldKeepALearnerUntilItsHostIsDrained(
+            final int hostId, final boolean mayReturn, final boolean isLeft, final boolean isRemoved) {
+        hostIds.add(3);
+        learners = List.of(hostId);
+        isAway = mayReturn;
+        isMoving = isLeft;
+
+        assertThat(steps(false, hostId).contains("remove the learner on host " + hostId)).isEqualTo(isRemoved);
+    }
+
     @Test
     void shouldRepairWhileAnotherVoterIsSilent() {
         voters = List.of(1, 2, 3, 4, 5);
@@ -168,7 +182,7 @@ class RepairPlanTest {
     private BalancePlan plan(final boolean spreads, final Integer... leaving) {
         final HostSurvey survey =
                 new HostSurvey(hostIds.stream().map(this::status).toList(), List.of());
-        final Faults faults = new Faults(survey, Targets.Failures.NONE, Set.of(), LASTING_MS);
+        final Faults faults = new Faults(survey, Targets.Failures.NONE, Set.of(), id -> isAway, LASTING_MS);
         return new BalancePlan(survey, Set.of(leaving), spreads, new GroupWeights(), Tolerance.WIDE, faults);
     }
 
