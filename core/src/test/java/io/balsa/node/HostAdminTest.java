@@ -45,6 +45,15 @@ class HostAdminTest extends CountingHosts {
     }
 
     @Test
+    void shouldWarnWhenAdministrationIsOpen() {
+        start(1, settings -> settings);
+        new SteppedCluster(settings -> settings.adminUsers("anna")).close();
+
+        assertThat(events.linesWith("admin.users is not set")).hasSize(1);
+        assertThat(events.linesWith("node 1 ignores admin.users")).hasSize(1);
+    }
+
+    @Test
     void shouldListButRefuseAllChangesByDefault() {
         start(1, settings -> settings.set(NodeSetting.MAX_RESPONSE_BYTES, 1024));
         hosts.create(IntStream.concat(IntStream.range(0, 70), IntStream.of(Integer.MAX_VALUE)), 1);

@@ -18,7 +18,6 @@ import io.balsa.node.replica.Replica;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateMachine;
-import io.balsa.tls.TlsMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -79,7 +78,7 @@ public final class GroupHost {
             groups.finishRemovals();
             stored = groups.listStored();
             NodeEvents.hostRecovered(config, groups.groups().length, loops.size());
-            if (config.tls().mode() != TlsMode.OFF && config.adminUsers().isEmpty()) {
+            if (config.adminUsers().isEmpty()) {
                 NodeEvents.administratorsUnset(config.nodeId());
             }
             openPorts();

@@ -101,6 +101,9 @@ public final class SoleGroup {
             final ApplyAgent apply = replica.applier();
             port.guardSessions(new SessionOwners(config, environment.clock(), apply, replica.log()));
             state.useUsers(port::userOf, List.of());
+            if (!config.adminUsers().isEmpty()) {
+                NodeEvents.administratorsIgnored(config.nodeId());
+            }
             final BlockedCalls blocked = host.watch(apply.runningCall(), hasApplyThread ? null : port::tellBusy);
             final AddressExchange addresses = host.addresses();
             host.connect(loop, peers, loop.newTraffic(port, null), nowNs -> addresses.tick());
