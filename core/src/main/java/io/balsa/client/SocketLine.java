@@ -126,7 +126,8 @@ final class SocketLine implements NodeLine {
 
     private void greet() throws IOException {
         stage = Stage.GREETING;
-        if (carriesChannels() && hasFailed) {
+        final AddressTurns ofName = turns.get(address);
+        if (carriesChannels() && hasFailed && (ofName == null || !ofName.hasOthers())) {
             // After a failure, no group waits for this handshake. So a slow host may take its time.
             stageEndsNs += config.requestTimeoutNs();
         }

@@ -31,6 +31,11 @@ public final class AddressTurns {
         untried.removeIf(other -> last != null && !isSameVersion(last, other));
     }
 
+    /** Returns whether another machine waits for its turn in this round. */
+    public boolean hasOthers() {
+        return untried.stream().anyMatch(other -> last != null && isSameVersion(last, other));
+    }
+
     /** Returns whether both addresses are of IPv4, or both of IPv6. */
     public static boolean isSameVersion(final InetSocketAddress one, final InetSocketAddress other) {
         return (one.getAddress() instanceof Inet4Address) == (other.getAddress() instanceof Inet4Address);
