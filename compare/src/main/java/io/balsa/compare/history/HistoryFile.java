@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +28,9 @@ import java.util.stream.Collectors;
 public final class HistoryFile {
     /** Name of the file in the directory of all results. */
     public static final String NAME = "history.ndjson";
+
+    /** An optional file beside it, with the lines that a team has committed. No run writes it, so a work tree stays clean. */
+    static final String SHARED = "shared-history.ndjson";
 
     private static final Schema<HistoryRecord> SCHEMA =
             new Schema<>(HistoryRecord.class, "line of the history", HistoryRecord.SCHEMA_VERSION, HistoryFile::fillIn);
@@ -88,17 +92,24 @@ public final class HistoryFile {
     }
 
     /**
-     * Returns all lines in the order of the file; empty if there is no file.
+     * Returns the shared lines, and then the other lines of the file, in order; empty if there is no file.
      *
      * @throws IOException if a line is damaged or has another format version; the message contains file and line
      */
     public List<HistoryRecord> read() throws IOException {
+        final List<HistoryRecord> all = read(file.resolveSibling(SHARED));
+        final Set<HistoryRecord> shared = Set.copyOf(all);
+        read(file).stream().filter(record -> !shared.contains(record)).forEach(all::add);
+        return all;
+    }
+
+    private static List<HistoryRecord> read(final Path file) throws IOException {
         final List<HistoryRecord> records = new ArrayList<>();
         if (Files.exists(file)) {
             int number = 0;
             for (final String line : Files.readAllLines(file, StandardCharsets.UTF_8)) {
                 number++;
-                records.add(parse(line, number));
+                records.add(parse(file, line, number));
             }
         }
         return records;
@@ -131,7 +142,7 @@ public final class HistoryFile {
         }
     }
 
-    private HistoryRecord parse(final String line, final int number) throws IOException {
+    private static HistoryRecord parse(final Path file, final String line, final int number) throws IOException {
         try {
             return Json.parse(line, SCHEMA, "file=" + file + ", line=" + number);
         } catch (final IOException e) {

@@ -48,6 +48,19 @@ class HistoryFileTest {
     }
 
     @Test
+    void shouldReadSharedLinesOnceAndNeverWriteThem() throws IOException {
+        file.append(RECORDS.get(0));
+        file.append(RECORDS.get(1));
+        final Path shared = Files.move(file.path(), results.resolve(HistoryFile.SHARED));
+
+        file.append(RECORDS.get(1));
+        file.append(RECORDS.get(2));
+
+        assertThat(file.read()).isEqualTo(RECORDS.subList(0, 3));
+        assertThat(Files.readAllLines(shared)).hasSize(2);
+    }
+
+    @Test
     void shouldMixNoLinesWhenSeveralThreadsAppend() throws IOException, InterruptedException, ExecutionException {
         final ExecutorService writers = Executors.newFixedThreadPool(4);
         try {
