@@ -154,7 +154,7 @@ public final class ScoreComparison {
                         file == 0
                                 ? ""
                                 : change(
-                                        1, Math.exp((first.isTime() ? 1 : -1) * (logs[file] - logs[0])), isRough, true),
+                                        1, Math.exp(logs[file] - logs[0]), isRough, first.unit()),
                         first.run().mode(),
                         Format.count(group.size()),
                         Numbers.text(Math.exp(logs[file])) + " " + first.unit());
@@ -192,8 +192,7 @@ public final class ScoreComparison {
                                             .mapToObj(at -> change(
                                                     then.msAt().applyAsDouble(at),
                                                     now.msAt().applyAsDouble(at),
-                                                    false,
-                                                    true)))
+                                                    false, "ms/op")))
                             .toArray(String[]::new));
                 }
             }
@@ -237,7 +236,7 @@ public final class ScoreComparison {
                     "Rounded too much for a comparison (use -rf json, or another time unit): ",
                     row -> row.scores().values().stream().anyMatch(score -> score.isRoundedBy(USELESS)));
             notes.add(
-                    "Plus means slower: a rate is compared as its time per operation. For other units, plus means more.");
+                    "A change is that of the score: plus means slower for a time, and faster for a rate.");
             notes.add(
                     "This is not a verdict. The files were measured one after the other. A change in the machine's speed between the two runs can outweigh a change in the code.");
             notes.add("For a verdict, compare the builds: java -jar versus.jar OLD.jar NEW.jar");
@@ -258,7 +257,7 @@ public final class ScoreComparison {
         }
     }
 
-    private static String text(final @Nullable Score score) {
+    static String text(final @Nullable Score score) {
         if (score == null) {
             return "-";
         }
@@ -267,22 +266,21 @@ public final class ScoreComparison {
                 + (Double.isFinite(share) ? String.format(Locale.ROOT, " +-%.1f%%", 100 * share) : "");
     }
 
-    /** Returns the change of a score. A rate is compared as its time per operation, so that plus always means slower. */
-    private static String change(final Score then, final Score now) {
+    static String change(final Score then, final Score now) {
         if (then.isRoundedBy(USELESS) || now.isRoundedBy(USELESS)) {
             return "rounded";
         }
         final boolean isRough = then.isRoundedBy(ROUGH) || now.isRoundedBy(ROUGH);
-        return now.isTime()
-                ? change(then.value(), now.value(), isRough, now.unit().matches("[num]?s/op"))
-                : change(now.value(), then.value(), isRough, true).replace("from", "to");
+        return change(then.value(), now.value(), isRough, now.unit());
     }
 
-    private static String change(final double then, final double now, final boolean isRough, final boolean isTime) {
+    private static String change(final double then, final double now, final boolean isRough, final String unit) {
         final double logRatio = Math.log(now / then);
         if (then > 0 && now > 0 && Percent.isLarge(logRatio)) {
-            return (isRough ? "about " : "")
-                    + (isTime ? Percent.signed(logRatio) : Percent.signed(logRatio, "more", "less"));
+            final String factor = unit.startsWith("ops/")
+                    ? Percent.signed(logRatio, "faster", "slower")
+                    : unit.matches("([num]?s|min)/op") ? Percent.signed(logRatio) : Percent.signed(logRatio, "more", "less");
+            return (isRough ? "about " : "") + factor;
         }
         final double share = then == now ? 0 : (now - then) / Math.abs(then);
         return Double.isFinite(share)

@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The page about result files: their tables, overlaid percentiles, and scores by parameter. */
+/** The page about result files: their tables, bars, overlaid percentiles, and scores by parameter. */
 public final class ScorePage {
     /** The number of colours of a page. */
-    private static final int LINES_PER_CHART = 6;
+    static final int LINES_PER_CHART = 6;
 
     private static final int MOST_CHARTS = 200;
     private static final double NS_PER_MS = 1e6;
@@ -67,6 +67,8 @@ public final class ScorePage {
                 HtmlTables.escape(String.join(" · ", comparison.labels)),
                 "summaries",
                 sections(comparison.summaries()),
+                "bars",
+                ScoreBars.of(comparison),
                 "details",
                 sections(comparison.details()),
                 "notes",
@@ -126,14 +128,10 @@ public final class ScorePage {
     /** Returns what the rows of one chart share. The methods of a class are usually alternatives, so they are drawn together. */
     private static List<Object> family(final ScoreRow row) {
         return List.of(
-                owner(row),
+                row.owner(),
                 row.key().mode(),
                 row.key().baseUnit(),
                 row.key().parameters().keySet());
-    }
-
-    private static String owner(final ScoreRow row) {
-        return row.key().benchmark().replaceFirst("\\.[^.]*$", "");
     }
 
     /** Draws the scores over the parameter that has the most values. */
@@ -158,7 +156,7 @@ public final class ScorePage {
             final String fixed = others.isEmpty() ? "" : others.toString();
             final Plot plot = new Plot(
                     "parameter",
-                    owner(row) + (isOneMethod ? "" : fixed) + " " + first.run().mode() + " by " + axis + ", "
+                    row.owner() + (isOneMethod ? "" : fixed) + " " + first.run().mode() + " by " + axis + ", "
                             + first.unit() + (first.isTime() ? "; less" : "; more") + " is better");
             final String line = row.key().benchmark().replaceFirst(".*\\.", "")
                     + (isOneMethod ? fixed : "")
@@ -209,7 +207,7 @@ public final class ScorePage {
             charts.add(new Chart(
                     plot.kind(),
                     plot.kind(),
-                    plot.title(),
+                    series.size() > step ? (from / step + 1) + " of " + ((series.size() - 1) / step + 1) + ": " + plot.title() : plot.title(),
                     x,
                     series.subList(from, Math.min(series.size(), from + step)),
                     null,

@@ -84,6 +84,11 @@ record ScoreRow(Key key, NavigableMap<Integer, Score> scores) {
         return scores.values().iterator().next();
     }
 
+    /** Returns the class of the benchmark. */
+    String owner() {
+        return key.benchmark().replaceFirst("\\.[^.]*$", "");
+    }
+
     boolean isPrimary() {
         return key.metric().isEmpty();
     }

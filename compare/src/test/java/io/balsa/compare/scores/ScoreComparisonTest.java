@@ -42,6 +42,31 @@ class ScoreComparisonTest {
     }
 
     @Test
+    void shouldDrawErrorBarsWithoutParameters() throws IOException {
+        final String head = "Benchmark  Mode  Cnt  Score  Error  Units\n";
+        final Path then = Files.writeString(folder.resolve("a"), head + "Hash.of  thrpt  5  80.000 ± 20.000  ops/s");
+        final Path now = Files.writeString(folder.resolve("b"), head + "Hash.of  thrpt  5  600.000 ± 1200.000  ops/min");
+
+        assertThat(Files.readString(ScorePage.write(ScoreComparison.read(then, now), folder)))
+                .containsSubsequence("Hash thrpt, ops/s; more is better", "width:80.0%", "left:60.0%;width:40.0%", "width:10.0%", "left:0.0%;width:30.0%", "8.0× slower");
+    }
+
+    @Test
+    void shouldGiveEachChartItsOwnTitle() throws IOException {
+        final StringBuilder text = new StringBuilder("Benchmark  (size)  Mode  Cnt  Score  Error  Units\n");
+        for (int i = 0; i < 14; i++) {
+            text.append("Hash.of%d   %5d  avgt    5  1.000 ± 0.100  ns/op\n".formatted(i / 2, i % 2));
+        }
+        final Path file = Files.writeString(folder.resolve("a"), text);
+
+        final String page = Files.readString(ScorePage.write(ScoreComparison.read(file, file), folder));
+
+        assertThat(Pattern.compile("\"title\" ?: ?\"([^\"]*)").matcher(page).results().map(title -> title.group(1)))
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void shouldSayThatTheBatchSizesDiffer() throws IOException {
         final Path json = scores("then.json", 20, 1);
         Files.writeString(json, Files.readString(json).replace("\"forks\"", "\"measurementBatchSize\": 1, \"forks\""));
@@ -119,6 +144,8 @@ class ScoreComparisonTest {
         "≈ 10⁻⁴, ≈ 10⁻³, ms/op, rounded",
         "0.001, 0.002, ms/op, rounded",
         "0.050, 0.060, ms/op, about +20%",
+        "2051.000, 1731.000, ops/min, -15.6%",
+        "4.000, 12.000, ops/s, 3.0× faster",
         "8.000, 4.000, ops/s, 2.0× slower",
         "8.000, 224.000, ms/op, 28× slower",
         "8.000, 224.000, B/op, 28× more"
