@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import one.profiler.AsyncProfilerLoader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs short real forks under the profiler. */
 class BenchmarkProfilerTest {
+    private static final String ODD_FOLDER = "a%2Fb, c;d=%p";
     private static final Path CLASSES = Path.of(System.getProperty("java.class.path"));
 
     @TempDir
@@ -39,7 +41,7 @@ class BenchmarkProfilerTest {
 
     private Stacks profile(final String benchmark) throws IOException, InterruptedException {
         final ForkPlan plan = ForkPlan.parse(benchmark, 1, 2, 300);
-        return new BenchmarkProfiler(CLASSES, directory).profile(arm, plan, ProfileEvent.CPU);
+        return new BenchmarkProfiler(CLASSES, directory.resolve(ODD_FOLDER)).profile(arm, plan, ProfileEvent.CPU);
     }
 
     @Test
@@ -55,7 +57,7 @@ class BenchmarkProfilerTest {
         assertThat(own)
                 .flatMap(stacks -> stacks.weights().keySet())
                 .allMatch(stack -> stack.startsWith("io/balsa/bench/jmh/jmh_generated/"));
-        assertThat(directory).isEmptyDirectory();
+        assertThat(directory.resolve(ODD_FOLDER)).isEmptyDirectory();
     }
 
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
@@ -82,7 +84,12 @@ class BenchmarkProfilerTest {
     void shouldNameFilesAfterBenchmarkAndParameters() {
         final ForkPlan plan = BenchmarkProfiler.plan("Log.append{shape=3x256 B, sync=no/yes}", 1.2);
 
-        assertThat(BenchmarkProfiler.fileName(plan)).isEqualTo("Log.append-shape-3x256_B-sync-no_yes");
+        assertThat(BenchmarkProfiler.fileName(plan)).matches("Log.append-shape-3x256_B-sync-no_yes-\\p{XDigit}+");
+        assertThat(Stream.of("a_", "a+", "a*", "a".repeat(300), "a".repeat(301))
+                        .map(value -> BenchmarkProfiler.fileName(BenchmarkProfiler.plan("A.b{c=" + value + "}", 1))))
+                .startsWith("A.b-c-a_")
+                .doesNotHaveDuplicates()
+                .allMatch(name -> name.length() < 200);
         assertThat(plan.iterations() * plan.iterationMs()).isEqualTo(1_500);
     }
 }

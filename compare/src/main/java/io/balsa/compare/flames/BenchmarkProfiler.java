@@ -4,13 +4,14 @@ import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
-import io.balsa.compare.platform.FileTree;
+import io.balsa.compare.fork.StackProfiler;
 import io.balsa.compare.platform.ForeignText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
  * Runs benchmarks under the profiler, each in a separate JVM.
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
 public final class BenchmarkProfiler {
     private static final int WARMUP_ITERATIONS = 4;
     private static final int ITERATION_MS = 500;
+    private static final int LONGEST_NAME = 150;
+    private static final Pattern UNSAFE = Pattern.compile("[^A-Za-z0-9._]+");
     private static final double MS_PER_SECOND = 1e3;
 
     /**
@@ -72,13 +75,18 @@ public final class BenchmarkProfiler {
                 ITERATION_MS);
     }
 
-    /** Returns the file name for the pages of a benchmark, without an extension. */
+    /** Returns the file name for the pages of a benchmark, without an extension. A name that lacks characters ends with a checksum. */
     public static String fileName(final ForkPlan plan) {
         final StringBuilder name = new StringBuilder(plan.benchmark());
         plan.parameters()
                 .forEach((key, value) ->
-                        name.append('-').append(key).append('-').append(value.replaceAll("[^A-Za-z0-9._]+", "_")));
-        return name.toString();
+                        name.append('-').append(key).append('-').append(UNSAFE.matcher(value).replaceAll("_")));
+        if (name.length() <= LONGEST_NAME && plan.parameters().values().stream().noneMatch(UNSAFE.asPredicate())) {
+            return name.toString();
+        }
+        final CRC32 checksum = new CRC32();
+        checksum.update(plan.key().getBytes(StandardCharsets.UTF_8));
+        return name.substring(0, Math.min(name.length(), LONGEST_NAME)) + "-" + Long.toHexString(checksum.getValue());
     }
 
     /**
@@ -89,12 +97,13 @@ public final class BenchmarkProfiler {
      */
     public Stacks profile(final Arm arm, final ForkPlan plan, final ProfileEvent event)
             throws IOException, InterruptedException {
-        final Path recordings = Files.createTempDirectory(Files.createDirectories(directory), "recording-");
+        Files.createDirectories(directory);
+        final Path recording = Profiler.newRecording();
         try {
             final ForkRecord fork = runner.runProfiled(
-                    arm.as(arm.name(), arm.label(), Profiler.JVM_FLAGS),
+                    arm.as(arm.name(), arm.label(), Profiler.ofFork(event, recording)),
                     plan,
-                    Profiler.ofFork(event, recordings.toAbsolutePath()));
+                    StackProfiler.class.getName());
             if (fork.failure() != null) {
                 throw new IOException(ProfileFailure.explain(
                         "a benchmark cannot be profiled: benchmark=" + plan.key() + ", arm=" + arm.label(),
@@ -102,21 +111,15 @@ public final class BenchmarkProfiler {
                         fork.failure(),
                         ForeignText.read(runner.log())));
             }
-            final Stacks stacks = Recording.read(recordingIn(recordings, plan), event);
+            if (Files.size(recording) == 0) {
+                throw new IOException("the profiler recorded nothing: benchmark=" + plan.key());
+            }
+            final Stacks stacks = Recording.read(recording, event);
             return (event == ProfileEvent.WALL ? stacks.having(PROJECT.asPredicate()) : stacks)
                     .renamed(BenchmarkProfiler::withoutHarness);
         } finally {
-            FileTree.delete(recordings);
+            Files.deleteIfExists(recording);
             runner.deleteScratch();
-        }
-    }
-
-    /** Finds the recording. JMH writes the recording to a folder named after the benchmark. */
-    private static Path recordingIn(final Path recordings, final ForkPlan plan) throws IOException {
-        try (Stream<Path> files = Files.walk(recordings)) {
-            return files.filter(file -> file.toString().endsWith(".jfr"))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException("the profiler recorded nothing: benchmark=" + plan.key()));
         }
     }
 

@@ -1,6 +1,8 @@
 package io.balsa.compare.flames;
 
+import io.balsa.compare.fork.StackProfiler;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +26,27 @@ public final class Profiler {
     }
 
     /**
-     * Returns the JMH profiler that records the measured iterations of a fork.
+     * Returns the JVM flags with which {@link StackProfiler} records a fork.
      *
-     * @param directory directory for the recording
+     * @param recording a file from {@link #newRecording}
      * @throws IOException if async-profiler does not support this system
      */
-    static String ofFork(final ProfileEvent event, final Path directory) throws IOException {
+    static List<String> ofFork(final ProfileEvent event, final Path recording) throws IOException {
         checkSupported();
-        return "async:libPath=" + AsyncProfilerLoader.getAsyncProfilerPath() + ";event=" + event.word() + ";rawCommand="
-                + event.agentOptions() + ";output=jfr;dir=" + directory;
+        final List<String> flags = new ArrayList<>(JVM_FLAGS);
+        flags.addAll(StackProfiler.flags(
+                AsyncProfilerLoader.class.getProtectionDomain().getCodeSource().getLocation(),
+                AsyncProfilerLoader.getAsyncProfilerPath(),
+                "event=" + event.word() + "," + event.agentOptions() + ",jfr,file=" + recording));
+        return flags;
+    }
+
+    /** Creates a temporary file for a recording. In a path, async-profiler takes a comma for its end, and a percent sign for a placeholder. */
+    static Path newRecording() throws IOException {
+        final Path usual = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
+        final Path file = Files.createTempFile(usual.toString().matches(".*[,%].*") ? Path.of("/tmp") : usual, "versus-", ".jfr");
+        file.toFile().deleteOnExit();
+        return file;
     }
 
     /**

@@ -24,6 +24,7 @@ public final class ForkHelpers {
             JmhBenchmark.class,
             PressureProfiler.class,
             Settling.class,
+            StackProfiler.class,
             ThreadCounts.class,
             TurnProfiler.class);
 
