@@ -1,6 +1,7 @@
 package io.balsa.bench;
 
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.compare.Harness;
 import io.balsa.bench.compare.LoadArm;
 import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSetting;
@@ -50,11 +51,13 @@ final class ServiceBaseline {
         final String temporary = "." + ProcessHandle.current().pid();
         // A service among the test classes must still come from the baseline.
         final String service = profile.settings().text(BenchSetting.SERVICE).replace('.', '/') + ".class";
-        final List<Path> shared = cluster.program().classPath().stream()
-                .filter(entry -> sendsLoad(entry) && !Files.exists(entry.resolve(service)))
-                .toList();
-        final List<Path> load = shared.isEmpty() ? shared : classPath(keep(temporary + "-load", "load", shared));
         final Build current = keep(temporary, "this build", cluster.program().classPath());
+        final List<Path> shared = Stream.concat(
+                        cluster.program().classPath().stream()
+                                .filter(entry -> entry.endsWith("test-classes") && !Files.exists(entry.resolve(service))),
+                        Stream.of(Harness.copy(classPath(current), home.resolve("results"))))
+                .toList();
+        final List<Path> load = classPath(keep(temporary + "-load", "load", shared));
         return () -> {
             int code = 0;
             if (earlier != null) {
@@ -78,11 +81,6 @@ final class ServiceBaseline {
             }
             return code;
         };
-    }
-
-    /** Returns whether both builds use today's version of a class path entry, so that they get the same load. */
-    private static boolean sendsLoad(final Path entry) {
-        return String.valueOf(entry.getFileName()).matches("test-classes|(balsa-bench|versus)-\\d.*\\.jar");
     }
 
     private Build keep(final String name, final String label, final List<Path> classPath) throws IOException {

@@ -4,17 +4,10 @@ import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.profile.Profile;
 import io.balsa.compare.build.BuildDigest;
 import io.balsa.compare.fork.Arm;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
-import java.util.zip.ZipOutputStream;
 
 /**
  * One side of a {@link LoadComparison}: a build, with a profile and a JDK.
@@ -23,8 +16,6 @@ import java.util.zip.ZipOutputStream;
  * @param cluster the nodes; their class path must contain this suite, which sends the load
  */
 public record LoadArm(Arm build, ClusterSpec cluster) {
-    private static final Pattern HARNESS = Pattern.compile("io/balsa/(bench|compare|rig)/.*class");
-
     /**
      * Returns a build of Balsa with today's harness. The harness comes first on the class path, so that both sides send the same load.
      * Today's jar comes last, for libraries that an older build lacks.
@@ -34,24 +25,9 @@ public record LoadArm(Arm build, ClusterSpec cluster) {
     public static LoadArm of(final Arm build, final Profile profile, final String java, final Path ownJar)
             throws IOException {
         final ClusterSpec cluster = ClusterSpec.of(profile);
-        final List<Path> classPath = List.of(harnessOf(ownJar), build.jar(), ownJar);
+        final List<Path> classPath = List.of(Harness.copy(List.of(ownJar), ownJar.resolveSibling("")), build.jar(), ownJar);
         return new LoadArm(
                 build, cluster.withProgram(cluster.program().withJava(java).withClassPath(classPath)));
-    }
-
-    private static Path harnessOf(final Path ownJar) throws IOException {
-        final Path harness = Files.createTempFile(ownJar.resolveSibling(""), "harness-", ".jar");
-        harness.toFile().deleteOnExit();
-        try (ZipFile own = new ZipFile(ownJar.toFile());
-                ZipOutputStream copy = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(harness)))) {
-            for (final ZipEntry entry : Collections.list(own.entries())) {
-                if (HARNESS.matcher(entry.getName()).matches()) {
-                    copy.putNextEntry(new ZipEntry(entry.getName()));
-                    own.getInputStream(entry).transferTo(copy);
-                }
-            }
-        }
-        return harness;
     }
 
     /** Returns a line that is equal only for the same build with the same settings. */
