@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PublicKey;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -29,6 +31,20 @@ record Authorities(Path file, List<X509Certificate> valid, List<X509Certificate>
                                 && !now.isAfter(each.getNotAfter().toInstant())));
         return new Authorities(
                 file, byValidity.getOrDefault(true, List.of()), byValidity.getOrDefault(false, List.of()));
+    }
+
+    Stream<PublicKey> keys() {
+        return Stream.concat(valid.stream(), outOfDate.stream()).map(X509Certificate::getPublicKey);
+    }
+
+    /** Returns whether a certificate has a key, or was signed with it. Names prove nothing: a new authority may keep the old name. */
+    static boolean dependsOn(final Certificate certificate, final PublicKey key) {
+        try {
+            certificate.verify(key);
+            return true;
+        } catch (final GeneralSecurityException e) {
+            return certificate.getPublicKey().equals(key);
+        }
     }
 
     /** Describes the certificates that are out of date. */

@@ -3,12 +3,15 @@ package io.balsa.tls;
 import io.balsa.monitoring.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.security.PublicKey;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,9 @@ final class PemContexts implements Supplier<SSLContext> {
     private PemFiles.Content content;
     private Authorities authorities;
     private SSLContext context;
+    /** The keys of the authorities that were once in the file, and are not now. Each read of a socket compares this list, mostly with itself. */
+    private volatile List<PublicKey> removedKeys = List.of();
+
     private long checkedNs = System.nanoTime();
     private String reported = "";
     private Function<SSLContext, @Nullable String> flaws = any -> null;
@@ -56,6 +62,11 @@ final class PemContexts implements Supplier<SSLContext> {
             refresh();
         }
         return context;
+    }
+
+    /** Does not block. */
+    List<PublicKey> removedKeys() {
+        return removedKeys;
     }
 
     /** Reads the files again, and checks the dates of the authorities. */
@@ -110,7 +121,10 @@ final class PemContexts implements Supplier<SSLContext> {
     }
 
     private void useRenewed(final PemFiles.Content newContent, final String changed) {
+        final Stream<PublicKey> before = Stream.concat(removedKeys.stream(), authorities.keys());
         use(newContent);
+        final List<PublicKey> removed = before.filter(key -> authorities.keys().noneMatch(key::equals)).toList();
+        removedKeys = removed.equals(removedKeys) ? removedKeys : removed;
         LOGGER.log(Level.INFO, "certificates renewed: " + changed);
     }
 

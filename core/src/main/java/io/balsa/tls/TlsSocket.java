@@ -9,7 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.security.PublicKey;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
@@ -44,6 +47,9 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     /** Whether the {@link HandshakeThread} is currently using the {@code SSLEngine}. */
     private volatile boolean isBusy;
 
+    /** The removed authorities of which this connection has taken account. */
+    private List<PublicKey> removedKeys;
+
     private volatile @Nullable TlsKey key;
     private volatile @Nullable IOException failure;
 
@@ -52,6 +58,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         this.sockets = sockets;
         this.inner = inner;
         this.isClient = isClient;
+        removedKeys = sockets.removedKeys();
         if (isClient) {
             first.limit(0);
         }
@@ -78,7 +85,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         remote = address;
         isPlain = sockets.takePlain(address);
         isEncrypted = !isPlain;
-        return inner.connect(address) && isPlain;
+        return inner.connect(address) && isPlain && finishConnect();
     }
 
     @Override
@@ -87,6 +94,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
             return false;
         }
         if (isPlain) {
+            sockets.onPlain(remote);
             return true;
         }
         throwFailure();
@@ -105,7 +113,10 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         }
     }
 
-    private static IOException noAnswer(final @Nullable IOException cause) {
+    private IOException noAnswer(final @Nullable IOException cause) {
+        if (remote != null && stream != null && !stream.hasReceived()) {
+            sockets.onNoAnswer(remote);
+        }
         return new IOException(
                 "closed during the TLS handshake; TLS may be off on the other side, so check its tls.mode", cause);
     }
@@ -297,7 +308,22 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         }
     }
 
+    /** Fails the connection if the authority of the other side has been removed. Checking signatures is slow. */
+    private void checkAuthority() throws SSLException {
+        final List<PublicKey> keys = sockets.removedKeys();
+        if (!keys.equals(removedKeys) && engine != null && isConnected()) {
+            removedKeys = keys;
+            final List<Certificate> chain = List.of(engine.getSession().getPeerCertificates());
+            sockets.runSlowStep(() -> {
+                if (chain.stream().anyMatch(each -> keys.stream().anyMatch(old -> Authorities.dependsOn(each, old)))) {
+                    failure = new IOException("the authority of the other side was removed from tls.authorities");
+                }
+            });
+        }
+    }
+
     private void throwFailure() throws IOException {
+        checkAuthority();
         final IOException known = failure;
         if (known != null) {
             throw known;
@@ -319,9 +345,6 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     protected void implCloseSelectableChannel() throws IOException {
         final TlsStream current = stream;
         if (current != null) {
-            if (isClient && remote != null && !current.hasReceived()) {
-                sockets.onNoAnswer(remote);
-            }
             current.sendLast();
         }
         inner.close();

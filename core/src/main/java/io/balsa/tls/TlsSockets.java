@@ -14,6 +14,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.AbstractSelector;
 import java.nio.channels.spi.SelectorProvider;
+import java.security.PublicKey;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -89,7 +91,22 @@ final class TlsSockets extends SelectorProvider {
         return isOptional() && plainNext.remove(address);
     }
 
-    /** Called when a server has not answered a TLS handshake. Perhaps that server accepts only plain connections. */
+    /** See {@link PemContexts#removedKeys}. */
+    List<PublicKey> removedKeys() {
+        return contexts instanceof PemContexts files ? files.removedKeys() : List.of();
+    }
+
+    /** Logs, once for each address, that this side has opened a plain connection. */
+    void onPlain(final @Nullable SocketAddress address) {
+        if (rejections.add("plain " + address)) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "connected without TLS, because the other side has closed the handshake: address=" + address
+                            + "; turn on TLS there, and then set tls.mode=REQUIRED");
+        }
+    }
+
+    /** Called when a server has closed the connection instead of answering the handshake, as a node without TLS does. */
     void onNoAnswer(final SocketAddress address) {
         if (isOptional()) {
             plainNext.add(address);

@@ -1,6 +1,7 @@
 package io.balsa.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
@@ -11,6 +12,8 @@ import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -91,6 +94,34 @@ class RenewalTest {
         assertThat(replace(node, ofOtherNode, "tls.certificate", "tls.key")).contains("previous ones stay in use");
 
         assertThat(replace(node, next, "tls.authorities")).contains("certificates renewed", "tls.authorities=");
+    }
+
+    @Test
+    void shouldEndOnlyTheConnectionsOfARemovedAuthority() throws IOException {
+        final TestAuthority old = new TestAuthority(issued.resolve("old"));
+        final Properties files = old.client(TlsMode.REQUIRED).toProperties();
+        final TlsConfig ofOld = TlsConfig.ofFiles(
+                TlsMode.REQUIRED,
+                Path.of(files.getProperty("tls.certificate")),
+                Path.of(files.getProperty("tls.key")),
+                Files.writeString(
+                        folder.resolve("both"),
+                        Files.readString(old.authorities()) + Files.readString(authority.authorities())));
+        final TlsSockets node = start(first);
+        replace(node, ofOld, "tls.authorities");
+        final Random random = new Random(1);
+        try (Echo echo = new Echo(node);
+                Caller kept = new Caller(ofOtherNode, echo);
+                Caller removed = new Caller(ofOld, echo)) {
+            removed.exchange(random, 10);
+
+            replace(node, first, "tls.authorities");
+
+            kept.exchange(random, 10);
+            assertThatThrownBy(() -> Spin.stepUntil(() -> removed.exchange(random, 10), () -> false))
+                    .isInstanceOf(IOException.class);
+            kept.exchange(random, 10);
+        }
     }
 
     private TlsSockets start(final TlsConfig files) throws IOException {

@@ -9,6 +9,9 @@ import io.balsa.tools.TestAuthority;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
@@ -201,6 +204,27 @@ class TlsSocketTest {
         assertThatThrownBy(() -> new Caller(sockets, echo)).hasMessageContaining("TLS may be off on the other side");
         try (Caller second = new Caller(sockets, echo)) {
             second.exchange(new Random(4), MEBIBYTE);
+        }
+    }
+
+    @Test
+    void shouldKeepToTlsWhenTheServerIsOnlySlow() throws IOException {
+        final TlsSockets sockets = (TlsSockets) authority.client(TlsMode.OPTIONAL).over(SelectorProvider.provider());
+        try (ServerSocket slow = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            final SocketChannel socket = sockets.openSocketChannel();
+            socket.configureBlocking(false);
+            socket.connect(slow.getLocalSocketAddress());
+            try (Socket accepted = slow.accept(); socket) {
+                final int[] received = {0};
+                Spin.stepUntil(
+                        () -> {
+                            socket.finishConnect();
+                            received[0] = accepted.getInputStream().available();
+                        },
+                        () -> received[0] > 0);
+            }
+
+            assertThat(sockets.takePlain(slow.getLocalSocketAddress())).isFalse();
         }
     }
 
