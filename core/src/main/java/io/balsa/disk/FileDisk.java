@@ -310,6 +310,7 @@ public final class FileDisk implements Disk {
             final byte[] bytes = holder.getBytes(StandardCharsets.UTF_8);
             name.put(bytes, 0, Math.min(bytes.length, HOLDER_LENGTH)).clear();
             new ChannelFile(file, channel).write(0, name);
+            OwnerOnly.closeIfOpen(directoryOf(file), file);
             taken = true;
             return channel;
         } finally {

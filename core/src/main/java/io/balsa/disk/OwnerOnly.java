@@ -1,5 +1,6 @@
 package io.balsa.disk;
 
+import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -9,6 +10,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
@@ -17,7 +19,7 @@ import java.util.Set;
  * including the secrets of its users.
  *
  * <p>The mode is set by the call that creates the file, so no other user can open the file in between. Existing files and directories keep
- * their mode. A file system without POSIX modes applies its own defaults.
+ * their mode, except in {@link #closeIfOpen}. A file system without POSIX modes applies its own defaults.
  *
  * <p>Threading: any thread.
  */
@@ -45,6 +47,29 @@ public final class OwnerOnly {
         return Channels.newOutputStream(open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
     }
 
+    /**
+     * Closes a directory to other users if everyone may read its lock file. Such a directory comes from an earlier release, or from a copy
+     * that has not kept the modes. Access for a group alone is the choice of an operator, and stays.
+     */
+    static void closeIfOpen(final Path directory, final Path lockFile) {
+        try {
+            if (hasModes(lockFile) && Files.getPosixFilePermissions(lockFile).contains(PosixFilePermission.OTHERS_READ)) {
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+                Files.setPosixFilePermissions(lockFile, PosixFilePermissions.fromString("rw-------"));
+            }
+        } catch (final IOException e) {
+            Logs.named("io.balsa.disk")
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "other users may be able to read the data: dir=" + directory + ", cause=" + e
+                                    + "; run chmod -R go= on it");
+        }
+    }
+
+    private static boolean hasModes(final Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
     /** Returns whether this user may not enter a directory, or one of its parents. All files in it then seem to be missing. */
     public static boolean isClosed(final Path directory) {
         final Path parent = directory.toAbsolutePath().getParent();
@@ -52,7 +77,7 @@ public final class OwnerOnly {
     }
 
     private static FileAttribute<?>[] mode(final Path path, final String permissions) {
-        if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        if (!hasModes(path)) {
             return new FileAttribute<?>[0];
         }
         return new FileAttribute<?>[] {

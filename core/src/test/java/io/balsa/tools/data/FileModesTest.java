@@ -30,6 +30,8 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that nothing with secrets is accessible to other users, even in a folder that is. */
 final class FileModesTest {
@@ -57,6 +59,24 @@ final class FileModesTest {
         backup("restore", backup, "--to", folder.resolve("restored").toString(), "--cluster-id", "2", "--nodes", "1");
 
         assertThat(files()).hasSizeGreaterThan(20).allSatisfy(FileModesTest::assertOwnerOnly);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rw-r--r--, rwx------", "rw-rw----, rwxr-xr-x"})
+    void shouldCloseADirectoryWhoseFilesEveryoneMayRead(final String fileMode, final String result) throws IOException {
+        final NodeConfig config = SmallNode.config()
+                .clusterId(1)
+                .nodeId(1)
+                .members(InProcessNodes.onFreePorts(1).get(0))
+                .dataDirectory(folder)
+                .build();
+        RaftNode.launch(config, new KvStateMachine()).close();
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(folder.resolve("LOCK"), PosixFilePermissions.fromString(fileMode));
+
+        RaftNode.launch(config, new KvStateMachine()).close();
+
+        assertThat(Files.getPosixFilePermissions(folder)).isEqualTo(PosixFilePermissions.fromString(result));
     }
 
     @Thorough
