@@ -1,11 +1,14 @@
 package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +89,21 @@ class ZoneRuleTest {
         assertThat(status.commitIndex()).isEqualTo(commitIndex);
 
         assertThat(lift(leaderId, ADMINISTRATOR)).isEqualTo(ResponseStatus.OK);
+    }
+
+    @Test
+    void shouldNotConfirmTwoZonesWhenALiftCommitsTheRequest() {
+        cluster.start(3, config -> config.set(NodeSetting.ZONE, 2));
+        cluster.assertAlike();
+        cluster.pause(3, true);
+        final CompletableFuture<?> required = cluster.node(1).changeMembership(MembershipChange.twoZones(true));
+        cluster.await(() -> cluster.node(1).status().lastIndex() > cluster.node(1).status().commitIndex());
+
+        final CompletableFuture<?> lifted = cluster.node(1).changeMembership(MembershipChange.twoZones(false));
+        cluster.await(() -> lifted.isDone() && required.isDone());
+
+        assertThat(lifted).isCompleted();
+        assertThatThrownBy(() -> Spin.join(required)).hasMessageContaining("another request lifts the rule");
     }
 
     private ResponseStatus lift(final int nodeId, final byte[] credentials) {

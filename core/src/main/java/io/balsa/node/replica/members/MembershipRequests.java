@@ -43,7 +43,7 @@ public final class MembershipRequests {
     private static final String CHANGE = "membership change";
 
     /** A change that is in the log and not complete yet. */
-    private record Change(long index, long term, CompletableFuture<Membership> done) {}
+    private record Change(long index, long term, boolean requiresZones, CompletableFuture<Membership> done) {}
 
     private final int nodeId;
     private final Raft raft;
@@ -238,11 +238,17 @@ public final class MembershipRequests {
             return true;
         }
         final long index = admission.proceed(change -> append(
-                change.liftsZoneRule() ? zoneRule.suspend() : witnessRule.safeForm(change), admission.startIndex()));
+                change.liftsZoneRule() ? suspendZones() : witnessRule.safeForm(change), admission.startIndex()));
         if (index != 0) {
             onProposed(index, admission);
         }
         return index != 0;
+    }
+
+    /** A waiting request for two zones may now commit in one. It must not report that all earlier entries are in two. */
+    private MembershipChange suspendZones() {
+        changes.removeIf(change -> change.requiresZones() && forsake(change.done(), "another request lifts the rule"));
+        return zoneRule.suspend();
     }
 
     public void tick() {
@@ -275,7 +281,7 @@ public final class MembershipRequests {
         } else if (index < 0) {
             admission.done().completeExceptionally(refused((int) index, admission));
         } else {
-            changes.add(new Change(index, raft.term(), admission.done()));
+            changes.add(new Change(index, raft.term(), admission.wanted().needsTwoZones(), admission.done()));
         }
     }
 
