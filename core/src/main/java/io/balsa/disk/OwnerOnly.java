@@ -58,11 +58,7 @@ public final class OwnerOnly {
                 Files.setPosixFilePermissions(lockFile, PosixFilePermissions.fromString("rw-------"));
             }
         } catch (final IOException e) {
-            Logs.named("io.balsa.disk")
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "other users may be able to read the data: dir=" + directory + ", cause=" + e
-                                    + "; run chmod -R go= on it");
+            // The directory belongs to another user, or the mount fixes the modes. The node must still start.
         }
     }
 

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The newer connection replaces the older one, which may be dead: the other node may have restarted without this
  * node noticing. An older connection must not replace a newer one. Otherwise the delayed Hello of an old connection
- * would break the current connection.
+ * would break the current connection. Another machine must wait until the current connection has ended or timed out, because it may
+ * run a copy of the node.
  *
  * <p>An Introduction is a message with the sender's own address. Any node of the cluster may send one, even if this node does not know the
  * sender yet. The Introduction is ignored while the sender has a connection. So a copy of a running node cannot use an Introduction to
@@ -185,6 +186,10 @@ final class HelloJudge {
         if (from < self.nodeId()) {
             return "wrong direction: the node with the higher id must connect, but nodeId=" + from
                     + " connected to nodeId=" + self.nodeId();
+        }
+        if (link.isConnectedElsewhere(channel)) {
+            return "nodeId=" + from + " is connected to nodeId=" + self.nodeId() + " from another machine"
+                    + "; unless the node has just moved, two machines use its id: stop the copy";
         }
         if (!link.isOlderThan(hello.attempt())) {
             return "there is a newer connection from nodeId=" + from + " at nodeId=" + self.nodeId()

@@ -13,9 +13,11 @@ import io.balsa.network.ProtocolVersions;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +125,18 @@ final class PeerLink implements Consumer<SelectionKey> {
     /** Returns whether a connection with this attempt number is newer than the current one. */
     boolean isOlderThan(final long otherAttempt) {
         return channel == null || attempt < otherAttempt;
+    }
+
+    /** Returns whether the peer is connected from another machine than that of a new connection. */
+    boolean isConnectedElsewhere(final SocketChannel other) {
+        try {
+            return channel != null
+                    && channel.getRemoteAddress() instanceof InetSocketAddress current
+                    && other.getRemoteAddress() instanceof InetSocketAddress next
+                    && !Objects.equals(current.getAddress(), next.getAddress());
+        } catch (final IOException e) {
+            return false;
+        }
     }
 
     /** Takes over a connection after its handshake. It replaces the current connection, if there is one. */

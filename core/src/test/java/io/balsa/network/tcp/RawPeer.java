@@ -37,6 +37,12 @@ final class RawPeer implements AutoCloseable {
         }
     }
 
+    static RawPeer connectFrom(final String host, final TcpNode node) throws IOException {
+        final SocketChannel channel = SocketChannel.open().bind(new InetSocketAddress(host, 0));
+        channel.connect(node.transport().localAddress());
+        return new RawPeer(channel);
+    }
+
     /** Connects as a member and completes the handshake. */
     static RawPeer connectAs(final int nodeId, final long attempt, final TcpNode node, final int targetId) {
         final RawPeer peer = connect(node);

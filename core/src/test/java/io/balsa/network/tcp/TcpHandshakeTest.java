@@ -21,6 +21,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests which connections are accepted. Node 1 listens, and nodes with higher ids connect to it. */
@@ -191,6 +193,26 @@ class TcpHandshakeTest {
         assertThat(newer.isEnded()).isFalse();
         assertThat(handler1.events()).containsExactly("connected 2", "disconnected 2", "connected 2");
         assertThat(node1.count(NetworkCounter.CONNECTIONS_REPLACED)).isEqualTo(1);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldAcceptAnotherMachineOnlyWhenTheFirstIsGone() throws IOException {
+        final RawPeer original = opened(RawPeer.connectAs(2, 5, node1, 1));
+
+        assertThat(greetFromAnotherMachine(6).refusal()).contains("two machines use its id");
+        assertThat(original.isEnded()).isFalse();
+
+        original.close();
+        TcpNode.await("the end of the connection", () -> !node1.transport().isConnected(2), node1);
+        assertThat(greetFromAnotherMachine(7).isWelcomed()).isTrue();
+    }
+
+    private RawPeer greetFromAnotherMachine(final long attempt) throws IOException {
+        final RawPeer peer = opened(RawPeer.connectFrom("127.0.0.2", node1));
+        peer.send(RawPeer.hello(2, 1, attempt));
+        peer.awaitAnswer(node1);
+        return peer;
     }
 
     @Test
