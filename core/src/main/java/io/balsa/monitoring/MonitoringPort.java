@@ -2,18 +2,19 @@ package io.balsa.monitoring;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
@@ -34,6 +35,7 @@ public final class MonitoringPort implements AutoCloseable {
 
     private final Map<String, Supplier<HttpPage>> pages;
     private final Selector selector;
+    private final InetSocketAddress address;
     private final ServerSocketChannel listener;
     private final SelectionKey listenerKey;
     private final ByteBuffer transfer;
@@ -52,6 +54,18 @@ public final class MonitoringPort implements AutoCloseable {
      */
     public MonitoringPort(
             final InetSocketAddress address, final String name, final Map<String, Supplier<HttpPage>> pages) {
+        this(address, name, pages, e -> {
+            throw e;
+        });
+    }
+
+    /** @param onTaken gets the error if the address cannot be bound now. Unless it throws, the thread tries again each second */
+    public MonitoringPort(
+            final InetSocketAddress address,
+            final String name,
+            final Map<String, Supplier<HttpPage>> pages,
+            final Consumer<IllegalStateException> onTaken) {
+        this.address = address;
         this.pages = new TreeMap<>(pages);
         final Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
@@ -60,15 +74,12 @@ public final class MonitoringPort implements AutoCloseable {
             opened.push(selector);
             listener = ServerSocketChannel.open();
             opened.push(listener);
-            listener.bind(address);
             listener.configureBlocking(false);
-            listenerKey = listener.register(selector, SelectionKey.OP_ACCEPT);
-        } catch (final IOException | UnresolvedAddressException | OutOfMemoryError e) {
+            listenerKey = listener.register(selector, 0);
+            bind(e -> onTaken.accept(notOpened(e)));
+        } catch (final IOException | RuntimeException | OutOfMemoryError e) {
             CloseHelper.quietCloseAll(opened);
-            throw new IllegalStateException(
-                    "monitoring port cannot be opened: address=" + address + ", reason=" + e
-                            + "; choose another monitoring.port, or 0 for none",
-                    e);
+            throw e instanceof IllegalStateException described ? described : notOpened(e);
         }
         thread = new Thread(this::run, name);
         thread.setDaemon(true);
@@ -78,6 +89,25 @@ public final class MonitoringPort implements AutoCloseable {
             // The operating system cannot create another thread.
             CloseHelper.quietCloseAll(opened);
             throw e;
+        }
+    }
+
+    private IllegalStateException notOpened(final Throwable cause) {
+        return new IllegalStateException(
+                "monitoring port cannot be opened: address=" + address + ", reason=" + cause
+                        + "; choose another monitoring.port, or 0 for none",
+                cause);
+    }
+
+    /** Accepts connections from now on. Binds the address first, if that is still to do. */
+    private void bind(final Consumer<BindException> onTaken) throws IOException {
+        try {
+            if (!listener.socket().isBound()) {
+                listener.bind(address);
+            }
+            listenerKey.interestOps(SelectionKey.OP_ACCEPT);
+        } catch (final BindException e) {
+            onTaken.accept(e);
         }
     }
 
@@ -102,7 +132,7 @@ public final class MonitoringPort implements AutoCloseable {
         try {
             while (!closed) {
                 if (selector.select(this::onReady, CHECK_MS) == 0) {
-                    listenerKey.interestOps(SelectionKey.OP_ACCEPT);
+                    bind(e -> {});
                 }
                 endOverdue(System.nanoTime());
             }

@@ -175,7 +175,11 @@ class MachineEnvironment implements Environment {
             return () -> {};
         }
         try {
-            return new MonitoringPort(ListenAddress.of(config, port), "balsa-monitoring-" + config.nodeId(), pages);
+            return new MonitoringPort(
+                    ListenAddress.of(config, port),
+                    "balsa-monitoring-" + config.nodeId(),
+                    pages,
+                    e -> NodeEvents.notMonitored(config.nodeId(), e));
         } catch (final IllegalStateException e) {
             // Continue without the port: the node is more important than its metrics.
             NodeEvents.notMonitored(config.nodeId(), e);
