@@ -231,6 +231,8 @@
         <field name="witnessCount" id="54" type="int32" description="Number of witnesses at appliedIndex"/>
         <field name="rejoining" id="55" type="int32"
                description="1 if the node does not vote before it has caught up, 0 if not; older releases end the block before this field"/>
+        <field name="impairment" id="56" type="int32"
+               description="Number of the Impairment.Cause from 1 on, 0 for none; older releases end the block before this field"/>
         <data name="dataDirectory" id="27" type="text"/>
     </sbe:message>
 

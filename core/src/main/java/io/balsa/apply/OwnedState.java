@@ -115,6 +115,12 @@ public final class OwnedState {
                 && state.calls.canTake(buffer, offset + headLength, length - headLength, pendingBytes);
     }
 
+    /** Returns whether {@link #canTake} rejects the payload of an entry, even if it is the only one. An exception is no lack of room. */
+    public boolean lacksRoomFor(final DirectBuffer payload) {
+        final long failedCount = state.calls.failedCount();
+        return !canTake(payload, 0, payload.capacity(), 0) && state.calls.failedCount() == failedCount;
+    }
+
     /**
      * Answers a query from the current state, even if other queries are waiting.
      *

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -123,6 +124,13 @@ public final class RightsGuard {
         concealed.putBytes(0, buffer, offset, length);
         machine.conceal(concealed, HEAD_LENGTH, length - HEAD_LENGTH);
         return concealed;
+    }
+
+    /** Passes the payload of a command's entry to {@link StateGuard#mark}. */
+    public void mark(final DirectBuffer buffer, final int offset, final int length) {
+        if (machine != null) {
+            machine.mark((MutableDirectBuffer) buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+        }
     }
 
     void onVersion(final int previous) {

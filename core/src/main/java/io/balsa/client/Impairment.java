@@ -26,7 +26,12 @@ public record Impairment(Cause cause, long durationMs) {
         /** The state machine has thrown an exception, and the replica waits to learn whether the other members did, too. */
         UNCONFIRMED_EXCEPTION("paused by an exception of the state machine"),
         /** A sync has taken longer than {@code sync.stall.ms}, and the disk has not been quick since then. */
-        STALLED_DISK("the disk does not answer");
+        STALLED_DISK("the disk does not answer"),
+        /**
+         * The state machine of this leader rejects writes. Only a {@link ReplicaReport} has this cause, without a duration. The replica still
+         * reads and deletes, and keeps its role.
+         */
+        FULL_STATE("rejects writes, because its state is full or has an alarm");
 
         private final String text;
 

@@ -86,6 +86,7 @@ public final class StatusProbe implements AutoCloseable {
 
     private String memberList = "";
     private @Nullable StatusReport report;
+    private int impairmentCode = -1;
     /** Body of the last reply. */
     private byte @Nullable [] body;
 
@@ -228,6 +229,18 @@ public final class StatusProbe implements AutoCloseable {
         }
         final String host = node.getAddress().getHostAddress();
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + node.getPort();
+    }
+
+    /**
+     * Returns why the node could not serve at its last status, or an empty text.
+     *
+     * @hidden only the command line uses it
+     */
+    public String impairment() {
+        final Impairment.Cause[] causes = Impairment.Cause.values();
+        return impairmentCode < 0
+                ? ""
+                : impairmentCode < causes.length ? causes[impairmentCode].text() : "cannot serve";
     }
 
     long foundClusterId() {
@@ -412,9 +425,13 @@ public final class StatusProbe implements AutoCloseable {
                 throw new ConnectionRefusedException("refused by " + address + ": " + refused.reasonText());
             }
             case StatusReplyDecoder.TEMPLATE_ID -> {
-                final StatusReport received = decode(
-                        new StatusReplyDecoder().wrap(buffer, offset, header.blockLength(), header.version()),
-                        header.blockLength());
+                final StatusReplyDecoder reply =
+                        new StatusReplyDecoder().wrap(buffer, offset, header.blockLength(), header.version());
+                final StatusReport received = decode(reply, header.blockLength());
+                impairmentCode =
+                        holds(header.blockLength(), StatusReplyDecoder.impairmentEncodingOffset(), Integer.BYTES)
+                                ? reply.impairment() - 1
+                                : -1;
                 connection.checkCertificate(received.clusterId(), received.nodeId());
                 report = received;
             }

@@ -16,6 +16,7 @@ import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.StoreHash;
 import io.balsa.kv.store.StoreLoader;
 import io.balsa.kv.store.StoreSnapshot;
+import io.balsa.monitoring.Logs;
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
@@ -45,11 +46,14 @@ import org.jspecify.annotations.Nullable;
  * least {@link io.balsa.kv.protocol.KvResponseLayout#MIN_CAPACITY} bytes. Errors: when the host has no memory left, an {@link OutOfMemoryError} stops the node.
  */
 public final class KvStateMachine implements TimedStateMachine {
+    private static final System.Logger LOG = Logs.named("io.balsa.kv");
+
     private final KvRequest request;
     private final StoreRoom room;
     private final GatewayKeys keys = new GatewayKeys();
     private @Nullable Timers timers;
     private KvParts parts;
+    private boolean hasWarnedOfSecrets;
     private volatile LongConsumer revisionListener = revision -> {};
     private volatile boolean hasGuard;
     private volatile long watchLagBytes;
@@ -146,6 +150,9 @@ public final class KvStateMachine implements TimedStateMachine {
             parts.store.begin(command.timeMs());
             try {
                 parts.operations.execute(command, response);
+                if (KvRequestLayout.trimsHistory(command.buffer(), command.offset())) {
+                    parts.store.trimHistory();
+                }
             } finally {
                 parts.store.end();
             }
@@ -156,13 +163,14 @@ public final class KvStateMachine implements TimedStateMachine {
 
     /**
      * {@inheritDoc} Rejects a command if {@code -XX:MaxDirectMemorySize} leaves no room for it and for the commands still to be applied. A
-     * delete needs memory only to record its changes in the history. So the store can still accept deletes when it rejects puts. If the
-     * history uses little memory, deletes are always accepted. Compactions are always accepted. Logins are always accepted, too, because a
+     * delete needs memory only to record its changes in the history. If there is none, the oldest history makes room for it.
+     * Compactions are always accepted. Logins are always accepted, too, because a
      * user may have to log in before requesting a compaction. To make room, compact the history, remove keys, or restart the node with a
      * higher limit.
      */
     @Override
     public boolean canTake(final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
+        room.beginAdmission();
         KvStatus shape = request.wrap(command, offset, length);
         if (shape == KvStatus.OK && request.operation() == KvRequestLayout.AS_USER) {
             shape = request.wrap(command, request.valueOffset(), request.valueLength());
@@ -198,8 +206,8 @@ public final class KvStateMachine implements TimedStateMachine {
         if (!room.isBelowQuota(parts.store)) {
             return false;
         }
-        // A compaction to the newest revision R cannot free the changes of R. So a full store may accept a short put
-        // after that compaction. The put creates revision R + 1, so the next compaction can free the changes of R.
+        // Under older command versions, a compaction to the newest revision R cannot free the changes of R. So a full
+        // store may then accept a short put. It creates revision R + 1, to which the next compaction can go.
         return room.isFor(parts.store, commandBytes)
                 || (parts.store.compactedRevision() == parts.store.revision()
                         && room.isPaidForBy(parts.store.historyBytes(), commandBytes));
@@ -250,7 +258,7 @@ public final class KvStateMachine implements TimedStateMachine {
     @Override
     public StateGuard stateGuard() {
         hasGuard = true;
-        return new KvGuard(this, keys, () -> publishedCallers = parts.access.callers());
+        return new KvGuard(this, request, keys, () -> publishedCallers = parts.access.callers(), this::publishSizes);
     }
 
     /**
@@ -333,13 +341,32 @@ public final class KvStateMachine implements TimedStateMachine {
 
     @Override
     public void onBatchEnd(final long appliedIndex) {
+        if (!hasGuard) {
+            // No node tidies this store.
+            room.giveBack(parts.store);
+            warnOfSecrets();
+        }
         publish();
+    }
+
+    private void warnOfSecrets() {
+        if (!hasWarnedOfSecrets && parts.access.callers().isEnabled()) {
+            hasWarnedOfSecrets = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the log and the backups get the tokens and login keys of users, because another state machine"
+                            + " wraps the store; let that class forward stateGuard() to the KvStateMachine");
+        }
+    }
+
+    private void publishSizes() {
+        publishedUsedBytes = parts.store.usedBytes();
+        room.publish(parts.store);
     }
 
     private void publish() {
         publishedCallers = parts.access.callers();
-        publishedUsedBytes = parts.store.usedBytes();
-        room.publish(parts.store);
+        publishSizes();
         if (publishedAlarms != parts.alarms.raised()) {
             publishedAlarms = parts.alarms.raised();
         }

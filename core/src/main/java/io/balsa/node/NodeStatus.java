@@ -84,7 +84,7 @@ public final class NodeStatus {
         return published.stateAgeNs();
     }
 
-    /** Returns whether this leader rejects writes, because its disk or the disks of a majority are full or broken. */
+    /** Returns whether this leader rejects writes, because its state is full, or its disk or the disks of a majority are full or broken. */
     public boolean rejectsWrites() {
         return published.rejectsWrites();
     }

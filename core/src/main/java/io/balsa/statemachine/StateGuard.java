@@ -6,7 +6,7 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the node about the rights in a state, see {@link StateMachine#stateGuard}. This interface is internal. The node then gives three more
+ * Tells the node about the rights and the room in a state, see {@link StateMachine#stateGuard}. This interface is internal. The node then gives three more
  * guarantees:
  *
  * <ul>
@@ -32,8 +32,20 @@ public interface StateGuard {
     /** Returns whether the current state refuses unknown clients. */
     boolean isGuarding();
 
-    /** Returns why the state rejects ordinary writes of all users, or an empty text. Any thread may call this. */
-    String whyNoWrites();
+    /** Returns why the state rejects a write of this length from all users, or an empty text. Any thread may call this. */
+    String whyNoWrites(int commandBytes);
+
+    /** Returns by how many bytes the memory lets the state grow. Any thread may call this. */
+    long freeBytes();
+
+    /** Returns whether {@link #tidy} has work. */
+    boolean isUntidy();
+
+    /** Takes one short step to give unused memory back. The node calls it once per tick, so it needs no command. */
+    void tidy();
+
+    /** Lets the leader note in a command what the preceding {@link StateMachine#canTake} has found. The call may be repeated. */
+    void mark(MutableDirectBuffer command, int offset, int length);
 
     /** Returns whether every client may send a query, so that outdated rights do no harm. The bytes may be invalid. */
     default boolean needsNoRights(final DirectBuffer query, final int offset, final int length) {

@@ -79,7 +79,10 @@ class KvReplayTest {
                     .orElse(read(random, revision), read(random, revision))
                     .toCommand();
             final boolean defers = version >= KvRequestLayout.BOUNDED_READS_SINCE && kind % 8 == 0;
-            kv.apply(defers ? KvPagedTxn.deferring(command) : command);
+            final byte[] sent = defers ? KvPagedTxn.deferring(command) : command;
+            KvRequestLayout.trimsHistory(
+                    new UnsafeBuffer(sent), 0, version >= KvRequestLayout.TRIMS_SINCE && kind > 195);
+            kv.apply(sent);
         }
     }
 
@@ -93,6 +96,8 @@ class KvReplayTest {
             kv.machine.parts().store.release(true);
         } else if (kind < 8) {
             kv.machine.allowWatchLag(random.nextInt(2) << 20);
+        } else if (kind < 10) {
+            kv.machine.parts().store.memory().shrink();
         } else if (kind < 20) {
             final byte[] query =
                     read(random, kv.machine.parts().store.revision()).toQuery();

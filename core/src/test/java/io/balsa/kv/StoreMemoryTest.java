@@ -18,14 +18,19 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
+import io.balsa.statemachine.StateGuard;
+import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Seeds;
 import io.balsa.testing.Thorough;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -110,9 +115,10 @@ class StoreMemoryTest {
 
     /** With history, a delete of a small record needs more memory than it frees. If all were accepted, they could exhaust all nodes. */
     @Test
-    void shouldRejectDeletesUntilCompactionWhenTheirHistoryWouldExceedTheMemory() {
+    void shouldRejectDeletesUntilCompactionWhenAnOlderMemberCannotTrim() {
         final int memory = 10 * MEGABYTE;
         try (KvHarness kv = limitedTo(memory)) {
+            kv.raiseVersion(KvRequestLayout.TRIMS_SINCE - 1);
             final KvClient client = KvHistoryTest.clientOf(kv);
             client.limitHistory(HistoryLimits.EVERYTHING);
             int count = 0;
@@ -203,14 +209,108 @@ class StoreMemoryTest {
         }
     }
 
-    @Test
-    void shouldGrantOnlyAFewLeasesWhenAllFreeMemoryIsInThePagesOfTheStore() {
-        try (KvHarness kv = limitedTo(10 * MEGABYTE)) {
-            fill(kv, 0, 8_000);
-            kv.apply(KvTxn.create().then(KvDelete.of(KvRange.all())).toCommand());
+    @ParameterizedTest
+    @CsvSource({"0, true", "0, false", "1000, true", "1000, false", "8000, true", "8000, false"})
+    void shouldAcceptAllDeletesAndBeAsGoodAsNewAfterOneCompaction(final int valueLength, final boolean isOneByOne) {
+        final int memory = 10 * MEGABYTE;
+        try (KvHarness kv = limitedTo(memory);
+                KvHarness follower = limitedTo(memory);
+                KvHarness fresh = limitedTo(memory)) {
+            kv.replica = follower;
+            final StateGuard guard = kv.machine.stateGuard();
+            guard.onVersion(KvRequestLayout.COMMAND_VERSION, KvRequestLayout.COMMAND_VERSION);
+            kv.apply(KvHistory.limit(HistoryLimits.EVERYTHING));
+            final int count = fill(kv, 0, valueLength);
+            settle(kv);
+            assertThat(guard.whyNoWrites(VALUE_BYTES)).isEqualTo("the store is full");
+            assertThat(guard.freeBytes()).isLessThan(VALUE_BYTES);
 
-            assertThat(fillWithLeases(kv)).isEqualTo(MEGABYTE / 4 / 200);
-            assertThat(log.linesWith("no memory for more leases")).hasSize(1);
+            for (long i = 0; isOneByOne && i < count; i++) {
+                // In this order, no page becomes free for a long time.
+                lead(
+                        kv,
+                        KvTxn.create()
+                                .then(KvDelete.of(KvRange.key("key " + i * 1_000_003 % count)))
+                                .toCommand());
+            }
+            assertThat(follower.machine.reservedBytes()).isLessThanOrEqualTo(memory);
+            for (final KvRange rest : List.of(KvRange.prefix("key 3"), KvRange.prefix("key 4"), KvRange.all())) {
+                lead(kv, KvTxn.create().then(KvDelete.of(rest)).toCommand());
+            }
+            assertThat(kv.machine.size()).isZero();
+            KvHistoryTest.clientOf(kv).compact(kv.machine.parts().store.revision());
+            kv.machine.onBatchEnd(kv.index());
+            assertThat(guard.whyNoWrites(VALUE_BYTES)).isEmpty();
+            assertThat(canTake(kv, KvLeaseLayout.grant(0, 1_000))).isTrue();
+            settle(kv);
+            settle(follower);
+
+            assertThat(follower.machine.reservedBytes()).isLessThanOrEqualTo(3 * MEGABYTE);
+            assertThat(follower.machine.stateHash()).isEqualTo(kv.machine.stateHash());
+            assertThat(guard.freeBytes()).isGreaterThan(8 * MEGABYTE);
+            assertThat(fillWithLeases(kv)).isGreaterThan(fillWithLeases(fresh) * 95 / 100);
+        }
+    }
+
+    @Test
+    void shouldNotLetAClientTrimTheHistory() {
+        try (KvHarness kv = limitedTo(10 * MEGABYTE)) {
+            kv.apply(KvHistory.limit(HistoryLimits.EVERYTHING));
+            IntStream.range(0, 1_000).forEach(i -> kv.put("key " + i, ""));
+            final byte[] delete =
+                    KvTxn.create().then(KvDelete.of(KvRange.all())).toCommand();
+            KvRequestLayout.trimsHistory(new UnsafeBuffer(delete), 0, true);
+
+            lead(kv, delete);
+
+            assertThat(kv.machine.parts().store.compactedRevision()).isEqualTo(RevisionStore.NEVER_COMPACTED);
+        }
+    }
+
+    /** The remaining values lie in all chunks, and in nearly all blocks. */
+    @Test
+    void shouldKeepAllValuesWhenItGivesMemoryBack() {
+        Seeds.forEach(StoreMemoryTest.class, 2, seed -> {
+            final Random random = new Random(seed);
+            try (KvHarness kv = limitedTo(20 * MEGABYTE);
+                    KvHarness untouched = new KvHarness()) {
+                untouched.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+                kv.replica = untouched;
+                for (int round = 0; round < 3; round++) {
+                    for (int i = 0; i < 3_000; i++) {
+                        kv.put("key " + i, (i + " ").repeat(random.nextInt(2_000)));
+                    }
+                    final StateSnapshot snapshot = kv.machine.beginSnapshot();
+                    IntStream.range(0, 3_000).filter(i -> random.nextInt(4) > 0).forEach(i -> kv.delete("key " + i));
+                    final long frozenBytes = kv.machine.reservedBytes();
+                    kv.machine.stateGuard().tidy();
+                    assertThat(kv.machine.reservedBytes()).isEqualTo(frozenBytes);
+                    snapshot.close();
+                    assertThat(kv.machine.stateGuard().isUntidy()).isTrue();
+
+                    settle(kv);
+
+                    assertThat(kv.machine.reservedBytes()).isLessThan(kv.machine.usedBytes() + 4 * MEGABYTE);
+                    assertThat(kv.machine.stateHash()).isEqualTo(untouched.machine.stateHash());
+                }
+            }
+        });
+    }
+
+    /** Admits and applies a command, as a leader does. */
+    private static void lead(final KvHarness kv, final byte[] command) {
+        assertThat(canTake(kv, command)).isTrue();
+        kv.machine.stateGuard().mark(new UnsafeBuffer(command), 0, command.length);
+        kv.apply(command);
+    }
+
+    /** Does what an idle node does in its next ticks. */
+    private static void settle(final KvHarness kv) {
+        kv.machine.onBatchEnd(kv.index());
+        final StateGuard guard = kv.machine.stateGuard();
+        for (int tick = 0; guard.isUntidy(); tick++) {
+            assertThat(tick).isLessThan(1_000);
+            guard.tidy();
         }
     }
 
@@ -275,12 +375,12 @@ class StoreMemoryTest {
         assertThat(run("-XX:MaxDirectMemorySize=32m", "read")).contains("all is there");
     }
 
-    /** A compaction keeps the changes of its own revision. Without a later revision, their memory would never be freed. */
+    /** Under older command versions, a compaction keeps the changes of its own revision. Without a later revision, their memory would never be freed. */
     @Test
     void shouldAcceptOneWriteWhenOnlyTheNewestRevisionFillsTheHistory() {
         try (KvHarness kv = new KvHarness(1 << 16, new StoreRoom(() -> -(1L << 30), 1 << 20))) {
             final KvClient client = KvHistoryTest.clientOf(kv);
-            kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+            kv.raiseVersion(KvRequestLayout.TRIMS_SINCE - 1);
             client.limitHistory(HistoryLimits.EVERYTHING);
             for (int i = 0; i < 10; i++) {
                 client.put(new byte[] {(byte) i}, new byte[100_000]);

@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientException;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,6 +38,8 @@ class NodeMonitoringTest {
 
     @RegisterExtension
     private final CapturedLog log = new CapturedLog("io.balsa.node");
+
+    private final AtomicBoolean hasRoom = new AtomicBoolean();
 
     @TempDir
     private Path directory;
@@ -109,16 +113,29 @@ class NodeMonitoringTest {
     private void assertShowsRejection(final BalsaClient client) {
         assertThatThrownBy(() -> client.command(new byte[2])).isInstanceOf(ClientException.class);
         Spin.until(() -> get("/readyz").matches("(?s)" + OK + ".*writes.*had no room for the last command.*"));
+        assertThat(isAlerting()).isTrue();
 
         client.command(new byte[1]);
         assertThat(get("/readyz")).doesNotContain("no room");
+        assertThat(isAlerting()).isFalse();
+
+        assertThatThrownBy(() -> client.command(new byte[2])).isInstanceOf(ClientException.class);
+        assertThat(isAlerting()).isTrue();
+        hasRoom.set(true);
+        Spin.until(() -> !isAlerting());
     }
 
-    private static final class NearlyFull implements StateMachine {
+    private boolean isAlerting() {
+        return get("/metrics")
+                .lines()
+                .anyMatch(line -> line.matches("balsa_(writes_rejected|groups_rejecting_writes)\\S* 1.*"));
+    }
+
+    private final class NearlyFull implements StateMachine {
         @Override
         public boolean canTake(
                 final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
-            return length == 1;
+            return length == 1 || hasRoom.get();
         }
 
         @Override
@@ -161,7 +178,7 @@ class NodeMonitoringTest {
     }
 
     @Test
-    void shouldWorkWithoutThePortWhenAnotherProgramUsesIt() throws IOException {
+    void shouldWorkWithoutThePortUntilAnotherProgramReleasesIt() throws IOException {
         try (ServerSocket other = new ServerSocket(port);
                 LocalCluster cluster = new LocalCluster(
                         directory, 1, ThreadingMode.SHARED, config -> config.set(NodeSetting.MONITORING_PORT, port));
@@ -171,6 +188,9 @@ class NodeMonitoringTest {
             assertThat(log.linesWith("node 1 continues without metrics and health checks: monitoring port cannot"
                             + " be opened: address=/127.0.0.1:" + other.getLocalPort()))
                     .hasSize(1);
+
+            CloseHelper.close(other);
+            Spin.until(() -> catchThrowable(() -> assertThat(get("/livez")).startsWith(OK)) == null);
         }
     }
 

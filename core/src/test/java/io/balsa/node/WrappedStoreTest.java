@@ -10,12 +10,14 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
+import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log means the same to the plain store, which the backup tools use, and to a store inside another state machine. */
@@ -25,6 +27,9 @@ class WrappedStoreTest {
 
     private final KvStateMachine plain = new KvStateMachine();
     private final KvStateMachine wrapped = new KvStateMachine();
+
+    @RegisterExtension
+    private final CapturedLog log = new CapturedLog("io.balsa.kv");
 
     @Test
     void shouldApplyTheWritesOfAUserIfAWrapperHidesTheGuard(@TempDir final Path directory) {
@@ -45,6 +50,7 @@ class WrappedStoreTest {
                 Spin.until(() -> IntStream.of(1, 2)
                         .allMatch(id -> hosts.host(id).group(1).status().appliedIndex() >= index));
                 assertThat(List.of(plain, wrapped)).allMatch(store -> store.size() == 1);
+                Spin.until(() -> log.linesWith("forward stateGuard()").size() == 1);
             }
         }
     }

@@ -54,7 +54,10 @@ final class Alarms {
     private List<AlarmMember> withOwn(final Stream<Long> raised) {
         final Set<AlarmMember> all = new LinkedHashSet<>();
         raised.forEach(memberId -> all.add(new AlarmMember(memberId, AlarmType.NOSPACE)));
-        if (node.status().rejectsWrites() || state.room().sizeBytes() >= capacityBytes()) {
+        // The node also rejects writes during the alarm of a client. That is no alarm of its own.
+        final boolean hasOwnCause =
+                state.alarms().findAny().isEmpty() || node.status().impairment() != null;
+        if ((hasOwnCause && node.status().rejectsWrites()) || state.room().sizeBytes() >= capacityBytes()) {
             all.add(new AlarmMember(node.config().nodeId(), AlarmType.NOSPACE));
         }
         if (isCorrupt()) {

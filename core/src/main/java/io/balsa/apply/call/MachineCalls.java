@@ -249,6 +249,11 @@ public final class MachineCalls {
         }
     }
 
+    /** Returns how many calls outside of entries have thrown an exception. */
+    public synchronized long failedCount() {
+        return failedCount;
+    }
+
     /** Calls {@link DiskStateMachine#isDiskFull}. Returns false for a state machine in memory. */
     public boolean isDiskFull() {
         running().begin(ServiceCall.ADMISSION);

@@ -14,12 +14,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimerSet {
     static final int FEW = 128;
+    /** A queue never frees its memory. So it is rebuilt when it had this many timers, and at most {@link #REBUILT} are left. */
+    private static final int CROWD = 1 << 17;
+
+    private static final int REBUILT = 1 << 14;
     private static final long[] EMPTY = {};
 
     /** The id and the expiry of each timer. The next timer to expire is the last one. */
     private long[] few = EMPTY;
 
     private int count;
+    private boolean wasCrowded;
     private @Nullable TimerQueue many;
     private long now;
     private long expiredId;
@@ -40,7 +45,7 @@ public final class TimerSet {
     /** See {@link TimerQueue#put}. */
     public void put(final long id, final long expiry) {
         if (count == FEW) {
-            moveToQueue();
+            rebuild(now);
         }
         if (many != null) {
             many.put(id, expiry);
@@ -74,7 +79,12 @@ public final class TimerSet {
     /** See {@link TimerQueue#advance}. */
     public TimerQueue.Step advance(final long time) {
         if (many != null) {
-            return many.advance(time);
+            wasCrowded |= many.size() >= CROWD;
+            final TimerQueue.Step step = many.advance(time);
+            if (wasCrowded && step == TimerQueue.Step.DONE && many.size() <= REBUILT) {
+                rebuild(time);
+            }
+            return step;
         }
         now = time;
         if (count == 0 || nextExpiry() > time) {
@@ -113,6 +123,7 @@ public final class TimerSet {
             many.clear();
         }
         many = null;
+        wasCrowded = false;
         few = EMPTY;
         count = 0;
     }
@@ -145,13 +156,16 @@ public final class TimerSet {
         return sum;
     }
 
-    private void moveToQueue() {
+    /** Loads the timers again, in the form that suits their number. */
+    private void rebuild(final long time) {
+        final long[] ids = ids();
         final PagedArray timers = new PagedArray();
-        timers.ensureLongs(few.length);
-        for (int i = 0; i < few.length; i++) {
-            timers.putLong(i, few[i]);
+        timers.ensureLongs(2L * ids.length);
+        for (int i = 0; i < ids.length; i++) {
+            timers.putLong(2L * i, ids[i]);
+            timers.putLong(2L * i + 1, expiryOf(ids[i]));
         }
-        load(now, timers, count);
+        load(time, timers, ids.length);
         timers.clear();
     }
 

@@ -15,8 +15,7 @@ import org.agrona.collections.LongHashSet;
 
 /** The faults that a plan works around: failed moves, lost replicas, and cut links. */
 public final class Faults {
-    public static final Faults NONE =
-            new Faults(new HostSurvey(Set.of(), List.of()), Targets.Failures.NONE);
+    public static final Faults NONE = new Faults(new HostSurvey(Set.of(), List.of()), Targets.Failures.NONE);
 
     /** The other causes are no fault of the replica's host. */
     private static final Set<Cause> OWN_CAUSES =
@@ -90,7 +89,13 @@ public final class Faults {
         return impairment != null
                 && OWN_CAUSES.contains(impairment.cause())
                 && impairment.durationMs() >= lastingMs
-                && leader.impairment() == null;
+                && isFit(leader);
+    }
+
+    /** A full state would be just as full on another host. */
+    static boolean isFit(final ReplicaReport replica) {
+        final Impairment impairment = replica.impairment();
+        return impairment == null || impairment.cause() == Cause.FULL_STATE;
     }
 
     /** Returns whether a replica cannot be deleted now. */

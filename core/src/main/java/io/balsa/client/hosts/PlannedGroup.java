@@ -62,7 +62,7 @@ final class PlannedGroup {
     }
 
     boolean works(final int hostId) {
-        return has(hostId, replica -> replica.problem().isEmpty() && replica.impairment() == null);
+        return has(hostId, replica -> replica.problem().isEmpty() && Faults.isFit(replica));
     }
 
     /** Returns whether only lagging voters could follow a leader that must go. Each of them would hand the leadership back at once. */

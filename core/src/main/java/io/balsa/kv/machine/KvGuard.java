@@ -1,9 +1,11 @@
 package io.balsa.kv.machine;
 
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvDenials;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvPasswordKeys;
+import io.balsa.kv.protocol.KvRequest;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateGuard.Denial;
@@ -13,25 +15,51 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the node about the users of the store.
+ * Tells the node about the users and the room of the store.
  *
  * <p>Only this class makes the store expect concealed commands. If a wrapper of the store hides the guard, no leader conceals them. The
  * store then stays at an older command version, because other replicas and the backup tools would take its commands for concealed.
  *
  * @param publish shows the current callers to other threads
+ * @param publishSizes shows the current sizes to other threads
  */
-public record KvGuard(KvStateMachine store, GatewayKeys keys, Runnable publish) implements StateGuard {
-    /** Length of an ordinary put in bytes. */
-    private static final int PUT_BYTES = 64 << 10;
-
+public record KvGuard(
+        KvStateMachine store, KvRequest request, GatewayKeys keys, Runnable publish, Runnable publishSizes)
+        implements StateGuard {
     private static final int WRAPPER_LENGTH = KvRequestLayout.HEADER_LENGTH + KvLogins.TOKEN_LENGTH;
 
     @Override
-    public String whyNoWrites() {
+    public String whyNoWrites(final int commandBytes) {
         if (store.alarms().findAny().isPresent()) {
             return "a client has raised the alarm NOSPACE";
         }
-        return store.room().sizeBytes() >= store.room().capacityBytes(PUT_BYTES) ? "the store is full" : "";
+        return store.room().sizeBytes() >= store.room().capacityBytes(commandBytes) ? "the store is full" : "";
+    }
+
+    @Override
+    public long freeBytes() {
+        return store.room().growthBytes();
+    }
+
+    @Override
+    public boolean isUntidy() {
+        return store.room().isUntidy(store.parts().store);
+    }
+
+    @Override
+    public void tidy() {
+        store.room().tidy(store.parts().store);
+        publishSizes.run();
+    }
+
+    @Override
+    public void mark(final MutableDirectBuffer command, final int offset, final int length) {
+        // A wrapper of the store may have commands of its own, which must stay as they are.
+        if (length >= KvRequestLayout.HEADER_LENGTH
+                && KvRequestLayout.trimsHistory(command, offset) != store.room().mustTrim()
+                && request.wrap(command, offset, length) == KvStatus.OK) {
+            KvRequestLayout.trimsHistory(command, offset, store.room().mustTrim());
+        }
     }
 
     @Override
@@ -52,6 +80,7 @@ public record KvGuard(KvStateMachine store, GatewayKeys keys, Runnable publish) 
 
     @Override
     public void onVersion(final int previous, final int active) {
+        store.room().allowTrims(active >= KvRequestLayout.TRIMS_SINCE);
         if (active >= concealsSince()) {
             store.parts().access.expectConcealed();
             publish.run();

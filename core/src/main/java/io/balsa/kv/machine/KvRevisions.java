@@ -81,7 +81,7 @@ final class KvRevisions {
         KvStateLayout.write(store, response);
     }
 
-    void compact(final ResponseWriter response) {
+    void compact(final int version, final ResponseWriter response) {
         final long toRevision = request.argument();
         KvStatus status = KvStatus.OK;
         if (toRevision <= store.compactedRevision()) {
@@ -90,6 +90,9 @@ final class KvRevisions {
             status = KvStatus.FUTURE_REVISION;
         } else {
             store.compact(toRevision);
+            if (version >= KvRequestLayout.TRIMS_SINCE) {
+                store.forgetCompactedIfLarge();
+            }
         }
         reads.answer(response, status);
     }

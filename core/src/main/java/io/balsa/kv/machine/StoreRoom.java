@@ -30,6 +30,10 @@ public final class StoreRoom {
     private static final int GRANT_BYTES = CommandFrame.ENTRY_HEAD_LENGTH + KvRequestLayout.HEADER_LENGTH + Long.BYTES;
     /** Maximum memory of compacted changes that is released for one command. This limits the time that the release takes. */
     private static final int MOST_RELEASED_BYTES = 8 << 20;
+    /** Steps of {@link RevisionStore#release} in one tick. Together they take about a millisecond. */
+    private static final int RELEASES_PER_TICK = 4;
+    /** The store may keep free pages up to one in this many bytes of the unused memory. So ordinary ups and downs allocate nothing. */
+    private static final int SPARE_SHARE = 4;
 
     private final LongSupplier freeBytes;
     private final long reservedBytes;
@@ -37,7 +41,12 @@ public final class StoreRoom {
     private final long heapBytes;
 
     private boolean isFull;
-    private boolean hasWarnedOfLeases;
+    private boolean allowsTrims;
+    private boolean mustTrim;
+    private boolean hasWarnedOfTrims;
+    private boolean isGivingBack;
+    /** Whether a snapshot held memory at the last {@link #publish}. */
+    private boolean wasFrozen;
     /** Memory in bytes that the rejected commands needed when the store became full. */
     private long missedBytes;
 
@@ -72,6 +81,7 @@ public final class StoreRoom {
 
     /** Makes the current size visible to other threads. */
     public void publish(final RevisionStore store) {
+        wasFrozen = store.memory().isFrozen();
         final long size = store.sizeBytes();
         sizeBytes.setRelease(size);
         ownedBytes.setRelease(size + store.forgottenBytes() + reusableBytes(store.memory()));
@@ -86,9 +96,64 @@ public final class StoreRoom {
 
     /** Returns the size at which a put of this length is rejected, by the quota or for lack of memory. Any thread may call this. */
     public long capacityBytes(final long commandBytes) {
-        final long growthBytes =
-                Math.min(freeBytes.getAsLong() - leaseTimerBytes.get() - reservedBytes, heapGrowthBytes.get());
-        return Math.max(0, Math.min(quotaBytes, ownedBytes.get() + growthBytes - MOST_GROWTH * commandBytes));
+        // A limit for commands that is too generous for this memory must not make an empty store look full.
+        return Math.max(0, Math.min(quotaBytes, mostBytes() - MOST_GROWTH * Math.min(commandBytes, reservedBytes)));
+    }
+
+    /** Returns by how much the memory lets the store grow. Any thread may call this. */
+    public long growthBytes() {
+        return mostBytes() - sizeBytes();
+    }
+
+    private long mostBytes() {
+        return ownedBytes.get()
+                + Math.min(freeBytes.getAsLong() - leaseTimerBytes.get() - reservedBytes, heapGrowthBytes.get());
+    }
+
+    /** Returns whether {@link #tidy} has work, or the published sizes may change without a command. */
+    boolean isUntidy(final RevisionStore store) {
+        return wasFrozen || store.canRelease(isUrgent()) || hasTooMuch(store);
+    }
+
+    /** Releases some compacted changes, and gives some free pages back. */
+    void tidy(final RevisionStore store) {
+        for (int step = 0; step < RELEASES_PER_TICK; step++) {
+            store.release(isUrgent());
+        }
+        giveBack(store);
+    }
+
+    private boolean isUrgent() {
+        return sizeBytes() >= capacityBytes(0);
+    }
+
+    /** Gives some free pages back to the process if it needs them. Timers, connections and other stores cannot use them otherwise. */
+    public void giveBack(final RevisionStore store) {
+        isGivingBack = hasTooMuch(store);
+        if (isGivingBack) {
+            store.memory().shrink();
+            isGivingBack = store.memory().surplusBytes() > 0;
+        }
+    }
+
+    private boolean hasTooMuch(final RevisionStore store) {
+        final long surplusBytes = store.memory().surplusBytes();
+        return surplusBytes > 0 && (isGivingBack || surplusBytes > unusedBytes(store) / SPARE_SHARE);
+    }
+
+    /** Sets whether the active command version has {@link KvRequestLayout#trimsHistory}. */
+    void allowTrims(final boolean isAllowed) {
+        allowsTrims = isAllowed;
+    }
+
+    /** Called before the checks for a command. */
+    public void beginAdmission() {
+        mustTrim = false;
+    }
+
+    /** Returns whether the last command was accepted only because the oldest history can make room for it. */
+    boolean mustTrim() {
+        return mustTrim;
     }
 
     /** Returns whether the store is below its quota. Commands that are not applied yet do not count, so a rejection never lacks its alarm. */
@@ -121,9 +186,8 @@ public final class StoreRoom {
             missedBytes = neededBytes;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "the store has no memory to grow: it rejects writes. Reads still work."
-                            + " Deletes work unless there is too little memory to record them in the history."
-                            + " Compact the history, delete keys, or give every node more memory"
+                    "the store has no memory to grow: it rejects writes. Reads and deletes still work."
+                            + " Delete keys and compact the history, or give every node more memory"
                             + (store.memory().growthWithin(heapBytes) < unusedBytes(store)
                                     ? " (-Xmx"
                                     : " (-XX:MaxDirectMemorySize")
@@ -136,34 +200,16 @@ public final class StoreRoom {
             System.gc();
         } else if (isFull && room > Math.max(reservedBytes, missedBytes)) {
             isFull = false;
+            hasWarnedOfTrims = false;
             LOG.log(System.Logger.Level.INFO, "the store has memory again: it accepts writes");
         }
         return fits;
     }
 
-    /**
-     * Returns whether there is room for a new lease. All commands that are not applied yet may create leases, too.
-     *
-     * <p>Timers cannot use the free pages of the store. So that a store that was once full still has leases, their timers may always use a
-     * quarter of the reserved memory.
-     */
+    /** Returns whether there is room for a new lease. All commands that are not applied yet may create leases, too. */
     public boolean isForLease(final RevisionStore store, final long commandBytes) {
-        final long newBytes = (commandBytes / GRANT_BYTES + 1) * TIMER_BYTES;
         // The check doubles this number, which covers the entries in the table of leases, too.
-        if (!isBelowQuota(store) || !isFor(store, newBytes)) {
-            return false;
-        }
-        final boolean fits =
-                timerBytes(store) + newBytes <= Math.max(0, freeBytes.getAsLong() - reservedBytes) + reservedBytes / 4;
-        if (!fits && !hasWarnedOfLeases) {
-            hasWarnedOfLeases = true;
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the store has no memory for more leases: leases="
-                            + store.leases().size()
-                            + "; restart the nodes to release the memory of deleted keys, or raise -XX:MaxDirectMemorySize");
-        }
-        return fits;
+        return isBelowQuota(store) && isFor(store, (commandBytes / GRANT_BYTES + 1) * TIMER_BYTES);
     }
 
     /**
@@ -172,12 +218,23 @@ public final class StoreRoom {
      * store cannot reject those deletes.
      *
      * <p>The history may always grow while it uses at most a quarter of the reserved memory. So after a compaction, deletes are accepted
-     * even if the store is above its memory limit.
+     * even if the store is above its memory limit. Beyond that, see {@link #mustTrim}.
      */
     public boolean isForHistoryOfDeletes(final RevisionStore store, final long commandBytes) {
         final long neededBytes = MOST_GROWTH * commandBytes;
-        return neededBytes <= makeRoom(store, reservedBytes / 2, neededBytes)
-                || store.historyBytes() <= reservedBytes / 4;
+        if (neededBytes <= makeRoom(store, reservedBytes / 2, neededBytes)
+                || store.historyBytes() <= reservedBytes / 4) {
+            return true;
+        }
+        mustTrim = allowsTrims;
+        if (mustTrim && !hasWarnedOfTrims) {
+            hasWarnedOfTrims = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the store has no memory to record deletes, so it discards its oldest history: historyBytes="
+                            + store.historyBytes() + "; compact the history to make room for puts");
+        }
+        return mustTrim;
     }
 
     /**

@@ -40,7 +40,7 @@ public final class KvRequest {
         if (length < HEADER_LENGTH) {
             return KvStatus.MALFORMED;
         }
-        if (KvRequestLayout.format(source, offset) != KvRequestLayout.FORMAT) {
+        if (KvRequestLayout.format(source, offset, version) != KvRequestLayout.FORMAT) {
             return KvStatus.UNSUPPORTED;
         }
         buffer = source;

@@ -56,7 +56,7 @@ public final class KvRequestLayout {
     /** Version of this layout. */
     public static final int FORMAT = 1;
     /** Newest version of the store's commands; see {@link io.balsa.statemachine.StateMachine#commandVersion}. */
-    public static final int COMMAND_VERSION = 7;
+    public static final int COMMAND_VERSION = 8;
     /** First command version in which changes have revisions. */
     public static final int REVISIONS_SINCE = 2;
     /** First command version in which a request is executed with the rights of the user of its session. */
@@ -77,6 +77,8 @@ public final class KvRequestLayout {
     public static final int LEASE_WORK_SINCE = 6;
     /** First command version in which the log and the state contain no secrets, see {@link KvLogins}. */
     public static final int CONCEALED_SINCE = 7;
+    /** First command version with {@link #trimsHistory}, and in which a compaction discards the changes of its own revision if they are large. */
+    public static final int TRIMS_SINCE = 8;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */
@@ -163,6 +165,8 @@ public final class KvRequestLayout {
     private static final int KEY_LENGTH_OFFSET = 2;
     private static final int VALUE_LENGTH_OFFSET = 4;
     private static final int ARGUMENT_OFFSET = 8;
+    /** A bit in the byte of the format. */
+    private static final int TRIMS_HISTORY = 0x80;
 
     private KvRequestLayout() {}
 
@@ -201,9 +205,21 @@ public final class KvRequestLayout {
         return buffer.getByte(offset + OPERATION_OFFSET) & 0xFF;
     }
 
-    /** Returns the version number of the request format. */
-    public static int format(final DirectBuffer buffer, final int offset) {
-        return buffer.getByte(offset + FORMAT_OFFSET) & 0xFF;
+    /** Returns the version number of the request format, as a command version reads it. */
+    static int format(final DirectBuffer buffer, final int offset, final int version) {
+        return buffer.getByte(offset + FORMAT_OFFSET) & (version >= TRIMS_SINCE ? TRIMS_HISTORY - 1 : 0xFF);
+    }
+
+    /** Returns whether the oldest history must make room for the changes of a command. Only the leader sets this, in the outermost header. */
+    public static boolean trimsHistory(final DirectBuffer buffer, final int offset) {
+        return (buffer.getByte(offset + FORMAT_OFFSET) & TRIMS_HISTORY) != 0;
+    }
+
+    /** Sets or clears {@link #trimsHistory(DirectBuffer, int)}. */
+    public static void trimsHistory(final MutableDirectBuffer buffer, final int offset, final boolean trims) {
+        if (trims != trimsHistory(buffer, offset)) {
+            buffer.putByte(offset + FORMAT_OFFSET, (byte) (buffer.getByte(offset + FORMAT_OFFSET) ^ TRIMS_HISTORY));
+        }
     }
 
     /** Returns the length of the key in bytes, 0 to 65535. */

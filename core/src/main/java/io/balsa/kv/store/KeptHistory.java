@@ -28,6 +28,8 @@ final class KeptHistory {
     private static final long HOLD_BYTES = 16 << 20;
     /** Held changes take at most one in this many bytes of the store's memory limit. */
     private static final int HOLD_SHARE = 8;
+    /** A compaction keeps the changes of its own revision up to this length. It is part of the command version. */
+    private static final long MOST_COMPACTED_BYTES = 1 << 20;
 
     private final StorePages memory;
     private final ChangeLog changes;
@@ -101,6 +103,20 @@ final class KeptHistory {
         changes.forget(countTooOld(null, toRevision, 0));
     }
 
+    void forgetCompactedIfLarge() {
+        final int count = countTooOld(null, compactedRevision + 1, 0);
+        final long endBytes = count == changes.keptPages() ? changes.bytesSoFar() : changes.kept(count).bytesBefore;
+        if (count > 0 && endBytes - changes.kept(0).bytesBefore > MOST_COMPACTED_BYTES) {
+            firstRecorded = Math.max(firstRecorded, compactedRevision + 1);
+            changes.forget(count);
+        }
+    }
+
+    /** Forgets the oldest pages before a revision: two for each added page, because the tree of deleted keys grows as well, and one more. */
+    void trim(final long addedPages, final long revision) {
+        forget((int) Math.min(2 * addedPages + 1, countTooOld(null, revision, 0)));
+    }
+
     /** Returns the memory of the changes up to and including {@link #compactedRevision}, in bytes. */
     long compactedMemory() {
         return changes.forgottenMemory() + changes.keptMemory(countTooOld(null, compactedRevision + 1, 0));
@@ -124,7 +140,10 @@ final class KeptHistory {
             firstUnreleased = holdEnd > 0 ? firstUnreleased : firstRecorded;
             changes.forget(changes.keptPages());
         }
-        final int count = countTooOld(limits, revision, nowMs);
+        forget(countTooOld(limits, revision, nowMs));
+    }
+
+    private void forget(final int count) {
         if (count > 0) {
             compactedRevision = Math.max(compactedRevision, changes.kept(count - 1).lastRevision + 1);
             firstRecorded = Math.max(firstRecorded, compactedRevision);
@@ -170,9 +189,14 @@ final class KeptHistory {
             holdEnd = 0;
         }
         if (changes.hasForgotten()) {
-            final long heldBytes = holdEnd > 0 ? changes.keptBytes() + memoryLimitBytes / HOLD_SHARE : 0;
-            release(addedPages, Math.max(heldBytes, limits.keepSomething() ? delayBytes.getAsLong() : 0));
+            release(addedPages, delayedBytes());
         }
+    }
+
+    /** Returns how many bytes of changes must follow a forgotten page before it is released. */
+    long delayedBytes() {
+        final long heldBytes = holdEnd > 0 ? changes.keptBytes() + memoryLimitBytes / HOLD_SHARE : 0;
+        return Math.max(heldBytes, limits.keepSomething() ? delayBytes.getAsLong() : 0);
     }
 
     private void release(final long addedPages, final long leastBytesAfter) {

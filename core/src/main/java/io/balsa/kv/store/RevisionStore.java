@@ -308,6 +308,23 @@ public final class RevisionStore implements AutoCloseable {
         history.compact(toRevision);
     }
 
+    /** Also forgets the changes of {@link #compactedRevision} itself, if they are large. Only a watch from that revision needs them. */
+    public void forgetCompactedIfLarge() {
+        history.forgetCompactedIfLarge();
+    }
+
+    /** Forgets more of the oldest changes than the open transaction has added. Keeps those of that transaction. */
+    public void trimHistory() {
+        if (hasChanged) {
+            history.trim(changes.pagesSoFar() - pagesBefore, revision);
+        }
+    }
+
+    /** Returns whether {@link #release} would free memory. */
+    public boolean canRelease(final boolean isUrgent) {
+        return changes.hasForgotten() && (isUrgent || changes.bytesAfterForgotten() >= history.delayedBytes());
+    }
+
     /** Raises the revision by {@code count}, at least 1, and forgets all changes. No transaction may be open. */
     public void skipRevisions(final long count) {
         revision = Math.addExact(revision, count);

@@ -179,7 +179,7 @@ public final class HostedGroup {
         replica = null;
         replicaKey = 0;
         splits = null;
-        published.useObstacles(() -> "");
+        published.useObstacles(PublishedStatus.Obstacles.NONE);
     }
 
     void onFailed(final Throwable error) {

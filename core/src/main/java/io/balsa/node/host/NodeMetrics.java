@@ -14,6 +14,7 @@ import io.balsa.network.NetworkCounters;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.status.NodeCounters;
+import io.balsa.node.status.PublishedStatus;
 import io.balsa.node.status.PublishedStatus.Figure;
 import io.balsa.statemachine.StateMemory;
 import java.util.ArrayList;
@@ -49,10 +50,10 @@ public final class NodeMetrics {
     static List<Metric> ofNode(
             final Host host, final NodeStatus status, final Replica replica, final NodeArchive archive) {
         final NodeMetrics metrics = new NodeMetrics(host);
-        metrics.addCluster(status, replica.counters());
+        metrics.addCluster(status, replica.status(), replica.counters());
         metrics.addRequests(replica.applier()::commandCount, replica.applier()::queryCount);
         metrics.addService(replica.applier()::exceptionCount);
-        metrics.addStorage();
+        metrics.addStorage(() -> Stream.of(replica));
         metrics.addSnapshots(status);
         metrics.addArchive(archive);
         return metrics.complete(status);
@@ -70,7 +71,7 @@ public final class NodeMetrics {
         metrics.addGroupProblems(groups);
         metrics.addRequests(sum(threads, CallScratch::commandCount), sum(threads, CallScratch::queryCount));
         metrics.addService(() -> groups.total(Groups.Total.EXCEPTIONS));
-        metrics.addStorage();
+        metrics.addStorage(groups::running);
         return metrics.complete(process);
     }
 
@@ -151,9 +152,9 @@ public final class NodeMetrics {
                         .count());
         count(
                 "balsa_groups_rejecting_writes",
-                "Groups that this host leads, and that reject writes because disks are full or broken.",
+                "Groups that this host leads, and whose writes fail. /readyz says why.",
                 groups,
-                replica -> replica.status().rejectsWrites());
+                replica -> replica.status().failsWrites());
         final Supplier<Stream<Impairment>> impairments =
                 () -> groups.all().flatMap(group -> Stream.ofNullable(group.impairment()));
         gauge(
@@ -182,7 +183,7 @@ public final class NodeMetrics {
         return () -> items.stream().mapToLong(value).sum();
     }
 
-    private void addCluster(final NodeStatus status, final NodeCounters counters) {
+    private void addCluster(final NodeStatus status, final PublishedStatus published, final NodeCounters counters) {
         gauge(
                 "balsa_is_leader",
                 "1 if this node is the leader, otherwise 0. The sum over all nodes of a cluster is normally 1.",
@@ -228,9 +229,8 @@ public final class NodeMetrics {
                 counters::comparedIndex);
         gauge(
                 "balsa_writes_rejected",
-                "1 while this leader rejects writes, because its own disk or the disks of a majority are full or"
-                        + " broken.",
-                () -> status.rejectsWrites() ? 1 : 0);
+                "1 while the writes of this leader fail, for example because the store or a disk is full. /readyz says why.",
+                () -> published.failsWrites() ? 1 : 0);
         addImpairments(() -> Stream.ofNullable(status.impairment()));
     }
 
@@ -286,7 +286,7 @@ public final class NodeMetrics {
         }
     }
 
-    private void addStorage() {
+    private void addStorage(final Supplier<Stream<Replica>> replicas) {
         final LongSupplier freeDiskBytes =
                 host.environment().disk().freeBytes(host.config().dataDirectory());
         times(
@@ -307,9 +307,12 @@ public final class NodeMetrics {
                 freeDiskBytes::getAsLong);
         gauge(
                 "balsa_state_memory_free_bytes",
-                "Memory outside the Java heap that the process can still use. When it is used up, the leader rejects"
+                "Memory outside the Java heap that the state can still use. When it is used up, the leader rejects"
                         + " writes that need more.",
-                StateMemory::freeBytes);
+                () -> replicas.get()
+                        .mapToLong(replica -> replica.status().freeStateBytes())
+                        .min()
+                        .orElseGet(StateMemory::freeBytes));
     }
 
     private void addSnapshots(final NodeStatus status) {

@@ -217,7 +217,7 @@ final class RemoteAdmin implements HostDesk {
                 members.isJoint(),
                 IntStream.of(group.firstMembers().voters()).boxed().toList(),
                 group.isRunning() ? "" : problemOf(group),
-                status.impairment(),
+                status.reportedImpairment(),
                 replica == null ? 0 : SpareRoom.sizeOf(replica),
                 replica == null ? 0 : replica.applier().queryCount(),
                 replica == null ? -1 : (int) status.get(Figure.COMMAND_VERSION),

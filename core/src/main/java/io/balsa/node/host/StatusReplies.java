@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.client.GatewayCounters;
+import io.balsa.client.Impairment;
 import io.balsa.client.StatusSource;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
@@ -57,6 +58,7 @@ final class StatusReplies implements StatusSource {
         final Raft raft = replica.raft();
         final ApplyAgent apply = replica.applier();
         final LogUsage usage = status.logUsage();
+        final Impairment impairment = replica.status().reportedImpairment();
         for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {
             reply.syncTimes(bucket, sync.syncTimes().count(bucket));
         }
@@ -68,6 +70,7 @@ final class StatusReplies implements StatusSource {
                 .witnessCount(Long.bitCount(
                         raft.membership().incomingMask() & raft.membership().witnessMask()))
                 .rejoining(raft.status().mayVote() ? 0 : 1)
+                .impairment(impairment == null ? 0 : impairment.cause().ordinal() + 1)
                 .logOrigin(logOrigin())
                 .firstIndex(replica.log().firstIndex())
                 .lastIndex(raft.lastIndex())

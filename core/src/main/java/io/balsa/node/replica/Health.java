@@ -80,7 +80,7 @@ final class Health implements Part {
     /** Only a tick publishes that the disk has room again. */
     @Override
     public long quietTicks(final long nowNs) {
-        return rejectsWrites() || status.rejectsWrites() || stuckCommits.isCounting()
+        return rejectsWrites() || status.lacksDisks() || stuckCommits.isCounting()
                 ? 0
                 : Math.min(fitness.quietTicks(), obstacles.quietTicks());
     }

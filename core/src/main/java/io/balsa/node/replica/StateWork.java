@@ -11,6 +11,7 @@ import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.replica.turn.Topic;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.node.status.StageRecorder;
+import io.balsa.statemachine.StateGuard;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,8 @@ final class StateWork implements Part {
 
     private long appliedTerm;
     private long hashedIndex;
+    private boolean isUntidy;
+    private boolean mayTidy;
 
     /** @param pool runs the state machine from the start; null for the duty cycle */
     StateWork(
@@ -99,8 +102,17 @@ final class StateWork implements Part {
             appliedIndex = apply.appliedIndex();
             stageTimes.reach(CommandStage.APPLIED, appliedIndex);
             markOthers(state);
+            tidy(state.rights().machine());
         }
         return work;
+    }
+
+    private void tidy(final @Nullable StateGuard guard) {
+        isUntidy = guard != null && guard.isUntidy();
+        if (guard != null && isUntidy && mayTidy) {
+            mayTidy = false;
+            guard.tidy();
+        }
     }
 
     private void markOthers(final OwnedState state) {
@@ -134,13 +146,14 @@ final class StateWork implements Part {
 
     @Override
     public void tick(final long nowNs) {
+        mayTidy = true;
         apply.tick();
         apply.backlog().tick(nowNs);
     }
 
     @Override
     public long quietTicks(final long nowNs) {
-        return appliedIndex >= commitIndex && apply.isDone() ? IDLE : 0;
+        return appliedIndex >= commitIndex && apply.isDone() && !isUntidy ? IDLE : 0;
     }
 
     void close() {

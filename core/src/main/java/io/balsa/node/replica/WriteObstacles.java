@@ -3,6 +3,7 @@ package io.balsa.node.replica;
 import io.balsa.client.Impairment;
 import io.balsa.consensus.Raft;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.leadership.GracefulStop;
 import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.requests.ClientRequests;
@@ -10,15 +11,15 @@ import io.balsa.node.replica.turn.Part;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateGuard;
-import java.util.function.Supplier;
+import io.balsa.statemachine.StateMemory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells probes why ordinary writes fail although the group has a leader.
+ * Tells probes, metrics and the status why ordinary writes fail although the group has a leader.
  *
- * <p>Threading: the consensus duty cycle calls all methods except {@link #get}, which any thread may call.
+ * <p>Threading: the consensus duty cycle calls all methods except those of the interface, which any thread may call.
  */
-final class WriteObstacles implements Supplier<String> {
+final class WriteObstacles implements PublishedStatus.Obstacles {
     private final Raft raft;
     private final PublishedStatus status;
     private final GracefulStop gracefulStop;
@@ -27,6 +28,7 @@ final class WriteObstacles implements Supplier<String> {
     private final @Nullable StateGuard guard;
     private final int nodeId;
     private final int patienceTicks;
+    private final int commandBytes;
 
     private volatile String seenInCycle = "";
     private long commitIndex;
@@ -48,12 +50,14 @@ final class WriteObstacles implements Supplier<String> {
         this.guard = guard;
         nodeId = config.nodeId();
         patienceTicks = PartSettings.leaderWaitTicks(config);
+        commandBytes = config.getInt(NodeSetting.MAX_COMMAND_BYTES);
     }
 
     void tick() {
         uncommittedTicks =
                 raft.commitIndex() == commitIndex && raft.lastIndex() > commitIndex ? uncommittedTicks + 1 : 0;
         commitIndex = raft.commitIndex();
+        requests.reviewRejection();
     }
 
     /** Looks for the obstacles that only the duty cycle can see. */
@@ -73,24 +77,39 @@ final class WriteObstacles implements Supplier<String> {
 
     /** Returns through how many ticks the replica may sleep. No input reports the end of an obstacle. */
     long quietTicks() {
-        return seenInCycle.isEmpty() ? Part.IDLE : raft.status().config().heartbeatTicks();
+        return seenInCycle.isEmpty() && !requests.isLastRejected()
+                ? Part.IDLE
+                : raft.status().config().heartbeatTicks();
     }
 
-    /** Returns the reason, or an empty text. */
     @Override
-    public String get() {
-        final boolean leads = status.get(PublishedStatus.Figure.LEADER_ID) == nodeId;
+    public String reason() {
         final Impairment impairment = status.impairment();
-        if (leads && impairment != null) {
+        if (leads() && impairment != null) {
             return impairment.cause().text();
         }
         final String seen = seenInCycle;
-        if (!seen.isEmpty()) {
-            return seen;
-        }
+        return seen.isEmpty() ? reasonOfState() : seen;
+    }
+
+    @Override
+    public boolean isStateFull() {
+        return leads() && !reasonOfState().isEmpty();
+    }
+
+    @Override
+    public long freeBytes() {
+        return guard == null ? StateMemory.freeBytes() : guard.freeBytes();
+    }
+
+    private boolean leads() {
+        return status.get(PublishedStatus.Figure.LEADER_ID) == nodeId;
+    }
+
+    private String reasonOfState() {
         if (guard != null) {
-            return guard.whyNoWrites();
+            return guard.whyNoWrites(commandBytes);
         }
-        return leads && requests.isLastRejected() ? "the state machine had no room for the last command" : "";
+        return leads() && requests.isLastRejected() ? "the state machine had no room for the last command" : "";
     }
 }

@@ -14,6 +14,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.settings.PartSettings;
 import io.balsa.node.snapshot.SnapshotWork;
+import io.balsa.statemachine.StateMemory;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -46,13 +47,34 @@ public final class PublishedStatus {
         COMMAND_VERSION
     }
 
+    /** What keeps ordinary writes from succeeding although there is a leader. Any thread may call the methods. */
+    public interface Obstacles {
+        /** Those of a replica that does not run. */
+        Obstacles NONE = new Obstacles() {};
+
+        /** Returns the reason, or an empty text. */
+        default String reason() {
+            return "";
+        }
+
+        /** Returns whether this replica leads, and its state machine rejects writes. */
+        default boolean isStateFull() {
+            return false;
+        }
+
+        /** Returns by how many bytes the memory outside the heap lets the state grow. */
+        default long freeBytes() {
+            return StateMemory.freeBytes();
+        }
+    }
+
     private static final VarHandle FIGURE = MethodHandles.arrayElementVarHandle(long[].class);
 
     private final long[] figures = new long[Figure.values().length];
     private volatile Membership membership = Membership.NONE;
     private volatile Supplier<List<Member>> addresses = List::of;
     private volatile Supplier<@Nullable Impairment> shared = () -> null;
-    private volatile Supplier<String> obstacles = () -> "";
+    private volatile Obstacles obstacles = Obstacles.NONE;
     private final NanoClock clock;
     private final StateAge stateAge;
     private volatile boolean rejectsWrites;
@@ -86,15 +108,36 @@ public final class PublishedStatus {
     }
 
     public boolean rejectsWrites() {
-        return rejectsWrites;
+        return rejectsWrites || obstacles.isStateFull();
     }
 
     public String whyNoWrites() {
-        return obstacles.get();
+        return obstacles.reason();
     }
 
-    public void useObstacles(final Supplier<String> reason) {
-        obstacles = reason;
+    /** Returns whether this replica leads, and writes fail for any reason. */
+    public boolean failsWrites() {
+        return rejectsWrites
+                || (get(Figure.ROLE) == Role.LEADER.ordinal() && !whyNoWrites().isEmpty());
+    }
+
+    /** Returns whether the last tick has found that the disks cannot store writes. */
+    public boolean lacksDisks() {
+        return rejectsWrites;
+    }
+
+    public long freeStateBytes() {
+        return obstacles.freeBytes();
+    }
+
+    public void useObstacles(final Obstacles ofReplica) {
+        obstacles = ofReplica;
+    }
+
+    /** Like {@link #impairment}, for operators. A full state is no reason to hand over, because all members have the same state. */
+    public @Nullable Impairment reportedImpairment() {
+        final Impairment own = impairment();
+        return own == null && obstacles.isStateFull() ? new Impairment(Impairment.Cause.FULL_STATE, 0) : own;
     }
 
     public @Nullable Impairment impairment() {

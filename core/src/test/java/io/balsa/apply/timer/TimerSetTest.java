@@ -2,7 +2,10 @@ package io.balsa.apply.timer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.statemachine.StateMemory;
 import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,5 +44,22 @@ class TimerSetTest {
         }
         set.clear();
         wheel.clear();
+    }
+
+    @Test
+    void shouldFreeTheMemoryOfACrowdAndKeepTheRemainingTimers() {
+        final TimerSet set = new TimerSet();
+        LongStream.range(0, 200_000).forEach(id -> set.put(id, 10 + id));
+        set.advance(1);
+        LongStream.range(1_000, 200_000).forEach(set::remove);
+        final long hash = set.hash();
+        final long freeBytes = StateMemory.freeBytes();
+
+        assertThat(set.advance(2)).isEqualTo(TimerQueue.Step.DONE);
+
+        assertThat(StateMemory.freeBytes()).isGreaterThan(freeBytes + (2 << 20));
+        assertThat(set.hash()).isEqualTo(hash);
+        assertThat(set.nextExpiry()).isBetween(2L, 10L);
+        set.clear();
     }
 }

@@ -112,7 +112,8 @@ class RepairPlanTest {
         isAway = mayReturn;
         isMoving = isLeft;
 
-        assertThat(steps(false, hostId).contains("remove the learner on host " + hostId)).isEqualTo(isRemoved);
+        assertThat(steps(false, hostId).contains("remove the learner on host " + hostId))
+                .isEqualTo(isRemoved);
     }
 
     @Test
@@ -135,6 +136,10 @@ class RepairPlanTest {
 
         assertThat(steps(false).contains("move the voter from host 3 to host 4"))
                 .isEqualTo(isReplaced);
+
+        final List<String> steps = steps(false);
+        impairments.put(1, new Impairment(Cause.FULL_STATE, 0));
+        assertThat(steps(false)).as("with a full store").isEqualTo(steps);
 
         impairments.put(1, new Impairment(Cause.SLOW_STATE_MACHINE, 0));
         assertThat(steps(false)).as("with an impaired leader").isEmpty();

@@ -2,6 +2,7 @@ package io.balsa.kv.store.page;
 
 import io.balsa.statemachine.StateMemory;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -10,8 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The off-heap memory of a store. A <em>frame</em> is the memory for one page. A large frame is a whole block, and a small frame is a
  * quarter of a block. When all its quarters are free, a block can be used for frames of either size.
  *
- * <p>The number of a frame is its position in the pool, counted in quarters. Memory is allocated in chunks, and kept until the store is
- * closed.
+ * <p>The number of a frame is its position in the pool, counted in quarters. Memory is allocated in chunks, and {@link #shrink} frees the
+ * last ones.
  *
  * <p>Threading: one thread. Errors: {@link OutOfMemoryError} when there is no memory for a new chunk.
  */
@@ -26,14 +27,22 @@ public final class FramePool {
     /** In the state of a block: the block is in {@link #partlyFree}. */
     private static final int IS_LISTED = 1 << QUARTERS;
 
-    private static final int NEVER_SPLIT = -1;
+    /** In the state of a block: the block contains small frames. */
+    private static final int IS_SPLIT = IS_LISTED << 1;
+
+    private static final int BLOCKS_PER_CHUNK = CHUNK_LENGTH / LARGE;
+    /** One step of {@link #shrink} copies at most this many chunks. */
+    private static final int CHUNKS_PER_STEP = 4;
+
+    private static final UnsafeBuffer[] NEVER_SPLIT = {};
 
     private final List<StateMemory> chunks = new ArrayList<>();
     private final List<UnsafeBuffer> blocks = new ArrayList<>();
-    private final List<UnsafeBuffer> quarters = new ArrayList<>();
-    /** For each block, the index of its first element in {@link #quarters}, or {@link #NEVER_SPLIT}. */
-    private final IntArrayList firstQuarters = new IntArrayList();
-    /** For each block, {@link #IS_LISTED}, and while it contains small frames, one bit for each free quarter. */
+    /** For each block, its quarters, or {@link #NEVER_SPLIT}. */
+    private final List<UnsafeBuffer[]> quarters = new ArrayList<>();
+    /** For each frame, the number of its page, or {@link PageArena#NO_PAGE}. */
+    private final IntArrayList owners = new IntArrayList();
+    /** For each block, {@link #IS_LISTED}, and while it contains small frames, {@link #IS_SPLIT} and one bit for each free quarter. */
     private final IntArrayList states = new IntArrayList();
     /** Free blocks that were never split. */
     private final IntArrayList freeUnsplit = new IntArrayList();
@@ -43,25 +52,29 @@ public final class FramePool {
     private final IntArrayList partlyFree = new IntArrayList();
 
     private long usedBytes;
+    private long quarterCount;
 
     /** Takes a frame for a page of a tree or of a value, and returns its number. */
-    int take(final int length) {
+    int take(final int length, final int pageId) {
         usedBytes += length;
-        return length == LARGE ? takeBlock(freeUnsplit, freeSplit) * QUARTERS : takeQuarter();
+        final int frame = length == LARGE ? takeBlock(freeUnsplit, freeSplit) * QUARTERS : takeQuarter();
+        owners.setInt(frame, pageId);
+        return frame;
     }
 
     UnsafeBuffer memory(final int frame, final int length) {
         final int block = frame / QUARTERS;
-        return length == LARGE ? blocks.get(block) : quarters.get(firstQuarters.getInt(block) + frame % QUARTERS);
+        return length == LARGE ? blocks.get(block) : quarters.get(block)[frame % QUARTERS];
     }
 
     void release(final int frame, final int length) {
         usedBytes -= length;
+        owners.setInt(frame, PageArena.NO_PAGE);
         final int block = frame / QUARTERS;
         final int state = states.getInt(block) | (length == LARGE ? ALL_QUARTERS : 1 << (frame % QUARTERS));
         if ((state & ALL_QUARTERS) == ALL_QUARTERS) {
             states.setInt(block, state & IS_LISTED);
-            (firstQuarters.getInt(block) == NEVER_SPLIT ? freeUnsplit : freeSplit).pushInt(block);
+            (quarters.get(block).length == 0 ? freeUnsplit : freeSplit).pushInt(block);
             return;
         }
         if ((state & IS_LISTED) == 0) {
@@ -87,15 +100,77 @@ public final class FramePool {
 
     /** Returns the number of buffer objects on the heap. */
     long bufferCount() {
-        return (long) blocks.size() + quarters.size();
+        return (long) blocks.size() + quarterCount;
+    }
+
+    /** Returns the free memory in whole chunks, without one chunk of free blocks and one of fragments. */
+    long surplusBytes() {
+        return (spareChunks(freeBytes()) + spareChunks(fragmentBytes())) * CHUNK_LENGTH;
+    }
+
+    private static long spareChunks(final long bytes) {
+        return Math.max(0, bytes / CHUNK_LENGTH - 1);
+    }
+
+    /** Frees the last chunks, or joins fragments into free blocks. No snapshot may use a frame. */
+    void shrink(final PageArena large, final PageArena small) {
+        final int count = (int) Math.min(CHUNKS_PER_STEP, spareChunks(freeBytes()));
+        if (count == 0) {
+            joinFragments(small);
+            return;
+        }
+        final int keptBlocks = blocks.size() - count * BLOCKS_PER_CHUNK;
+        List.of(freeUnsplit, freeSplit, partlyFree).forEach(list -> list.removeIfInt(block -> block >= keptBlocks));
+        for (int block = blocks.size() - 1; block >= keptBlocks; block--) {
+            vacate(block, (states.getInt(block) & IS_SPLIT) == 0 ? large : small);
+            states.popInt();
+            for (int i = 0; i < QUARTERS; i++) {
+                owners.popInt();
+            }
+            // The table still has these buffers for free pages. An access through them must not reach freed memory.
+            blocks.remove(block).wrap(0, 0);
+            for (final UnsafeBuffer quarter : quarters.remove(block)) {
+                quarter.wrap(0, 0);
+                quarterCount--;
+            }
+        }
+        for (int i = 0; i < count; i++) {
+            chunks.remove(chunks.size() - 1).close();
+        }
+    }
+
+    private void joinFragments(final PageArena small) {
+        for (int i = 0; i < CHUNKS_PER_STEP * BLOCKS_PER_CHUNK && fragmentBytes() > 2 * LARGE; i++) {
+            final int block = partlyFree.popInt();
+            final int state = states.getInt(block);
+            if ((state & ALL_QUARTERS) == 0) {
+                states.setInt(block, state & IS_SPLIT);
+            } else {
+                vacate(block, small);
+                states.setInt(block, 0);
+                freeSplit.pushInt(block);
+            }
+        }
+    }
+
+    /** Moves all pages out of a block that is in no list. */
+    private void vacate(final int block, final PageArena arena) {
+        final long oldUsedBytes = usedBytes;
+        for (int frame = block * QUARTERS; frame < (block + 1) * QUARTERS; frame++) {
+            if (owners.getInt(frame) != PageArena.NO_PAGE) {
+                arena.move(owners.setInt(frame, PageArena.NO_PAGE));
+            }
+        }
+        usedBytes = oldUsedBytes;
     }
 
     /** Ends the pool, and returns its memory. The caller must close that memory. */
     List<StateMemory> takeChunks() {
         final List<StateMemory> taken = List.copyOf(chunks);
-        List.of(chunks, blocks, quarters, firstQuarters, states, freeUnsplit, freeSplit, partlyFree)
+        List.of(chunks, blocks, quarters, owners, states, freeUnsplit, freeSplit, partlyFree)
                 .forEach(List::clear);
         usedBytes = 0;
+        quarterCount = 0;
         return taken;
     }
 
@@ -103,21 +178,21 @@ public final class FramePool {
         while (!partlyFree.isEmpty()) {
             final int block = partlyFree.getInt(partlyFree.size() - 1);
             final int state = states.getInt(block);
-            if (state != IS_LISTED) {
+            if ((state & ALL_QUARTERS) != 0) {
                 states.setInt(block, state - Integer.lowestOneBit(state));
                 return block * QUARTERS + Integer.numberOfTrailingZeros(state);
             }
-            states.setInt(partlyFree.popInt(), 0);
+            states.setInt(partlyFree.popInt(), state & IS_SPLIT);
         }
         final int block = takeBlock(freeSplit, freeUnsplit);
-        if (firstQuarters.getInt(block) == NEVER_SPLIT) {
-            firstQuarters.setInt(block, quarters.size());
-            for (int offset = 0; offset < LARGE; offset += SMALL) {
-                quarters.add(new UnsafeBuffer(blocks.get(block), offset, SMALL));
-            }
+        if (quarters.get(block).length == 0) {
+            final UnsafeBuffer[] parts = new UnsafeBuffer[QUARTERS];
+            Arrays.setAll(parts, i -> new UnsafeBuffer(blocks.get(block), i * SMALL, SMALL));
+            quarters.set(block, parts);
+            quarterCount += QUARTERS;
         }
         partlyFree.pushInt(block);
-        states.setInt(block, IS_LISTED | (ALL_QUARTERS - 1));
+        states.setInt(block, IS_SPLIT | IS_LISTED | (ALL_QUARTERS - 1));
         return block * QUARTERS;
     }
 
@@ -134,7 +209,10 @@ public final class FramePool {
         final int first = blocks.size();
         for (int offset = 0; offset < CHUNK_LENGTH; offset += LARGE) {
             blocks.add(new UnsafeBuffer(chunk.buffer(), offset, LARGE));
-            firstQuarters.addInt(NEVER_SPLIT);
+            quarters.add(NEVER_SPLIT);
+            for (int i = 0; i < QUARTERS; i++) {
+                owners.addInt(PageArena.NO_PAGE);
+            }
             states.addInt(0);
         }
         // Grow the lists now, so that releasing a frame allocates nothing.

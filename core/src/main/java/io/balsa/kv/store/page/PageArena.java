@@ -71,9 +71,7 @@ public final class PageArena {
     /** Returns the memory of a page for reading and writing; <em>borrowed</em> until the page is freed, or made writable again. */
     public UnsafeBuffer writable(final int id) {
         if (frozen != null && tryRetire(id)) {
-            final UnsafeBuffer old = table.page(id);
-            takeFrame(id);
-            table.page(id).putBytes(0, old, 0, pageLength);
+            move(id);
         }
         return table.page(id);
     }
@@ -112,6 +110,18 @@ public final class PageArena {
         }
     }
 
+    boolean isFrozen() {
+        takeBack();
+        return frozen != null;
+    }
+
+    /** Copies a page into a new frame. The old frame is not released. */
+    void move(final int id) {
+        final UnsafeBuffer old = table.page(id);
+        takeFrame(id);
+        table.page(id).putBytes(0, old, 0, pageLength);
+    }
+
     private int newPage() {
         if (pageCount == frames.length) {
             frames = Arrays.copyOf(frames, 2 * frames.length);
@@ -129,7 +139,7 @@ public final class PageArena {
     }
 
     private void takeFrame(final int id) {
-        frames[id] = pool.take(pageLength);
+        frames[id] = pool.take(pageLength, id);
         table.set(id, pool.memory(frames[id], pageLength));
     }
 

@@ -60,6 +60,23 @@ public final class StorePages implements AutoCloseable {
         return pool.fragmentBytes();
     }
 
+    /** Returns whether a snapshot reads the pages. */
+    public boolean isFrozen() {
+        return pages.isFrozen() || valuePages.isFrozen();
+    }
+
+    /** Returns how much memory {@link #shrink} could give back, in bytes. */
+    public long surplusBytes() {
+        return pool.surplusBytes();
+    }
+
+    /** Gives a few megabytes back to the process, unless a snapshot is open. Pages move, so their memory must not be borrowed. */
+    public void shrink() {
+        if (!isFrozen()) {
+            pool.shrink(pages, valuePages);
+        }
+    }
+
     /** Returns how many more bytes of pages the store can allocate before the objects of all its pages need this much heap. */
     public long growthWithin(final long heapBytes) {
         final long leftBytes = heapBytes - pages.usedPages() * HEAP_BYTES_PER_SUMMARY;

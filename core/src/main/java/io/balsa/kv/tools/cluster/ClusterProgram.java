@@ -208,6 +208,7 @@ public final class ClusterProgram {
             out.println(StatusTable.of(survey).json(survey.notesOnMissingAddresses()));
         } else {
             StatusTable.of(survey).lines(terminalWidth()).forEach(out::println);
+            survey.impairments().forEach(out::println);
             survey.notesOnMissingAddresses().forEach(note -> out.println(System.lineSeparator() + note));
         }
         if (isCheck && groupId != null) {

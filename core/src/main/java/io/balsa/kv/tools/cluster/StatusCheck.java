@@ -59,7 +59,7 @@ final class StatusCheck {
                 && report.term() == leader.term();
     }
 
-    /** A status does not show a full disk or a stalled sync. So this opens a session, which is a write that needs no rights. */
+    /** A status shows a full disk or a stalled sync only after a write. So this opens a session, which is a write that needs no rights. */
     private static List<String> commitProblems(final ClusterMembers members) {
         try (PipelinedClient client = new PipelinedClient(
                 members.clientConfig().requestTimeout(TIMEOUT).build(), new NoReplies())) {
@@ -79,7 +79,8 @@ final class StatusCheck {
                     .map(node -> "node " + node.nodeId() + " has not applied entry " + index + " in time")
                     .toList();
             if (late.isEmpty() || System.nanoTime() - deadlineNs >= 0) {
-                return late;
+                return Stream.concat(survey.impairments().stream(), late.stream())
+                        .toList();
             }
             Polling.pause();
             survey = members.surveyRunning();

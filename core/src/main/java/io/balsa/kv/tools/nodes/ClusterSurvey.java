@@ -48,6 +48,7 @@ public final class ClusterSurvey {
     private boolean hasGroups;
     private final List<Node> nodes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private final List<String> impairments = new ArrayList<>();
     /** The report of the node with the newest state. Its list of members is the most recent. */
     private @Nullable StatusReport newest;
 
@@ -115,6 +116,11 @@ public final class ClusterSurvey {
         return nodes.stream().map(Node::report).filter(Objects::nonNull).toList();
     }
 
+    /** Returns a message for each node that says that it cannot serve. */
+    public List<String> impairments() {
+        return impairments;
+    }
+
     /** Returns an error message for each node that does not answer. */
     List<String> problems() {
         return problems;
@@ -174,6 +180,9 @@ public final class ClusterSurvey {
             probe.group(groupId);
             final StatusReport report = probe.ask(timeout);
             nodes.add(new Node(report.nodeId(), address, report));
+            if (!probe.impairment().isEmpty()) {
+                impairments.add("node " + report.nodeId() + ": " + probe.impairment());
+            }
             if (report.role() == NodeRole.LEADER) {
                 leaderAddress = address;
                 withoutAddress = probe.membersWithoutAddress();

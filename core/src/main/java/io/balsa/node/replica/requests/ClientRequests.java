@@ -87,8 +87,8 @@ public final class ClientRequests implements IngressHandler {
     /** Whether the state machine has rejected a command while its disk was full, and that disk is still full. */
     private boolean stateFull;
 
-    /** Whether the state machine has rejected the last command. Probes read it. */
-    private volatile boolean isLastRejected;
+    /** A copy of the first command that the state machine has rejected since it last accepted one, or null. Probes read it. */
+    private volatile @Nullable UnsafeBuffer rejected;
 
     private boolean othersFull;
 
@@ -216,8 +216,8 @@ public final class ClientRequests implements IngressHandler {
         }
         final boolean isRejected =
                 !state.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()));
-        if (isRejected != isLastRejected) {
-            isLastRejected = isRejected;
+        if (isRejected != isLastRejected() && state.rights().machine() == null) {
+            rejected = isRejected ? copyOf(buffer, offset, length) : null;
         }
         if (isRejected) {
             stateFull = state.isDiskFull();
@@ -245,6 +245,12 @@ public final class ClientRequests implements IngressHandler {
         return true;
     }
 
+    private static UnsafeBuffer copyOf(final DirectBuffer buffer, final int offset, final int length) {
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
+        copy.putBytes(0, buffer, offset, length);
+        return copy;
+    }
+
     private boolean mustDefer(
             final OwnedState state, final long connectionId, final long sessionId, final long sequence) {
         if (order.followsDeferred(connectionId, sessionId, sequence)) {
@@ -257,6 +263,7 @@ public final class ClientRequests implements IngressHandler {
 
     private boolean appendCommand(
             final OwnedState state, final DirectBuffer buffer, final int offset, final int length) {
+        state.rights().mark(buffer, offset, length);
         final DirectBuffer concealed = state.rights().conceal(buffer, offset, length);
         return concealed == null
                 ? append(EntryType.COMMAND, buffer, offset, length)
@@ -482,7 +489,16 @@ public final class ClientRequests implements IngressHandler {
 
     /** Returns whether the state machine had no room for the last command. Any thread may call this. */
     public boolean isLastRejected() {
-        return isLastRejected;
+        return rejected != null;
+    }
+
+    /** Asks the state machine again about the rejected command. Room can come back without a command, and the alert must end then. */
+    public void reviewRejection() {
+        final UnsafeBuffer command = rejected;
+        final OwnedState state = command == null ? null : apply.tryState();
+        if (command != null && state != null && !(raft.isLeader() && state.lacksRoomFor(command))) {
+            rejected = null;
+        }
     }
 
     /** Returns whether this leader has rejected a command because of a full disk, and that command still does not fit. */

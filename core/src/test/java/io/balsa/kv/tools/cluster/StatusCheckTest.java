@@ -2,12 +2,26 @@ package io.balsa.kv.tools.cluster;
 
 import static io.balsa.kv.tools.cluster.ZonesCommandTest.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClusterChange;
+import io.balsa.client.LeaderDiskFullException;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.kv.InProcessNodes;
+import io.balsa.kv.KvDelete;
+import io.balsa.kv.KvPut;
+import io.balsa.kv.KvRange;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.kv.KvTxn;
+import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvHistory;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.NodeStatus;
+import io.balsa.node.RaftNode;
 import io.balsa.node.TestHosts;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -70,6 +84,57 @@ class StatusCheckTest {
                     .startsWith("1 ")
                     .contains("no host has the group: groupId=9");
         }
+    }
+
+    @Test
+    void shouldFailWhileTheStoreOfANodeIsFull() {
+        final KvStateMachine store = new KvStateMachine();
+        final Member self = InProcessNodes.onFreePorts(1).get(0);
+        final NodeConfig config = NodeConfig.builder()
+                .clusterId(5)
+                .nodeId(1)
+                .members(self)
+                .dataDirectory(folder)
+                .set(NodeSetting.SEGMENT_BYTES, 4 << 20)
+                .build();
+        try (RaftNode node = RaftNode.launch(config, store);
+                BalsaClient client = BalsaClient.of(node)) {
+            assertFailsWhileFull(self.clientAddress(), store, client, node.status());
+        }
+    }
+
+    @Thorough
+    @Test
+    void shouldFailWhileTheStoreOfAGroupIsFull() {
+        final KvStateMachine store = new KvStateMachine();
+        try (TestHosts hosts = new TestHosts(folder, 1, (hostId, groupId) -> store, same -> same)) {
+            hosts.create(IntStream.of(1), 1);
+            assertFailsWhileFull(
+                    hosts.clientAddresses(),
+                    store,
+                    hosts.leader(1).client(),
+                    hosts.leader(1).status());
+        }
+    }
+
+    private static void assertFailsWhileFull(
+            final String at, final KvStateMachine store, final BalsaClient client, final NodeStatus status) {
+        store.room().limit(2 << 20);
+        client.command(KvHistory.limit(HistoryLimits.EVERYTHING));
+        assertThatThrownBy(() -> IntStream.range(0, 100)
+                        .forEach(i -> client.command(KvTxn.create()
+                                .then(KvPut.of(new byte[] {(byte) i}, new byte[60_000]))
+                                .toCommand())))
+                .isInstanceOf(LeaderDiskFullException.class);
+        assertUnhealthy(at, "status", "its state is full");
+        assertThat(status.rejectsWrites()).isTrue();
+
+        client.command(KvTxn.create().then(KvDelete.of(KvRange.all())).toCommand());
+        client.command(KvHistory.compact(store.revision()));
+
+        assertThat(cluster(at, "status --check")).startsWith("0 ");
+        assertThat(status.rejectsWrites()).isFalse();
+        Spin.until(() -> store.usedBytes() < 1 << 18);
     }
 
     private static void assertUnhealthy(final String at, final String line, final String problem) {
