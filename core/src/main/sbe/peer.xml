@@ -21,7 +21,7 @@
           lasting rests; lists of messages; calls between hosts
      10   a new voter reports what it has applied; a readRound below 2^60 gives the leader no lease; the priority in a pre-vote
           says how ready the candidate is
-     11   a follower that is behind reports its pace
+     11   a follower that is behind reports its pace; a leader says where its last terms began
 
   From version 8 on, a message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 
@@ -235,6 +235,13 @@
                  description="Repeated while a follower works through committed entries that have waited for long">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="commandsPerMinute" id="2" type="int32" description="Speed of the sender's state machine, at least 1"/>
+    </sbe:message>
+    <sbe:message name="TermHistory" id="39" sinceVersion="11" blockLength="24"
+                 description="Where the last terms of the leader's log began. The list (TermStarts) extends the block, padded to 8 bytes">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="startsLength" id="2" type="int32" description="Length of the list in bytes"/>
+        <field name="term" id="3" type="int64" description="Term of the leader"/>
+        <field name="commitIndex" id="4" type="int64" description="Commit index of the leader"/>
     </sbe:message>
 
     <!-- Hosts with many groups. A node with one group ignores HostBeat, Link, Invitation, Dissolved and PlacementCall. -->

@@ -179,6 +179,9 @@
         <field name="removed" id="13" type="int32" description="1 for a tombstone"/>
         <field name="snapshotIndex" id="19" type="int64"
                description="Index of the group's snapshot record, 0 for none; missing in the shorter block of older releases"/>
+        <field name="commitIndex" id="20" type="int64" description="The commit mark, 0 for none; older releases end the block before it"/>
+        <field name="commitTerm" id="21" type="int64" description="Term of the entry at commitIndex"/>
+        <field name="startsLength" id="22" type="int32" description="Length in bytes of the list (TermStarts) that follows the peers"/>
         <group name="firstMembers" id="14" dimensionType="groupSizeEncoding" description="First members of the group">
             <field name="memberId" id="15" type="int32" description="Node id, from 1, in ascending order"/>
         </group>

@@ -106,9 +106,11 @@ final class Follower {
         reportedCommitIndex = Math.max(reportedCommitIndex, leaderCommitIndex);
         final TermTable terms = state.terms();
         if (prevIndex < terms.baseIndex()) {
-            // The append starts before this node's snapshot. Committed entries always match those of the leader, so
-            // acknowledge the commit index.
-            acknowledge(state.commitIndex());
+            // The append starts before this node's snapshot. Committed entries match those of every leader that is
+            // admitted, so acknowledge the commit index.
+            if (admits(prevIndex, prevTerm) && (entryCount == 0 || admits(prevIndex + 1, entriesTerm))) {
+                acknowledge(state.commitIndex());
+            }
             return 0;
         }
         if (!terms.matches(prevIndex, prevTerm)) {
@@ -122,7 +124,7 @@ final class Follower {
         }
         final long firstMissing = firstMissing(prevIndex + 1, lastNewIndex, entriesTerm);
         if (firstMissing != 0) {
-            if (isLeaderReplaced(firstMissing)) {
+            if (firstMissing <= state.lastIndex() && !admits(firstMissing, entriesTerm)) {
                 // Do not answer: the leader would send the same entries again at once.
                 return 0;
             }
@@ -133,15 +135,8 @@ final class Follower {
         return firstMissing;
     }
 
-    /**
-     * Returns whether the leader lacks an entry that was committed in a later term. A majority has then left the leader's term, so the
-     * leader can never commit its own entry at this index. If the leader has committed its own entry anyway, data was lost, and this node
-     * must stop.
-     *
-     * @param index first index at which this node does not have the leader's entry
-     */
-    private boolean isLeaderReplaced(final long index) {
-        return index <= state.commitIndex() && index > Math.max(state.bindingCommitIndex(), reportedCommitIndex);
+    private boolean admits(final long index, final long term) {
+        return state.history().admits(index, term, reportedCommitIndex);
     }
 
     /**
@@ -164,12 +159,7 @@ final class Follower {
      * data. The current leader has different entries with the same indexes and terms.
      */
     void discard(final long fromIndex) {
-        if (fromIndex <= state.commitIndex()) {
-            throw new InvariantViolation("a term had two leaders, and this node has committed entries of the other"
-                    + " leader: term=" + state.terms().termAt(fromIndex) + ", fromIndex=" + fromIndex + ", leaderId="
-                    + state.leaderId()
-                    + "; a disk was replaced by an old copy: see docs/operate/failures.md#an-old-copy-of-a-disk");
-        }
+        state.history().checkDiscard(fromIndex);
         state.truncate(fromIndex);
         forgetAnswers();
     }
@@ -219,6 +209,7 @@ final class Follower {
      * @param snapshotTerm term of the entry at {@code index}
      */
     SnapshotVerdict onSnapshotOffer(final long index, final long snapshotTerm) {
+        state.history().checkSnapshot(index, snapshotTerm);
         leaderIndex = Math.max(leaderIndex, index);
         reportedCommitIndex = Math.max(reportedCommitIndex, index);
         if (wantedSnapshotIndex != NONE && index >= wantedSnapshotIndex) {

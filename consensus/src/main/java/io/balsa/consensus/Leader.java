@@ -62,6 +62,7 @@ final class Leader {
             uncommitted.clear();
         }
         reads.start();
+        state.retellHistory();
         replication.leaving(false);
         termStartIndex = state.terms().append(1, state.term());
         termStartOwed = true;
@@ -270,6 +271,7 @@ final class Leader {
 
     /** Handles a new membership. The leader now sends to new members, and no longer to removed ones. */
     void onMembershipChanged() {
+        state.retellHistory();
         ownSlot = tracker.slotOf(state.nodeId());
         replication.leaving(false);
         quorumMoved = true;
@@ -330,6 +332,7 @@ final class Leader {
     void onUnreachable(final int slot, final int peerId) {
         tracker.progressAt(slot).onUnreachable();
         reads.onPeerUnreachable(peerId);
+        state.retellHistory();
     }
 
     void onSnapshotRequest(final int slot, final long minIndex) {

@@ -19,11 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public class Raft {
     private final RaftState state;
-    private final Persistence persistence;
     private final ProgressTracker tracker;
     private final ReadIndexQueue reads;
-    private final TickClock clock = new TickClock();
-    private final LeadershipTransfer transfer = new LeadershipTransfer(clock);
+    private final LeadershipTransfer transfer;
     private final Roles roles;
     private final EntriesToApply toApply;
     /** Created at the first use, because a process can have many idle groups. */
@@ -38,8 +36,9 @@ public class Raft {
      */
     public Raft(final RaftConfig config, final RecoveredState recovered) {
         final TermTable terms = recovered.terms();
-        persistence = new Persistence(terms.lastIndex());
-        state = new RaftState(config, recovered, persistence);
+        final TickClock clock = new TickClock();
+        transfer = new LeadershipTransfer(clock);
+        state = new RaftState(config, recovered, new Persistence(terms.lastIndex()));
         if (terms.lastTerm() > recovered.term()) {
             state.raiseTerm(terms.lastTerm());
         }
@@ -282,7 +281,7 @@ public class Raft {
      * @return sequence number of the write, for {@link #onPersisted}
      */
     public long holdMessages() {
-        return persistence.issueBeforeMessages();
+        return state.persistence().issueBeforeMessages();
     }
 
     /**
@@ -431,6 +430,15 @@ public class Raft {
     /** Returns the origins of this node's log and of the peers' logs. With origins, the core detects a cluster that was created twice. */
     public Origins origins() {
         return state.origins();
+    }
+
+    /**
+     * Returns what protects the committed entries from a leader with another history.
+     *
+     * @hidden only nodes and hosts use it
+     */
+    public History history() {
+        return state.history();
     }
 
     /** Returns the rules by which an idle group stops its heartbeats. Only a process with many groups needs them. */
@@ -619,6 +627,24 @@ public class Raft {
         if (fromIndex == 0) {
             fromIndex = state.startOfOtherTerm(prevIndex + 1, entriesTerm, stamp, own);
         }
+        if (fromIndex == 0 && origins().isSame(from)) {
+            fromIndex = history().startOfOtherLeader(prevTerm, prevStamp);
+            fromIndex = fromIndex == 0 ? history().startOfOtherLeader(entriesTerm, stamp) : fromIndex;
+        }
+        return fromIndex != 0 && discardEntries(from, term, fromIndex) ? fromIndex : 0;
+    }
+
+    /**
+     * Handles the {@link History#starts} of a leader.
+     *
+     * @return index from which the caller must remove its entries, because their term had another leader; or 0
+     * @hidden only nodes and hosts use it
+     */
+    public long onTermHistory(final int from, final long term, final long commitIndex, final byte[] starts) {
+        if (term < state.term() || !origins().mayFollow(from, term, 0, 0)) {
+            return 0;
+        }
+        final long fromIndex = history().onTold(from, term, commitIndex, starts);
         return fromIndex != 0 && discardEntries(from, term, fromIndex) ? fromIndex : 0;
     }
 
@@ -678,6 +704,7 @@ public class Raft {
      * @return true if any method was called
      */
     public boolean drain(final RaftOutput output) {
+        final Persistence persistence = state.persistence();
         final boolean leading = isLeader();
         boolean told = persistence.drainHardState(output, state.term(), state.votedFor());
         told |= leading && roles.leader().drainOwnEntries(output);

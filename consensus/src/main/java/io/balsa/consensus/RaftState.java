@@ -25,6 +25,8 @@ final class RaftState {
     private long bindingCommitIndex;
     private long pendingSnapshotIndex;
     private @Nullable Failover failover;
+    /** Created at the first use, because a process can have many idle groups. */
+    private @Nullable History history;
 
     RaftState(final RaftConfig config, final RecoveredState recovered, final Persistence persistence) {
         this.config = config;
@@ -127,6 +129,20 @@ final class RaftState {
         return origins;
     }
 
+    History history() {
+        if (history == null) {
+            history = new History(this);
+        }
+        return history;
+    }
+
+    /** Makes a leader send its history again where it is needed, because the term, a connection or the members have changed. */
+    void retellHistory() {
+        if (history != null) {
+            history.forgetTold();
+        }
+    }
+
     TermTable terms() {
         return terms;
     }
@@ -145,6 +161,7 @@ final class RaftState {
 
     void awaitSnapshot(final long index) {
         pendingSnapshotIndex = index;
+        history().onSnapshotAwaited(index);
     }
 
     /**
@@ -216,6 +233,7 @@ final class RaftState {
                     + ", commitIndex=" + commitIndex + ", term=" + term + ", leaderId=" + leaderId);
         }
         terms.truncate(fromIndex);
+        history().onTruncated(fromIndex);
         memberships.truncate(fromIndex);
         persistence.onTruncated(fromIndex);
     }
@@ -258,6 +276,7 @@ final class RaftState {
             memberships.dropUpTo(index);
         } else {
             terms.reset(index, snapshotTerm);
+            history().onLogReplaced(index);
             persistence.onLogReplaced(index);
             memberships.clear();
         }

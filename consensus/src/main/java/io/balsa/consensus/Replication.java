@@ -2,6 +2,7 @@ package io.balsa.consensus;
 
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;
+import io.balsa.consensus.progress.ProgressState;
 import io.balsa.consensus.progress.ProgressTracker;
 
 /**
@@ -40,6 +41,10 @@ final class Replication {
     /** Sets whether this leader has proposed its own removal from the voters, and has not applied that change yet. */
     void leaving(final boolean isProposed) {
         isLeaving = isProposed;
+    }
+
+    private boolean tellHistory(final RaftOutput output, final int slot) {
+        return !(output instanceof History.Output peers) || state.history().tell(peers, slot, tracker.memberAt(slot));
     }
 
     boolean drain(final RaftOutput output, final int ownSlot) {
@@ -123,6 +128,12 @@ final class Replication {
             entryCount = (int) Math.min(available, state.config().maxEntriesPerAppend());
             entriesTerm = terms.termAt(nextIndex);
         }
+        // The first entry of this term has the stamps that its receiver needs. So a plain election sends no history.
+        if (progress.state() == ProgressState.PROBE
+                && (entriesTerm != state.term() || terms.termAt(prevIndex) == entriesTerm)
+                && !tellHistory(output, slot)) {
+            return Taken.NOTHING;
+        }
         final long taken = output.sendAppendRequest(
                 tracker.memberAt(slot),
                 state.term(),
@@ -140,6 +151,9 @@ final class Replication {
     }
 
     private boolean offerSnapshot(final RaftOutput output, final int slot, final Progress progress) {
+        if (!tellHistory(output, slot)) {
+            return false;
+        }
         final long minIndex =
                 Math.max(progress.minSnapshotIndex(), state.terms().baseIndex());
         final long index = output.sendSnapshotOffer(tracker.memberAt(slot), state.term(), minIndex);
@@ -150,6 +164,7 @@ final class Replication {
             throw new InvariantViolation("the offered snapshot is too old for the follower: index=" + index
                     + ", minIndex=" + minIndex + ", peerId=" + tracker.memberAt(slot));
         }
+        state.retellHistory();
         progress.onSnapshotOffered(index);
         return true;
     }

@@ -520,8 +520,9 @@ final class Roles {
         }
         final boolean sameTerm = term == state.term();
         if (sameTerm && (isLeader() || (state.leaderId() != 0 && state.leaderId() != from))) {
-            throw new InvariantViolation("two leaders in one term: term=" + term + ", leaderId=" + state.leaderId()
-                    + ", from=" + from + ", nodeId=" + state.nodeId());
+            final String finding = "two leaders in one term: term=" + term + ", leaderId=" + state.leaderId()
+                    + ", from=" + from + ", nodeId=" + state.nodeId();
+            throw state.commitTerm() == term ? state.history().conflict(finding) : new InvariantViolation(finding);
         }
         if (rest != null) {
             rest.onLeaderHeard(from);

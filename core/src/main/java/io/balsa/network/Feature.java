@@ -57,6 +57,8 @@ public enum Feature {
     SPLIT_VERDICTS(10, Absent.AWAITED),
     /** The number of a read round shows whether it may give the leader a lease. An older leader may have a lease at any time. */
     MARKED_LEASES(10, Absent.IGNORED),
+    /** A leader says where its last terms began. The snapshot of an older one may hide that it has another history. */
+    TERM_HISTORY(11, Absent.IGNORED),
     /** A follower that is behind reports how fast it applies commands. An older one never slows its leader down. */
     PACE_REPORTS(11, Absent.IGNORED);
 

@@ -22,6 +22,7 @@ import io.balsa.codec.sbe.peer.RestDecoder;
 import io.balsa.codec.sbe.peer.SnapshotPartEncoder;
 import io.balsa.codec.sbe.peer.SplitStatusDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
+import io.balsa.codec.sbe.peer.TermHistoryDecoder;
 import io.balsa.codec.sbe.peer.WakeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
 import java.nio.ByteOrder;
@@ -113,6 +114,7 @@ public final class PeerMessage {
                 Feature.GROUP_NOTICES.sinceVersion();
             case MessageListDecoder.TEMPLATE_ID -> Feature.MESSAGE_LISTS.sinceVersion();
             case AppliedDecoder.TEMPLATE_ID -> Feature.APPLY_REPORTS.sinceVersion();
+            case TermHistoryDecoder.TEMPLATE_ID -> Feature.TERM_HISTORY.sinceVersion();
             case PaceDecoder.TEMPLATE_ID -> Feature.PACE_REPORTS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;

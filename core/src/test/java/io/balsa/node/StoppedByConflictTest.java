@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ReadMode;
 import io.balsa.consensus.InvariantViolation;
@@ -32,6 +33,7 @@ class StoppedByConflictTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final int GROUP = 1;
     private static final int ACKNOWLEDGED = 10;
+    private static final String PROCEDURE = "docs/operate/failures.md#an-old-copy-of-a-disk";
 
     /** The other log is longer, so its members do not notice their loss. */
     private static final int RIVALS = 30;
@@ -58,7 +60,8 @@ class StoppedByConflictTest {
             final int keptId = write(cluster, 0, ACKNOWLEDGED) % 3 + 1;
             final List<Integer> others = without(keptId);
             others.forEach(cluster::stop);
-            putBack("node-", others);
+            Folders.copy(root, copies.resolve("newest"));
+            putBack("all", "node-", others);
             others.forEach(cluster::start);
             // After a split vote, the paused node may have the later term. The others would then follow it.
             while (cluster.node(write(cluster, keptId, RIVALS)).status().term()
@@ -68,23 +71,16 @@ class StoppedByConflictTest {
             }
             run(cluster, 0, () -> cluster.node(keptId).failure() != null);
 
-            cluster.stop(keptId);
-            cluster.start(keptId);
-            run(
-                    cluster,
-                    0,
-                    () -> cluster.node(keptId).failure() != null
-                            || cluster.machine(keptId).count() >= RIVALS);
-
-            assertThat(cluster.node(keptId).failure()).isInstanceOf(InvariantViolation.class);
+            assertThat(cluster.node(keptId).failure()).hasCauseInstanceOf(InvariantViolation.class);
+            final Path mark = root.resolve("node-" + keptId).resolve("conflict");
+            assertThat(mark).content().contains(PROCEDURE);
             ALL.forEach(cluster::stop);
-            cluster.start(keptId);
-            run(
-                    cluster,
-                    0,
-                    () -> cluster.node(keptId).appliedIndex()
-                            >= cluster.node(keptId).replica().raft().commitIndex());
-            assertThat(cluster.machine(keptId).count()).isEqualTo(ACKNOWLEDGED);
+            assertThatThrownBy(() -> cluster.start(keptId)).hasMessageContainingAll(mark.toString(), PROCEDURE);
+
+            putBack("newest", "node-", others);
+            Files.delete(mark);
+            ALL.forEach(cluster::start);
+            run(cluster, 0, () -> ALL.stream().allMatch(id -> cluster.machine(id).count() == ACKNOWLEDGED));
         }
     }
 
@@ -105,7 +101,7 @@ class StoppedByConflictTest {
                         hosts.host(keptId).group(GROUP).query(new byte[1], ReadMode.LOCAL);
                 Spin.join(paused);
                 others.forEach(hosts::kill);
-                putBack("host-", others);
+                putBack("all", "host-", others);
                 others.forEach(hosts::start);
                 while (hosts.leader(GROUP).status().term()
                         < hosts.host(keptId).group(GROUP).status().term()) {
@@ -118,11 +114,12 @@ class StoppedByConflictTest {
             }
             Spin.until(() -> hosts.host(keptId).group(GROUP).failure() != null);
 
-            hosts.kill(keptId);
+            assertThat(hosts.host(keptId).group(GROUP).failure()).hasMessageContaining(PROCEDURE);
+            ALL.forEach(hosts::kill);
             final RaftGroup kept = hosts.start(keptId).group(GROUP);
             Spin.until(() -> kept.failure() != null || kept.status().appliedIndex() > keptIndex);
 
-            assertThat(kept.failure()).isInstanceOf(InvariantViolation.class);
+            assertThat(kept.failure()).hasMessageContaining(PROCEDURE);
         }
     }
 
@@ -130,10 +127,10 @@ class StoppedByConflictTest {
         return ALL.stream().filter(id -> id != memberId).toList();
     }
 
-    private void putBack(final String prefix, final List<Integer> ids) throws IOException {
+    private void putBack(final String copy, final String prefix, final List<Integer> ids) throws IOException {
         for (final int id : ids) {
             IoUtil.delete(root.resolve(prefix + id).toFile(), false);
-            Files.move(copies.resolve("all").resolve(prefix + id), root.resolve(prefix + id));
+            Files.move(copies.resolve(copy).resolve(prefix + id), root.resolve(prefix + id));
         }
     }
 

@@ -135,7 +135,9 @@ final class MessageCheck {
 
     private void checkCommitted(final Message m, final long index, final long term) {
         require(
-                index < status.baseIndex() || index > status.commitIndex() || term == status.termAt(index),
+                index < status.baseIndex()
+                        ? term <= status.termAt(status.baseIndex())
+                        : index > status.commitIndex() || term == status.termAt(index),
                 m,
                 "an entry differs from a committed one",
                 CHECK_GROUP);
@@ -151,6 +153,9 @@ final class MessageCheck {
                 m,
                 "the snapshot has an older term than a committed entry",
                 CHECK_GROUP);
+        if (m.term() >= status.term()) {
+            checkCommitted(m, snapshot.index(), snapshot.term());
+        }
     }
 
     private void checkRead(final Message m) {

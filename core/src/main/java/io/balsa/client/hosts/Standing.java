@@ -9,15 +9,16 @@ import java.util.List;
  * What a host has of one group: the evidence on which other hosts delete their replicas.
  *
  * <pre>
- *   | kind 1 | origin 8 | appliedIndex 8 | appliedTerm 8 | voters | learners |
+ *   | kind 1 | origin 8 | appliedIndex 8 | appliedTerm 8 | voters | learners | length 2 | termStarts |
  * </pre>
  *
  * <p>All fields after the kind are set only for {@link Kind#SERVING}.
  *
  * @param origin number of the origin of the group's log
+ * @param termStarts where the last terms of that log began; older releases send none
  */
 public record Standing(
-        Kind kind, long origin, long appliedIndex, long appliedTerm, List<Integer> voters, List<Integer> learners) {
+        Kind kind, long origin, long appliedIndex, long appliedTerm, List<Integer> voters, List<Integer> learners, byte[] termStarts) {
     private static final int MAX_BYTES = 1024;
 
     /** The position of a constant is its code. */
@@ -35,7 +36,7 @@ public record Standing(
     }
 
     public static Standing of(final Kind kind) {
-        return new Standing(kind, 0, 0, 0, List.of(), List.of());
+        return new Standing(kind, 0, 0, 0, List.of(), List.of(), new byte[0]);
     }
 
     public static HostCall call(final int groupId) {
@@ -47,6 +48,7 @@ public record Standing(
         out.put((byte) kind.ordinal()).putLong(origin).putLong(appliedIndex).putLong(appliedTerm);
         HostPage.putIds(out, voters);
         HostPage.putIds(out, learners);
+        out.putShort((short) termStarts.length).put(termStarts);
         return Arrays.copyOf(out.array(), out.position());
     }
 
@@ -58,6 +60,13 @@ public record Standing(
                 in.getLong(),
                 in.getLong(),
                 HostPage.getIds(in),
-                HostPage.getIds(in));
+                HostPage.getIds(in),
+                getStarts(in));
+    }
+
+    private static byte[] getStarts(final ByteBuffer in) {
+        final byte[] starts = new byte[in.hasRemaining() ? in.getShort() : 0];
+        in.get(starts);
+        return starts;
     }
 }

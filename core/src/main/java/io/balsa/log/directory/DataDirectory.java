@@ -9,6 +9,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.ConflictMark;
 import io.balsa.log.state.OriginMark;
 import io.balsa.log.state.PeerIndexFile;
 import io.balsa.log.state.ReplicaFiles;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *   hard-state       term and vote, see {@link StateFile}
  *   catch-up         after a loss of data: the index that the log must reach again before the node votes; otherwise 0
  *   membership       the index of the last membership that took effect
- *   peers            the last known log index of each other member, see {@link PeerIndexFile}
+ *   peers            the last known log index of each other member, and the commit mark, see {@link PeerIndexFile}
+ *   conflict         exists only after a leader has contradicted committed entries, see {@link ConflictMark}
  *   addresses        the addresses that the members announced; written by the package node; may be missing
  *   origin           the random number that identifies the cluster's log, see {@link LogOrigin}
  *   log/marker       which segments belong to the log, and up to which index they are durable
@@ -127,6 +129,7 @@ public final class DataDirectory implements AutoCloseable {
     public static void check(
             final Disk disk, final Path path, final long clusterId, final int nodeId, final boolean isWitness) {
         StrayData.refuseIfNew(disk, path);
+        refuseConflict(disk, path);
         if (!disk.exists(IdentityFile.pathIn(path))) {
             return;
         }
@@ -144,6 +147,14 @@ public final class DataDirectory implements AutoCloseable {
             }
         } catch (final IOException e) {
             throw unusable(path, e);
+        }
+    }
+
+    /** Throws a {@link StorageException} if the directory has a {@link ConflictMark}. */
+    public static void refuseConflict(final Disk disk, final Path path) {
+        final String conflict = ConflictMark.find(disk, path);
+        if (conflict != null) {
+            throw new StorageException(conflict);
         }
     }
 

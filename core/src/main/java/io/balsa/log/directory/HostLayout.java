@@ -8,12 +8,14 @@ import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
+import io.balsa.log.state.ConflictMark;
 import io.balsa.log.state.OriginMark;
 import io.balsa.log.state.PeerIndexFile;
 import io.balsa.log.state.StateFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The owner and the paths of a {@link HostDirectory}. */
 public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean isWitness, int loopCount) {
@@ -136,7 +138,7 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
         disk.createDirectories(group);
         // This also makes the new node.id durable, before any file of format 1 changes.
         disk.syncWayTo(group);
-        for (final String name : GROUP_FOLDERS) {
+        for (final String name : Stream.concat(GROUP_FOLDERS.stream(), Stream.of(ConflictMark.NAME)).toList()) {
             if (disk.exists(path.resolve(name))) {
                 disk.rename(path.resolve(name), group.resolve(name));
             }

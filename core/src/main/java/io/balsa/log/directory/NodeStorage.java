@@ -8,7 +8,6 @@ import io.balsa.log.segment.QueuedLog;
 import io.balsa.log.segment.RecoveredEntries;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.log.state.ReplicaFiles;
-import io.balsa.log.state.ReplicaState;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
@@ -68,7 +67,7 @@ public final class NodeStorage implements LoopStorage, ReplicaStorage {
     }
 
     @Override
-    public ReplicaState state() {
+    public ReplicaFiles state() {
         return state;
     }
 

@@ -1,5 +1,6 @@
 package io.balsa.log.shared;
 
+import io.balsa.log.state.CommitMark;
 import io.balsa.log.state.OriginMark;
 import io.balsa.log.state.ReplicaState;
 import java.nio.file.Path;
@@ -61,6 +62,21 @@ final class GroupMarks implements ReplicaState {
         group.membershipIndex = index;
         group.membershipTerm = term;
         parts.writer().onChanged(group);
+    }
+
+    @Override
+    public CommitMark readCommit() {
+        return new CommitMark(group.commitIndex, group.commitTerm, group.termStarts);
+    }
+
+    @Override
+    public void storeCommit(final long index, final long term, final byte[] termStarts) {
+        if (index != group.commitIndex) {
+            group.commitIndex = index;
+            group.commitTerm = term;
+            group.termStarts = termStarts;
+            parts.writer().onPeerIndex(group);
+        }
     }
 
     @Override

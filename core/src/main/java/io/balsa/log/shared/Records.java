@@ -6,6 +6,7 @@ import io.balsa.codec.sbe.storage.GroupStateEncoder;
 import io.balsa.codec.sbe.storage.MessageHeaderDecoder;
 import io.balsa.codec.sbe.storage.MessageHeaderEncoder;
 import io.balsa.disk.SnapshotRecord;
+import io.balsa.log.state.CommitMark;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import java.util.Arrays;
@@ -26,7 +27,7 @@ final class Records {
     static final int CONTENT_OFFSET = Integer.BYTES;
 
     static final int MAX_ENTRY_PAYLOAD = EntryFrame.longestPayload(EntryFrame.MAX_PAYLOAD_LENGTH - CONTENT_OFFSET);
-    /** A little more than the length of a state record with five members. */
+    /** About the length of a state record with three members. */
     static final int STATE_BYTES = 256;
 
     // The offsets in the payload of a snapshot record.
@@ -88,7 +89,8 @@ final class Records {
 
     /** Writes the payload of a state record, and returns its length. A short buffer gets new memory. */
     int encode(final StoredGroup group, final MutableDirectBuffer payload) {
-        final int mostBytes = STATE_BYTES + (group.firstMembers.length + group.peers.length) * Long.BYTES;
+        final byte[] starts = group.isRemoved ? CommitMark.NONE.termStarts() : group.termStarts;
+        final int mostBytes = STATE_BYTES + starts.length + (group.firstMembers.length + group.peers.length) * Long.BYTES;
         if (payload.capacity() < mostBytes) {
             payload.wrap(new byte[mostBytes]);
         }
@@ -108,7 +110,10 @@ final class Records {
                 .votedFor(group.votedFor)
                 .originAwaited(group.origin.isAwaited() ? 1 : 0)
                 .removed(group.isRemoved ? 1 : 0)
-                .snapshotIndex(group.snapshotIndex());
+                .snapshotIndex(group.snapshotIndex())
+                .commitIndex(group.isRemoved ? 0 : group.commitIndex)
+                .commitTerm(group.isRemoved ? 0 : group.commitTerm)
+                .startsLength(starts.length);
         final GroupStateEncoder.FirstMembersEncoder members = encoder.firstMembersCount(group.firstMembers.length);
         for (final int memberId : group.firstMembers) {
             members.next().memberId(memberId);
@@ -117,7 +122,8 @@ final class Records {
         for (int i = 0; i < group.peers.length; i += 2) {
             peers.next().peerId((int) group.peers[i]).heldIndex(group.peers[i + 1]);
         }
-        return encoder.limit();
+        payload.putBytes(encoder.limit(), starts);
+        return encoder.limit() + starts.length;
     }
 
     /** Applies a state record to its group. */
@@ -147,5 +153,10 @@ final class Records {
         for (final GroupStateDecoder.PeersDecoder peer : decoder.peers()) {
             group.setPeer(peer.peerId(), peer.heldIndex());
         }
+        final boolean hasCommit = headerDecoder.blockLength() > GroupStateDecoder.commitIndexEncodingOffset();
+        group.commitIndex = hasCommit ? decoder.commitIndex() : 0;
+        group.commitTerm = hasCommit ? decoder.commitTerm() : 0;
+        group.termStarts = new byte[hasCommit ? decoder.startsLength() : 0];
+        buffer.getBytes(decoder.limit(), group.termStarts);
     }
 }

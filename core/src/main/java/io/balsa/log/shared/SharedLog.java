@@ -324,6 +324,11 @@ public final class SharedLog implements LoopStorage {
         count();
     }
 
+    /** Writes the commit mark of a group with the next sync, instead of within seconds. */
+    public void writeCommit(final int groupId) {
+        writer.onChanged(get(groupId));
+    }
+
     /** Runs a task when all changes so far are durable, with every sync policy. */
     public void whenDurable(final Runnable task) {
         writer.whenDurable(task);

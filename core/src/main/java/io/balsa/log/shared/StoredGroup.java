@@ -2,6 +2,7 @@ package io.balsa.log.shared;
 
 import io.balsa.log.UnwantedEntries;
 import io.balsa.log.segment.RecoveredEntries;
+import io.balsa.log.state.CommitMark;
 import io.balsa.log.state.OriginMark;
 import java.util.Arrays;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class StoredGroup {
     long lostIndex;
     long membershipIndex;
     long membershipTerm;
+    long commitIndex;
+    long commitTerm;
+    byte[] termStarts = CommitMark.NONE.termStarts();
     OriginMark origin = OriginMark.NONE;
     /** Pairs of node id and log index. */
     long[] peers = NO_PEERS;

@@ -1,6 +1,7 @@
 package io.balsa.log.state;
 
 import io.balsa.codec.StoredRecord;
+import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.storage.MessageHeaderDecoder;
 import io.balsa.codec.sbe.storage.MessageHeaderEncoder;
 import io.balsa.codec.sbe.storage.PeerIndexDecoder;
@@ -24,18 +25,23 @@ import org.jspecify.annotations.Nullable;
  * Stores the last log index that each other member has reported, as one {@link StoredRecord} per member, in any order.
  *
  * <p>Records are overwritten in place without a sync, so they do not delay the syncs of the log. They survive the end of the process. A
- * power cut can lose the changes that the kernel has not written yet. By default, these are the changes of the last 30 seconds. The file
- * then has an earlier value. An earlier value is still enough to notice that a member has lost all its data. So the caller
- * {@linkplain #sync syncs} the file only after the first report of each member.
+ * power cut can lose the changes since the last sync, and the file then has an earlier value. That is still enough to notice that a member
+ * has lost all its data. So the callers sync the file only after the first report of each member, and then every few seconds.
  *
  * <p>A missing, damaged or unreadable record means that the index is unknown, until the member reports it again.
  *
  * <p>The file is created with its first record. So a node that has no such file yet can start even if its disk is full.
  *
- * <p>Threading: one thread at a time. Errors: {@link StorageException}, and {@link IOException} for a failed write.
+ * <p>One more record holds the {@link CommitMark}, under an id that no member has. The term and the starts follow its block.
+ *
+ * <p>Threading: any thread. Errors: {@link StorageException}, and {@link IOException} for a failed write.
  */
 public final class PeerIndexFile implements AutoCloseable {
     private static final int UNKNOWN = -1;
+    private static final int COMMIT_ID = -3;
+    private static final int TERM_OFFSET =
+            StoredRecord.MESSAGE_OFFSET + MessageHeaderEncoder.ENCODED_LENGTH + PeerIndexEncoder.BLOCK_LENGTH;
+    private static final int STARTS_OFFSET = TERM_OFFSET + Long.BYTES;
     private static final int PAGE_SLOTS = SegmentLayout.PAGE_LENGTH / StoredRecord.LENGTH;
 
     private final Disk disk;
@@ -49,6 +55,11 @@ public final class PeerIndexFile implements AutoCloseable {
     private final Int2IntHashMap slots = new Int2IntHashMap(UNKNOWN);
     /** The first slot after all records. Earlier slots may be empty, because a power cut can lose a record but keep a later one. */
     private int freeSlot;
+
+    private CommitMark foundCommit = CommitMark.NONE;
+    private long writtenCommitIndex;
+    private boolean isDirty;
+    private boolean isNameDurable;
 
     /** Null until the file exists. */
     private @Nullable DiskFile file;
@@ -82,7 +93,7 @@ public final class PeerIndexFile implements AutoCloseable {
     }
 
     /** See {@link ReplicaState#readPeers}. */
-    Map<Integer, Long> read(final Consumer<Path> onDamage) {
+    synchronized Map<Integer, Long> read(final Consumer<Path> onDamage) {
         final Map<Integer, Long> indexes = new TreeMap<>();
         final DiskFile existing = file;
         if (existing == null) {
@@ -101,7 +112,11 @@ public final class PeerIndexFile implements AutoCloseable {
                     final PeerIndexDecoder found = decode();
                     slots.put(found.peerId(), slot);
                     freeSlot = Math.max(freeSlot, slot + 1);
-                    indexes.merge(found.peerId(), found.heldIndex(), Math::max);
+                    if (found.peerId() == COMMIT_ID) {
+                        foundCommit = decodeCommit(found.heldIndex());
+                    } else {
+                        indexes.merge(found.peerId(), found.heldIndex(), Math::max);
+                    }
                 } else if (!record.isZero()) {
                     isDamaged = true;
                     freeSlot = Math.max(freeSlot, slot + 1);
@@ -113,6 +128,32 @@ public final class PeerIndexFile implements AutoCloseable {
             return indexes;
         } catch (final IOException e) {
             throw StorageException.of("the file with the log indexes of the other members cannot be read", path, e);
+        }
+    }
+
+    synchronized CommitMark readCommit() {
+        read(damaged -> {});
+        return foundCommit;
+    }
+
+    private CommitMark decodeCommit(final long index) {
+        final byte[] starts = new byte[Math.max(0, WireFrame.length(record.buffer(), 0) - STARTS_OFFSET)];
+        record.buffer().getBytes(STARTS_OFFSET, starts);
+        return new CommitMark(index, record.buffer().getLong(TERM_OFFSET, PeerIndexDecoder.BYTE_ORDER), starts);
+    }
+
+    /** Writes and syncs only what is new. */
+    synchronized void writeCommit(final long index, final long term, final byte[] starts, final boolean isSynced)
+            throws IOException {
+        if (index > writtenCommitIndex) {
+            record.clear();
+            record.buffer().putLong(TERM_OFFSET, term, PeerIndexEncoder.BYTE_ORDER);
+            record.buffer().putBytes(STARTS_OFFSET, starts);
+            write(COMMIT_ID, index, Long.BYTES + starts.length);
+            writtenCommitIndex = index;
+        }
+        if (isSynced && isDirty) {
+            sync();
         }
     }
 
@@ -134,7 +175,12 @@ public final class PeerIndexFile implements AutoCloseable {
     }
 
     /** Stores the log index of a member. Call {@link #read} first, so that the record is written to the correct slot. */
-    void write(final int peerId, final long heldIndex) throws IOException {
+    synchronized void write(final int peerId, final long heldIndex) throws IOException {
+        record.clear();
+        write(peerId, heldIndex, 0);
+    }
+
+    private void write(final int peerId, final long heldIndex, final int extraLength) throws IOException {
         if (file == null) {
             file = disk.create(path);
         }
@@ -144,7 +190,6 @@ public final class PeerIndexFile implements AutoCloseable {
             freeSlot++;
             slots.put(peerId, slot);
         }
-        record.clear();
         encoder.wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, headerEncoder)
                 .formatVersion(StorageFormat.VERSION)
                 .nodeId(identity.nodeId())
@@ -152,15 +197,20 @@ public final class PeerIndexFile implements AutoCloseable {
                 .incarnation(identity.incarnation())
                 .peerId(peerId)
                 .heldIndex(heldIndex);
-        record.seal(PeerIndexEncoder.BLOCK_LENGTH);
+        record.seal(PeerIndexEncoder.BLOCK_LENGTH + extraLength);
+        isDirty = true;
         file.write((long) slot * StoredRecord.LENGTH, record.bytes());
     }
 
     /** Makes all records and the name of the file durable. */
-    void sync() throws IOException {
+    synchronized void sync() throws IOException {
         if (file != null) {
             file.force();
-            disk.syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
+            if (!isNameDurable) {
+                disk.syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
+                isNameDurable = true;
+            }
+            isDirty = false;
         }
     }
 

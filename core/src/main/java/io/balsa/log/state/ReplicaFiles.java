@@ -22,6 +22,11 @@ public final class ReplicaFiles implements ReplicaState, HardState, AutoCloseabl
     private final StateFile.Writer hardState;
     private final PeerIndexFile peers;
 
+    // The newest commit mark, guarded by this object. Its monitor is never held during a write.
+    private long commitIndex;
+    private long commitTerm;
+    private byte[] termStarts = CommitMark.NONE.termStarts();
+
     public ReplicaFiles(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
         this.disk = disk;
         this.directory = directory;
@@ -93,6 +98,31 @@ public final class ReplicaFiles implements ReplicaState, HardState, AutoCloseabl
     public void writeMembership(final long index, final long term) {
         membership.store(term, index);
         membership.force();
+    }
+
+    @Override
+    public CommitMark readCommit() {
+        return peers.readCommit();
+    }
+
+    @Override
+    public synchronized void storeCommit(final long index, final long term, final byte[] starts) {
+        commitIndex = index;
+        commitTerm = term;
+        termStarts = starts;
+    }
+
+    /** Writes the stored commit mark if it is new, after {@link #readCommit}. Any thread. */
+    public void writeCommit(final boolean isSynced) throws IOException {
+        final long index;
+        final long term;
+        final byte[] starts;
+        synchronized (this) {
+            index = commitIndex;
+            term = commitTerm;
+            starts = termStarts;
+        }
+        peers.writeCommit(index, term, starts, isSynced);
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What a replica stores beside its log and its snapshots: term and vote, three marks, and the log indexes of its peers.
+ * What a replica stores beside its log and its snapshots: term and vote, four marks, and the log indexes of its peers.
  *
  * <p>Threading: in {@link ReplicaFiles}, the methods named {@code read...} and {@code write...} wait for the disk, so the duty cycle calls
  * only the others. Each value has one writing thread. In a shared log, the duty cycle calls all methods, and a write is durable after the
@@ -46,6 +46,12 @@ public interface ReplicaState {
 
     /** Durably sets the membership mark to a committed entry. */
     void writeMembership(long index, long term);
+
+    /** Reads the commit mark. Damage counts as no mark. */
+    CommitMark readCommit();
+
+    /** Stores the values of a {@link CommitMark} in memory, without allocation. They are durable after a few seconds, or after the close. */
+    void storeCommit(long index, long term, byte[] termStarts);
 
     /** Reads the stored origin of the log. Damage counts as no origin. */
     OriginMark readOrigin();

@@ -400,6 +400,18 @@ public final class NodeEvents {
                 trace.toString().strip());
     }
 
+    public static void replicaContradicted(final int nodeId, final Throwable conflict) {
+        log(
+                System.Logger.Level.ERROR,
+                "the replica on host {0} has stopped, and the other groups continue: {1}",
+                nodeId,
+                String.valueOf(conflict.getMessage()));
+    }
+
+    public static void commitNotWritten(final int nodeId, final Throwable cause) {
+        log(System.Logger.Level.WARNING, "node {0} cannot store its commit index, and keeps trying: {1}", nodeId, cause);
+    }
+
     public static void splitWaits(final int nodeId, final int childId, final Throwable cause) {
         log(
                 System.Logger.Level.WARNING,

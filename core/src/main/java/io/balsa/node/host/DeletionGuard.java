@@ -5,10 +5,12 @@ import io.balsa.client.hosts.HostDesk.Presence;
 import io.balsa.client.hosts.Standing;
 import io.balsa.client.hosts.Standing.Kind;
 import io.balsa.codec.TermStart;
+import io.balsa.consensus.History;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.shared.SharedLog;
+import io.balsa.log.state.CommitMark;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.status.PublishedStatus.Figure;
@@ -30,7 +32,8 @@ import java.util.stream.IntStream;
  *   ended       this replica has never had an entry, no host has one, and a host has deleted its replica
  * </pre>
  *
- * <p>A replica that has failed needs the same proofs, so they use only what its log has stored.
+ * <p>A replica that has failed needs the same proofs, so they use only what its log has stored. A replica whose committed
+ * entries the others contradict is never replaced: it may be the last copy.
  *
  * <p>Threading: the first loop. The checks run on the loop of the group.
  *
@@ -74,6 +77,10 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
             throw new IllegalStateException(
                     "the replica is kept until it has applied its entries: groupId=" + group.id);
         }
+        if (group.failure() instanceof HistoryConflict || isContradicted(group, answers)) {
+            throw new IllegalStateException("the replica is kept, because the other hosts have another history: groupId="
+                    + group.id + "; follow docs/operate/failures.md#an-old-copy-of-a-disk");
+        }
         if (!isReplaced(group, answers) && !(hasAskedAll && hasEnded(group, answers))) {
             final Map<Integer, Kind> kinds = new TreeMap<>();
             answers.forEach((id, answer) -> kinds.put(id, answer.kind()));
@@ -82,6 +89,19 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                             + group.id + ", other hosts=" + kinds
                             + "; start these hosts with this release, or remove the replica explicitly");
         }
+    }
+
+    private static boolean isContradicted(final HostedGroup group, final Map<Integer, Standing> answers) {
+        final CommitMark own = group.loop.log().open(group.id).state().readCommit();
+        return answers.values().stream()
+                .filter(other -> other.kind() == Kind.SERVING && hasOrigin(group, other.origin()))
+                .anyMatch(other -> History.differ(
+                        own.index(),
+                        own.term(),
+                        own.termStarts(),
+                        other.appliedIndex(),
+                        other.appliedTerm(),
+                        other.termStarts()));
     }
 
     private boolean isReplaced(final HostedGroup group, final Map<Integer, Standing> answers) {
@@ -171,7 +191,8 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                 index,
                 replica.raft().status().termAt(index),
                 IntStream.of(members.voters()).boxed().toList(),
-                IntStream.of(members.learners()).boxed().toList());
+                IntStream.of(members.learners()).boxed().toList(),
+                replica.raft().history().starts());
     }
 
     /** The core applies a membership only when a restart would keep it. Full disks do not count, because a deletion may mend them. */

@@ -6,6 +6,7 @@ import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.ReplicaStorage;
+import io.balsa.log.state.ConflictMark;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.events.NodeEvents;
 import io.balsa.node.events.OriginEvents;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -111,6 +113,10 @@ final class GroupStarts {
 
     /** May block. */
     OpenFolder openFolder(final HostedGroup group, final ReplicaStorage storage, final long baseIndex) {
+        final String conflict = ConflictMark.find(host.environment().disk(), storage.directory());
+        if (conflict != null) {
+            throw new HistoryConflict(conflict);
+        }
         final SnapshotStore snapshots = openSnapshots(storage, baseIndex);
         if (!(group.machine() instanceof DiskStateMachine machine)) {
             return new OpenFolder(snapshots, null);
@@ -209,9 +215,21 @@ final class GroupStarts {
         group.loop.events().enter(group.id);
         if (error instanceof ReplacedByRestore) {
             OriginEvents.replaced(host.config().nodeId(), error);
+        } else if (error instanceof HistoryConflict) {
+            NodeEvents.replicaContradicted(host.config().nodeId(), error);
         } else if (!isRepeated) {
             NodeEvents.replicaFailed(host.config().nodeId(), error);
         }
+    }
+
+    /** Makes the conflict of a stopped replica durable, and then reports it. On the group's loop. */
+    CompletableFuture<Void> reportConflict(final HostedGroup group, final Throwable error, final Executor worker) {
+        final Path folder = group.loop.log().directoryOf(group.id);
+        group.loop.log().writeCommit(group.id);
+        return group.loop
+                .whenDurable()
+                .thenApplyAsync(none -> ConflictMark.write(host.environment().disk(), folder, error), worker)
+                .thenAcceptAsync(message -> report(group, new HistoryConflict(message)), group.loop);
     }
 
     private void restartLater(final HostedGroup group, final Throwable error, final long pauseNs) {

@@ -405,6 +405,9 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                     + ", found=" + Arrays.toString(known.firstMembers().voters()) + ", wanted="
                     + Arrays.toString(members.voters()) + "; choose another id");
         }
+        if (known.failure() instanceof HistoryConflict conflict) {
+            throw conflict;
+        }
         if (known.failure() != null) {
             throw new IllegalStateException(
                     "the group exists, but its replica has failed: groupId=" + known.id
@@ -558,9 +561,17 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     private void onFailure(final Replica replica, final Throwable error) {
         final HostedGroup group = Objects.requireNonNull(listed.get(replica.groupId()));
         final CompletableFuture<Void> released = group.loop.stop(group);
-        starts.report(group, error);
-        final CompletableFuture<Void> unused = operations.add(
-                group.id, group.loop, () -> find(group.id) == group ? withdraw(group, released) : released);
+        final boolean isConflict = replica.raft().history().isContradicted();
+        if (!isConflict) {
+            starts.report(group, error);
+        }
+        final CompletableFuture<Void> unused = operations.add(group.id, group.loop, () -> {
+            if (find(group.id) != group) {
+                return released;
+            }
+            final CompletableFuture<Void> withdrawn = withdraw(group, released);
+            return isConflict ? CompletableFuture.allOf(withdrawn, starts.reportConflict(group, error, worker)) : withdrawn;
+        });
     }
 
     @Override

@@ -25,6 +25,7 @@ public final class HostFiles {
     public static NodeStorage openNode(
             final Environment environment, final NodeConfig config, final Runnable onSynced) {
         StrayData.refuseIfNew(environment.disk(), config.dataDirectory());
+        DataDirectory.refuseConflict(environment.disk(), config.dataDirectory());
         final DataDirectory directory = DataDirectory.open(
                 environment.disk(),
                 config.dataDirectory(),

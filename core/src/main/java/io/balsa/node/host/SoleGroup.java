@@ -6,9 +6,11 @@ import io.balsa.client.GatewayCounters;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
+import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.directory.NodeStorage;
+import io.balsa.log.state.ConflictMark;
 import io.balsa.monitoring.Metric;
 import io.balsa.network.Feature;
 import io.balsa.network.Transport;
@@ -84,6 +86,7 @@ public final class SoleGroup {
                     new GroupSeat(Replica.GROUP_ID, first, sole, sockets, published, services.stageTimes());
             final ReplicaBuilder builder = new ReplicaBuilder(config, seat, raftConfig, state, origin);
             builder.awaitLaterMembers();
+            keepCommits(builder, storage);
             final NodeArchive archive = resources.add(new NodeArchive(
                     environment, config, recovery, storage.files(), origin, published, state.machine()));
             addDiskWork(builder.peerIndexes(), archive, recovery.identity(), services.stageTimes());
@@ -130,6 +133,21 @@ public final class SoleGroup {
             recovery.openState(resources.add(machine), disk);
         }
         return recovery;
+    }
+
+    /** The node stops after a violation, so its duty cycle may wait for the disk. The process may end as soon as the error is known. */
+    private void keepCommits(final ReplicaBuilder builder, final NodeStorage storage) {
+        final Environment environment = host.environment();
+        final CommitWriter commits =
+                resources.add(new CommitWriter(host.config().nodeId(), storage.state(), environment.clock()));
+        host.addDiskWork(commits);
+        builder.beforeStop(violation -> {
+            commits.close();
+            if (replica.raft().history().isContradicted()) {
+                throw new StorageException(
+                        ConflictMark.write(environment.disk(), storage.directory(), violation), violation);
+            }
+        });
     }
 
     private void addDiskWork(

@@ -12,6 +12,7 @@ import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.RestDecoder;
 import io.balsa.codec.sbe.peer.SplitStatusDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
+import io.balsa.codec.sbe.peer.TermHistoryDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.WakeDecoder;
@@ -81,6 +82,7 @@ final class Inbox implements Peers.Listener {
         switch (templateId) {
             case AppendRequestDecoder.TEMPLATE_ID,
                     AppendReplyDecoder.TEMPLATE_ID,
+                    TermHistoryDecoder.TEMPLATE_ID,
                     HeartbeatDecoder.TEMPLATE_ID,
                     HeartbeatReplyDecoder.TEMPLATE_ID,
                     RestDecoder.TEMPLATE_ID,

@@ -3,6 +3,8 @@ package io.balsa.node.replica;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.consensus.OriginReport;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.TermTable;
@@ -14,6 +16,7 @@ import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
 import io.balsa.log.directory.NewestSnapshot;
 import io.balsa.log.directory.ReplicaStorage;
+import io.balsa.log.state.CommitMark;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.ReplicaState;
 import io.balsa.node.NodeConfig;
@@ -140,6 +143,14 @@ public final class NodeRecovery {
     /** Returns the members at the index at which the node starts. */
     public Membership membership() {
         return membership;
+    }
+
+    /** Creates the core. */
+    Raft newCore(final RaftConfig raftConfig) {
+        final Raft raft = new Raft(raftConfig, recoveredState());
+        final CommitMark commit = state().readCommit();
+        raft.history().recover(commit.index(), commit.term(), commit.termStarts());
+        return raft;
     }
 
     /** Returns the initial state for the consensus core. */

@@ -1,5 +1,6 @@
 package io.balsa.node.replica;
 
+import io.balsa.consensus.History;
 import io.balsa.consensus.Rest;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.Taken;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the consensus duty cycle.
  */
-final class OutputRouter extends PeerPublisher implements Rest.Output {
+final class OutputRouter extends PeerPublisher implements Rest.Output, History.Output {
     private final RaftStorage storage;
     private final StateWork state;
     private final WaitingReads reads;

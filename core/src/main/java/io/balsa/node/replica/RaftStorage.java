@@ -3,7 +3,6 @@ package io.balsa.node.replica;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
-import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
 import io.balsa.log.ReplicaLog;
 import io.balsa.log.directory.LogOrigin;
@@ -21,7 +20,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class RaftStorage {
     private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);
 
-    private final UnsafeBuffer termStart = new UnsafeBuffer(new byte[TermStart.LENGTH]);
     private final int nodeId;
     private final ReplicaState state;
     private final ReplicaLog log;
@@ -60,6 +58,7 @@ final class RaftStorage {
      * without the origin contains random numbers, which {@code TermStamps} uses to detect two leaders in one term.
      */
     void appendTermStart(final long index, final long term) {
+        final UnsafeBuffer termStart = new UnsafeBuffer(new byte[TermStart.LENGTH]);
         // If this log has no room, leave out the origin. The other nodes may have full disks too, and would then reject
         // an entry with an origin. OriginSearch writes the origin later.
         final boolean hasRoom = origin.get().isKnown() || log.canTake(EntryFrame.alignedLength(TermStart.LENGTH));
@@ -103,29 +102,11 @@ final class RaftStorage {
 
     /** See {@link io.balsa.consensus.RaftOutput#onMembershipMark}. */
     boolean markMembership(final long sequence, final long index, final long term) {
-        final boolean isNew = tryMark(index, term);
-        if (isNew) {
-            log.requestSync(sequence);
-        }
-        return isNew;
-    }
-
-    /**
-     * Stores the commit index of a replica that a peer has contradicted. It may have the last copy of acknowledged commands. If a restart
-     * made it forget that they are committed, the leader would replace them. A node finishes the write when it is closed.
-     */
-    void markCommit(final Raft raft) {
-        final long index = Math.min(raft.commitIndex(), raft.status().persistedIndex());
-        if (index > raft.status().baseIndex()) {
-            tryMark(index, raft.status().termAt(index));
-        }
-    }
-
-    private boolean tryMark(final long index, final long term) {
         if (index <= state.membershipIndex()) {
             return false;
         }
         log.writeMark(() -> state.writeMembership(index, term));
+        log.requestSync(sequence);
         return true;
     }
 }

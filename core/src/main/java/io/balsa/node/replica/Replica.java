@@ -10,6 +10,7 @@ import io.balsa.node.replica.leadership.GracefulStop;
 import io.balsa.node.replica.leadership.LeadershipNotice;
 import io.balsa.node.replica.members.AdminRequests;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.turn.Agenda;
 import io.balsa.node.replica.turn.Schedule;
@@ -53,6 +54,7 @@ public final class Replica {
     private final GracefulStop gracefulStop;
     private final StateComparison states;
     private final Features features;
+    private final PeerReports reports;
     private final NodeCounters counters;
 
     /** The work of this turn that parts have done, and all its work. */
@@ -79,6 +81,7 @@ public final class Replica {
         gracefulStop = built.gracefulStop;
         states = built.states;
         features = built.features;
+        reports = built.reports;
         counters = built.counters;
     }
 
@@ -241,6 +244,7 @@ public final class Replica {
         statusWriter.close();
         leadership.close();
         adminRequests.close();
+        reports.storeCommit();
     }
 
     /** Releases what the apply thread has left. All threads of the host must have ended. */

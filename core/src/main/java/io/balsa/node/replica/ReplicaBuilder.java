@@ -2,6 +2,7 @@ package io.balsa.node.replica;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.call.BorrowedViews;
+import io.balsa.consensus.InvariantViolation;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.log.ReplicaLog;
@@ -51,6 +52,7 @@ import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +79,6 @@ public final class ReplicaBuilder {
     private final PeerOrigins peerOrigins;
     private final Transport transport;
     private final PeerIndexes peerIndexes;
-    private final PeerReports reports;
     private final TermStamps stamps;
     private final RaftStorage storage;
     private final HandOver handOver;
@@ -85,6 +86,7 @@ public final class ReplicaBuilder {
     private final WaitingReads reads;
     private final OutputRouter output;
     private @Nullable ReplicaSplits splits;
+    private Consumer<InvariantViolation> beforeStop = violation -> {};
 
     // The replica keeps these.
     final GroupSeat seat;
@@ -94,6 +96,7 @@ public final class ReplicaBuilder {
     final LocalReplica local;
     final NodeCounters counters;
     final Features features;
+    final PeerReports reports;
     final AdminRequests adminRequests;
     final GracefulStop gracefulStop;
     final SnapshotWork snapshots;
@@ -124,7 +127,7 @@ public final class ReplicaBuilder {
         counters = new NodeCounters(nodeId);
         agenda = new Agenda(schedule, BorrowedViews.REVOKED && config.threadingMode() == ThreadingMode.INVOKER);
 
-        raft = new Raft(raftConfig, recovery.recoveredState());
+        raft = recovery.newCore(raftConfig);
         // Turns the marks on, before this replica can begin a read round.
         raft.failover();
         recovery.forEachMembershipEntry(raft::onMembershipEntry);
@@ -261,6 +264,15 @@ public final class ReplicaBuilder {
                 Topic.FIRST_ELECTION, new LaterMembers(config, raft, host.addresses()::nodeIds, features::isConnected));
     }
 
+    /** Sets what runs when a message stops the replica, after the commit mark is stored in memory. */
+    public void beforeStop(final Consumer<InvariantViolation> action) {
+        final PeerReports kept = reports;
+        beforeStop = violation -> {
+            kept.storeCommit();
+            action.accept(violation);
+        };
+    }
+
     /** Ends a mark when the replica has become a voter. */
     public void watchMove(final MoveMark mark) {
         mark.watch(raft.status());
@@ -359,7 +371,7 @@ public final class ReplicaBuilder {
                 host.networkCounters(),
                 seat.peers().codecs());
         dispatcher.compareStamps(stamps);
-        dispatcher.beforeStop(storage::markCommit);
+        dispatcher.beforeStop(beforeStop);
         dispatcher.compareExceptions(states.exceptions());
         dispatcher.passVoteRequests(election);
         if (splits != null) {

@@ -4,6 +4,8 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.sbe.peer.AppendRequestDecoder;
+import io.balsa.codec.sbe.peer.TermHistoryDecoder;
+import io.balsa.consensus.History;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.log.LogRange;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the log. The caller has already checked the message header.
  *
  * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call; entries are copied once, to the log. Allocates
- * nothing.
+ * nothing in steady state.
  */
 final class AppendMessages {
     private static final Logger LOGGER = Logs.named("io.balsa.network");
@@ -125,8 +127,30 @@ final class AppendMessages {
             if (stamps != null && entriesTerm != prevTerm && writeFrom == prevIndex + 1) {
                 stamps.onTermStart(entries.buffer(), entries.offsetAfter(0));
             }
-        } else if (takenCount > 0 && prevIndex < raft.commitIndex()) {
-            reportConflict(from, term, Math.min(prevIndex + takenCount, raft.commitIndex()), entriesTerm);
+        } else if (takenCount > 0 && prevIndex < raft.history().committedIndex()) {
+            reportConflict(from, term, Math.min(prevIndex + takenCount, raft.history().committedIndex()), entriesTerm);
+        }
+        return null;
+    }
+
+    /** Handles the history that comes before an append or a snapshot. Returns the same as {@link #onRequest}. */
+    @Nullable
+    String onHistory(final int from, final DirectBuffer buffer, final int offset) {
+        final int block = offset + PeerMessage.BLOCK_OFFSET;
+        final TermHistoryDecoder message =
+                new TermHistoryDecoder().wrap(buffer, block, TermHistoryDecoder.BLOCK_LENGTH, 0);
+        final int room = PeerMessage.blockLength(buffer, offset) - TermHistoryDecoder.BLOCK_LENGTH;
+        if (PeerMessage.isOutOfRange(message.term(), message.commitIndex(), message.startsLength())
+                || message.startsLength() > Math.min(room, History.MAX_BYTES)) {
+            return "number out of range";
+        }
+        final byte[] starts = new byte[message.startsLength()];
+        buffer.getBytes(block + TermHistoryDecoder.BLOCK_LENGTH, starts);
+        if (stamps != null) {
+            final long fromIndex = raft.onTermHistory(from, message.term(), message.commitIndex(), starts);
+            if (stamps.remove(from, fromIndex) != 0) {
+                origins.beforeEntriesWritten(fromIndex, buffer, offset, offset);
+            }
         }
         return null;
     }

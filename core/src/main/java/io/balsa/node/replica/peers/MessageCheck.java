@@ -30,6 +30,7 @@ import io.balsa.codec.sbe.peer.SnapshotPullDecoder;
 import io.balsa.codec.sbe.peer.SnapshotRequestDecoder;
 import io.balsa.codec.sbe.peer.SplitStatusDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
+import io.balsa.codec.sbe.peer.TermHistoryDecoder;
 import io.balsa.codec.sbe.peer.TimeoutNowDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
@@ -130,6 +131,7 @@ final class MessageCheck {
             case AnnouncementDecoder.TEMPLATE_ID -> AnnouncementDecoder.BLOCK_LENGTH;
             case LaggingDecoder.TEMPLATE_ID -> LaggingDecoder.BLOCK_LENGTH;
             case AppliedDecoder.TEMPLATE_ID -> AppliedDecoder.BLOCK_LENGTH;
+            case TermHistoryDecoder.TEMPLATE_ID -> TermHistoryDecoder.BLOCK_LENGTH;
             case PaceDecoder.TEMPLATE_ID -> PaceDecoder.BLOCK_LENGTH;
             case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
             case ExceptionCountDecoder.TEMPLATE_ID -> ExceptionCountDecoder.BLOCK_LENGTH;

@@ -26,6 +26,7 @@ import io.balsa.codec.sbe.peer.SnapshotPullDecoder;
 import io.balsa.codec.sbe.peer.SnapshotRequestDecoder;
 import io.balsa.codec.sbe.peer.SplitStatusDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
+import io.balsa.codec.sbe.peer.TermHistoryDecoder;
 import io.balsa.codec.sbe.peer.TimeoutNowDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyFlagsDecoder;
@@ -73,7 +74,7 @@ public final class PeerDispatcher implements FrameHandler {
     private @Nullable ExceptionCountHandler exceptionCounts;
     private @Nullable SplitHandler splits;
     private @Nullable VoteRequests votes;
-    private Consumer<Raft> beforeStop = stopped -> {};
+    private Consumer<InvariantViolation> beforeStop = violation -> {};
 
     /**
      * Creates the dispatcher of a group.
@@ -155,7 +156,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     /** Sets what runs when a message contradicts what the core knows, which stops the replica. Called before the first message. */
-    public void beforeStop(final Consumer<Raft> action) {
+    public void beforeStop(final Consumer<InvariantViolation> action) {
         beforeStop = action;
     }
 
@@ -202,7 +203,7 @@ public final class PeerDispatcher implements FrameHandler {
             try {
                 fault = dispatch(fromPeerId, buffer, offset, length, checksum);
             } catch (final InvariantViolation e) {
-                beforeStop.accept(raft);
+                beforeStop.accept(e);
                 throw e;
             }
         }
@@ -242,6 +243,7 @@ public final class PeerDispatcher implements FrameHandler {
         }
         return switch (templateId) {
             case AppendRequestDecoder.TEMPLATE_ID -> appends.onRequest(from, buffer, offset, length, checksum);
+            case TermHistoryDecoder.TEMPLATE_ID -> appends.onHistory(from, buffer, offset);
             case AppendReplyDecoder.TEMPLATE_ID -> onAppendReply(from, buffer, block);
             case HeartbeatDecoder.TEMPLATE_ID -> onHeartbeat(from, buffer, block);
             case HeartbeatReplyDecoder.TEMPLATE_ID -> onHeartbeatReply(from, buffer, block);

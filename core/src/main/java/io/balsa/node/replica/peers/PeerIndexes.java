@@ -1,5 +1,9 @@
 package io.balsa.node.replica.peers;
 
+import io.balsa.consensus.History;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.log.state.CommitMark;
 import io.balsa.log.state.ReplicaState;
 import io.balsa.node.events.NodeEvents;
 import java.io.IOException;
@@ -46,6 +50,7 @@ public final class PeerIndexes implements Agent {
     /** The nodes in the file, and those that were connected since the start. Adding a node replaces the array. */
     private volatile HeldIndex[] known;
 
+    private byte[] storedStarts = CommitMark.NONE.termStarts();
     private boolean hasFailed;
     private boolean storesAtOnce;
 
@@ -61,6 +66,38 @@ public final class PeerIndexes implements Agent {
     /** Returns the indexes of all known nodes. The caller must not change the array. */
     HeldIndex[] all() {
         return known;
+    }
+
+    /** Stores how far this node's own log is committed, with the starts of the terms that a member may still lack. */
+    void storeCommit(final Raft raft) {
+        final History history = raft.history();
+        if (!Arrays.equals(history.starts(), storedStarts)) {
+            history.forgetBefore(lowestIndexOf(raft.membership()));
+            storedStarts = history.starts();
+        }
+        final long index = Math.min(history.committedIndex(), raft.status().persistedIndex());
+        if (index >= raft.status().baseIndex()) {
+            state.storeCommit(index, raft.status().termAt(index), storedStarts);
+        }
+        if (history.isContradicted()) {
+            // These indexes may be from the other history. Members that get their right disks back would not vote.
+            for (final HeldIndex peer : known) {
+                peer.heldIndex = 0;
+            }
+            doWork();
+        }
+    }
+
+    private long lowestIndexOf(final Membership members) {
+        long lowest = Long.MAX_VALUE;
+        for (int slot = 0; slot < members.memberCount(); slot++) {
+            long index = members.memberAt(slot) == nodeId ? Long.MAX_VALUE : 0;
+            for (final HeldIndex peer : known) {
+                index = peer.nodeId == members.memberAt(slot) ? peer.heldIndex : index;
+            }
+            lowest = Math.min(lowest, index);
+        }
+        return lowest;
     }
 
     /** Stores each index in the duty cycle, instead of in {@link #doWork}. A shared log takes such writes without waiting for the disk. */
@@ -91,10 +128,10 @@ public final class PeerIndexes implements Agent {
 
     /** Writes new values to the file. Always returns 0 as the amount of work, so the thread may pause afterwards. */
     @Override
-    public int doWork() {
+    public synchronized int doWork() {
         for (final HeldIndex peer : known) {
             final long index = peer.heldIndex;
-            if (index > peer.writtenIndex) {
+            if (index != peer.writtenIndex) {
                 peer.writtenIndex = index;
                 write(peer, index);
             }

@@ -15,6 +15,7 @@ import io.balsa.codec.sbe.peer.RestEncoder;
 import io.balsa.codec.sbe.peer.SnapshotRequestEncoder;
 import io.balsa.codec.sbe.peer.SplitStatusEncoder;
 import io.balsa.codec.sbe.peer.StateHashEncoder;
+import io.balsa.codec.sbe.peer.TermHistoryEncoder;
 import io.balsa.codec.sbe.peer.TimeoutNowEncoder;
 import io.balsa.codec.sbe.peer.VoteReplyEncoder;
 import io.balsa.codec.sbe.peer.VoteRequestEncoder;
@@ -30,6 +31,7 @@ import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.function.IntPredicate;
+import org.agrona.BitUtil;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -352,6 +354,26 @@ public class PeerPublisher {
                         PeerMessage.BLOCK_OFFSET)
                 .commandsPerMinute(commandsPerMinute);
         sender.send(transport, peerId);
+    }
+
+    /** See {@link io.balsa.consensus.History.Output}. A peer with an older protocol gets nothing. */
+    public boolean sendTermHistory(final int peerId, final long term, final long commitIndex, final byte[] starts) {
+        final int version = transport.version(peerId);
+        if (!Feature.TERM_HISTORY.isIn(version)) {
+            return version != ProtocolVersions.NONE;
+        }
+        final int paddedLength = BitUtil.align(starts.length, Long.BYTES);
+        final MutableDirectBuffer message =
+                sender.begin(groupId, TermHistoryEncoder.TEMPLATE_ID, TermHistoryEncoder.BLOCK_LENGTH + paddedLength);
+        final int at = PeerMessage.BLOCK_OFFSET + TermHistoryEncoder.BLOCK_LENGTH;
+        message.setMemory(at, paddedLength, (byte) 0);
+        message.putBytes(at, starts);
+        new TermHistoryEncoder()
+                .wrap(message, PeerMessage.BLOCK_OFFSET)
+                .startsLength(starts.length)
+                .term(term)
+                .commitIndex(commitIndex);
+        return sender.send(transport, peerId);
     }
 
     /** See {@link IndexReportHandler#onApplied}. If the message is lost, the question is repeated. */

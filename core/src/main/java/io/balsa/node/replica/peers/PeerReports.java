@@ -177,6 +177,7 @@ public final class PeerReports implements IndexReportHandler, Part {
 
     /** Reports to the connected peers if more of the log is committed and durable. Returns whether they now know the commit index. */
     public boolean tryReport() {
+        storeCommit();
         final long index = promises ? raft.status().reportableIndex() : 0;
         boolean isDone = !promises || index >= raft.commitIndex();
         for (int i = 0; i < known.size(); i++) {
@@ -187,6 +188,13 @@ public final class PeerReports implements IndexReportHandler, Part {
             }
         }
         return isDone;
+    }
+
+    /** Stores the commit mark. A node that may lose committed entries needs none, and neither does one that has never had a peer. */
+    public void storeCommit() {
+        if ((promises && !known.isEmpty()) || raft.history().isContradicted()) {
+            indexes.storeCommit(raft);
+        }
     }
 
     private boolean isConnected(final Peer peer) {

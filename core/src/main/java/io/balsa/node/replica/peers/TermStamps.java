@@ -21,7 +21,7 @@ import org.agrona.MutableDirectBuffer;
  * entry again. If the entry is damaged and not committed, the node stops. If the node continued, it could receive entries from one leader
  * and acknowledge them to the other leader.
  *
- * <p>Threading: the consensus duty cycle. Remembers the newest two stamps, because their entries are usually too old to be in
+ * <p>Threading: the consensus duty cycle. The core remembers the newest stamps, because their entries are usually too old to be in
  * memory when the next term starts. Reads the log only for older ones.
  */
 public final class TermStamps implements Stamps {
@@ -34,12 +34,6 @@ public final class TermStamps implements Stamps {
 
     private long reportedDamageIndex;
 
-    // The first entries of terms that were written last. The index is 0 for none.
-    private long newestIndex;
-    private long olderIndex;
-    private char newestStamp;
-    private char olderStamp;
-
     /**
      * Chooses the stamp that this node writes as leader. The stamp is derived from the random seed of the core. So this seed must be
      * random, and must change with each restart.
@@ -49,12 +43,8 @@ public final class TermStamps implements Stamps {
         this.log = log;
         status = raft.status();
         ownStamp = (char) (1 + Math.floorMod(status.config().seed(), (int) Character.MAX_VALUE));
-        // Recovery has just read this entry.
-        final long start = status.termStartIndex(status.lastIndex(), status.lastTerm());
-        final int stamp = start == 0 ? UNKNOWN : stampAt(start);
-        if (stamp != UNKNOWN) {
-            remember(start, (char) stamp);
-        }
+        // Recovery has just read these entries.
+        raft.history().readStarts(this);
     }
 
     /**
@@ -66,29 +56,21 @@ public final class TermStamps implements Stamps {
         if (index == 1) {
             return 0;
         }
-        final long previousStart = status.termStartIndex(index - 1, status.termAt(index - 1));
-        final int previous = previousStart == 0 ? UNKNOWN : stampAt(previousStart);
+        final long previousTerm = status.termAt(index - 1);
+        final long previousStart = status.termStartIndex(index - 1, previousTerm);
+        final int previous = previousStart == 0 ? raft.history().stampOf(previousTerm) : stampAt(previousStart);
         TermStart.encodeStamps(ownStamp, previous == UNKNOWN ? TermStart.NO_STAMP : (char) previous, payload, 0);
         return TermStart.STAMPS_LENGTH;
     }
 
     /** Notes that the first entry of this leader's term was appended, with or without the payload of {@link #write}. */
     public void onOwnTermStart(final long index, final boolean hasStamps) {
-        remember(index, hasStamps ? ownStamp : TermStart.NO_STAMP);
+        raft.history().onTermStart(index, hasStamps ? ownStamp : TermStart.NO_STAMP);
     }
 
     /** Notes that the first entry of another leader's term was appended. */
     void onTermStart(final DirectBuffer frame, final int offset) {
-        remember(EntryFrame.index(frame, offset), TermStart.stampOf(frame, offset));
-    }
-
-    private void remember(final long index, final char stamp) {
-        if (index != newestIndex) {
-            olderIndex = newestIndex;
-            olderStamp = newestStamp;
-        }
-        newestIndex = index;
-        newestStamp = stamp;
+        raft.history().onTermStart(EntryFrame.index(frame, offset), TermStart.stampOf(frame, offset));
     }
 
     /**
@@ -115,6 +97,11 @@ public final class TermStamps implements Stamps {
                 TermStart.previousStampOf(frame, offset),
                 TermStart.stampOf(frame, offset),
                 this);
+        return remove(leaderId, fromIndex);
+    }
+
+    /** Removes the entries that the core has discarded, unless their first index is 0. Returns that index. */
+    long remove(final int leaderId, final long fromIndex) {
         if (fromIndex == 0) {
             return 0;
         }
@@ -130,8 +117,9 @@ public final class TermStamps implements Stamps {
 
     @Override
     public int stampAt(final long index) {
-        if (index == newestIndex || index == olderIndex) {
-            return index == newestIndex ? newestStamp : olderStamp;
+        final int remembered = raft.history().stampOf(status.termAt(index));
+        if (remembered != UNKNOWN) {
+            return remembered;
         }
         try {
             final LogRange range = new LogRange();
