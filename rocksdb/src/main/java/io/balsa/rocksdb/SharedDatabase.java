@@ -71,6 +71,7 @@ public final class SharedDatabase implements AutoCloseable {
             engine.release(false);
             throw new IOException(engine.describe(e), e);
         }
+        StartRoom.take(engine.folder);
         reclaiming = CompletableFuture.runAsync(this::reclaimUntilClosed, threads);
     }
 
@@ -89,7 +90,17 @@ public final class SharedDatabase implements AutoCloseable {
             throws IOException {
         DatabaseOptions.checkMemory(memoryBytes);
         final Path real = Files.createDirectories(folder).toRealPath();
+        StartRoom.release(real);
         return new SharedDatabase(new Engine(real, memoryBytes, true, changes), real.toFile()::getUsableSpace);
+    }
+
+    /**
+     * Loads the native library, as {@link #open} does.
+     *
+     * @hidden only the command line uses it
+     */
+    public static void checkLibrary() {
+        DatabaseFiles.loadLibrary();
     }
 
     /**
@@ -144,6 +155,7 @@ public final class SharedDatabase implements AutoCloseable {
         try {
             long pauseNs = RECLAIM_INTERVAL_NS;
             while (!closing.await(pauseNs, TimeUnit.NANOSECONDS)) {
+                StartRoom.take(engine.folder);
                 pauseNs = reclaim() ? RECLAIM_INTERVAL_NS : RETRY_INTERVAL_NS;
             }
         } catch (final InterruptedException e) {

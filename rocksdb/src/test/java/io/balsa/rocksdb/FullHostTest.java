@@ -99,6 +99,27 @@ class FullHostTest {
         assertThat(client(host).query(0L)).isEqualTo(count);
     }
 
+    @Test
+    void shouldStartWithASharedDatabaseOnAFullDisk() throws Exception {
+        try (Disk disk = SmallDisk.mount(folder.resolve("3"))) {
+            RaftHost host = launch(3, true);
+            Spin.join(host.create(1, 3));
+            writeUntil(client(host), () -> count == 10);
+
+            for (int start = 0; start < 3; start++) {
+                close();
+                opened.clear();
+                disk.fill(0);
+                host = launch(3, true);
+                assertThat(client(host).query(0L)).isEqualTo(count);
+            }
+
+            disk.free();
+            await(() -> folder.resolve("3/db/start-room").toFile().length() == StartRoom.BYTES);
+            close();
+        }
+    }
+
     private void writeUntil(final TypedClient<Long, Long, Long> client, final BooleanSupplier isDone) {
         while (!isDone.getAsBoolean()) {
             assertThat(client.command(0L)).isEqualTo(++count);

@@ -4,6 +4,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.ranges.RangeServer;
 import io.balsa.ranges.RangeSettings;
 import io.balsa.ranges.server.HostSettings;
+import io.balsa.rocksdb.SharedDatabase;
 import io.balsa.tools.ServerOptions;
 import io.balsa.tools.ServerProcess;
 import java.util.Properties;
@@ -34,6 +35,7 @@ final class ServeCommand implements Callable<Integer> {
         final NodeConfig config = HostSettings.adapt(NodeConfig.fromProperties(properties));
         if (options.isCheck()) {
             ServerOptions.checkFiles(config);
+            SharedDatabase.checkLibrary();
             spec.commandLine().getOut().println(ServerOptions.validLine(config));
             return CommandLine.ExitCode.OK;
         }

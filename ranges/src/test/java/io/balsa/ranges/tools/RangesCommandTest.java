@@ -13,7 +13,10 @@ import io.balsa.ranges.RangeServer;
 import io.balsa.ranges.RangeSettings;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
+import io.balsa.rig.Child;
+import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Spin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,6 +24,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -127,6 +131,20 @@ class RangesCommandTest {
     void shouldCheckArgumentsBeforeAnyChange(final int exitCode, final String line, final String message) {
         assertThat(run(exitCode, line)).contains(message).hasLineCount(1);
         assertThat(folder.resolve("host-1")).doesNotExist();
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldFailTheCheckWhenRocksDbCannotBeLoaded() throws IOException {
+        final JavaProgram check = JavaProgram.of(
+                RangesCommand.class, "serve", "--check", "--config=../dist/src/conf/ranges.properties", "--node-id=1", "--data-dir=" + folder);
+        final Path output = folder.resolve("output");
+
+        try (Child child = Child.start(check.lightCommand("-Djava.io.tmpdir=" + folder.resolve("missing")), output)) {
+            assertThat(child.awaitExit(Spin.LIMIT)).isOne();
+        }
+
+        assertThat(output).content().contains("cannot be loaded", "noexec").doesNotContain("\tat ");
     }
 
     @Test
