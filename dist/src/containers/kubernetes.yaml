@@ -96,6 +96,8 @@ spec:
             - --members=1=balsa-1.$(DOMAIN):7400:7401,2=balsa-2.$(DOMAIN):7400:7401,3=balsa-3.$(DOMAIN):7400:7401
             # With this, further pods can join, and the list above stays as it is.
             - --set=advertise=balsa-$(NODE_ID).$(DOMAIN):7400:7401
+            # This includes localhost, to which kubectl port-forward connects.
+            - --set=bind=0.0.0.0
           env:
             - name: NODE_ID
               valueFrom:
@@ -150,6 +152,12 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/balsa
+            - name: backups
+              mountPath: /backups
+      # A backup waits here until it is copied away, so that it cannot fill the data volume. The folder ends with its pod.
+      volumes:
+        - name: backups
+          emptyDir: {}
       securityContext:
         runAsNonRoot: true
         runAsUser: 7400
