@@ -205,7 +205,7 @@ tests:
           - exp_labels: { severity: critical, job: "balsa" }
             exp_annotations:
               summary: "balsa rejects writes"
-              description: "The disk of the leader, or the disks of a majority, are full or broken. Writes continue when there is space again."
+              description: "The store is full, or disks are full or broken. `balsa cluster status --at HOST:PORT` names the cause."
       - { eval_time: 4m, alertname: BalsaSnapshotFailed }
       - eval_time: 40m
         alertname: BalsaSnapshotFailed
@@ -221,7 +221,7 @@ tests:
           - exp_labels: { severity: warning, job: "balsa", node_id: "1" }
             exp_annotations:
               summary: "Node 1 of balsa has 1MiB left outside the Java heap"
-              description: "The leader rejects writes that need more memory. Raise MaxDirectMemorySize on all nodes, or delete data."
+              description: "The leader rejects writes that need more memory. Raise MaxDirectMemorySize on all nodes, or delete data and compact its history."
       - { eval_time: 4m, alertname: BalsaManyElections }
       - eval_time: 40m
         alertname: BalsaManyElections
@@ -264,7 +264,7 @@ tests:
           - exp_labels: { severity: critical, job: "balsa", node_id: "1" }
             exp_annotations:
               summary: "Host 1 of balsa rejects the writes of 3 groups"
-              description: "Its disk, or the disks of a majority, are full or broken. Writes continue when there is space again."
+              description: "Their states are full, or disks are full or broken. `balsa cluster status --at HOST:PORT` names the cause."
       - { eval_time: 4m, alertname: BalsaGroupsFailed }
       - eval_time: 40m
         alertname: BalsaGroupsFailed

@@ -18,7 +18,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }} rejects writes"
-          description: "The disk of the leader, or the disks of a majority, are full or broken. Writes continue when there is space again."
+          description: "The store is full, or disks are full or broken. `balsa cluster status --at HOST:PORT` names the cause."
 
       - alert: BalsaNodeDown
         expr: up{job=~"balsa.*"} == 0
@@ -95,7 +95,7 @@ groups:
           severity: warning
         annotations:
           summary: "Node {{ $labels.node_id }} of {{ $labels.job }} has {{ $value | humanize1024 }}B left outside the Java heap"
-          description: "The leader rejects writes that need more memory. Raise MaxDirectMemorySize on all nodes, or delete data."
+          description: "The leader rejects writes that need more memory. Raise MaxDirectMemorySize on all nodes, or delete data and compact its history."
 
       - alert: BalsaSnapshotFailed
         expr: balsa_snapshot_failed == 1
@@ -150,7 +150,7 @@ groups:
           severity: critical
         annotations:
           summary: "Host {{ $labels.node_id }} of {{ $labels.job }} rejects the writes of {{ $value }} groups"
-          description: "Its disk, or the disks of a majority, are full or broken. Writes continue when there is space again."
+          description: "Their states are full, or disks are full or broken. `balsa cluster status --at HOST:PORT` names the cause."
 
       - alert: BalsaGroupsFailed
         expr: balsa_groups_failed > 0

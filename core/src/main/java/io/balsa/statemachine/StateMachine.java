@@ -116,7 +116,7 @@ public interface StateMachine extends AutoCloseable {
      * is too late, because all nodes must then apply the command.
      *
      * <p>Always accept commands that make the state smaller. The method must be as fast as applying a command, and must not change the state. If
-     * it throws an exception, the command is rejected.
+     * it throws an exception, the command is rejected. The leader asks again about a rejected command, to learn when its alert can end.
      *
      * @param pendingBytes total length of the commands that are in the log but not applied yet
      */
