@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
@@ -50,6 +51,14 @@ public class DurableRequestBenchmark {
                 new TemporaryFolder("balsa-bench-durable-"), MEMBERS, PAYLOAD_BYTES, FixedAnswer::new);
         client = new PipelinedClient(cluster.clientConfig(ClientWay.SOCKET).build(), new CheckedAnswers());
         client.awaitConnected();
+    }
+
+    /** Replaces the requests that were answered since the last iteration. Otherwise each iteration would get that many for free. */
+    @Setup(Level.Iteration)
+    public void refill() {
+        for (int i = 0; i < outstanding; i++) {
+            send();
+        }
     }
 
     /** Stops the nodes and deletes their files. */

@@ -3,7 +3,9 @@ package io.balsa.bench.jmh;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -18,6 +20,9 @@ import org.openjdk.jmh.annotations.State;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class ElectionBenchmark {
+    /** Elections of one group. Each adds a term to the logs, so a group that lasted longer would have ever more terms to search. */
+    private static final int ELECTIONS = 4_096;
+
     /** Number of members. */
     @Param({"1", "3", "5", "7"})
     public int size;
@@ -28,8 +33,8 @@ public class ElectionBenchmark {
 
     private InProcessGroup group;
 
-    /** Starts the group, and fills its logs. */
-    @Setup
+    /** Starts the group, and fills its logs. The score does not include this. */
+    @Setup(Level.Invocation)
     public void start() {
         group = new InProcessGroup(size, 0, false);
         for (int entries = 0; entries < logLength; entries += 1_000) {
@@ -39,7 +44,12 @@ public class ElectionBenchmark {
 
     /** The leader steps down and is elected again in a new term. */
     @Benchmark
+    @OperationsPerInvocation(ELECTIONS)
     public long election() {
-        return group.elect();
+        long term = 0;
+        for (int i = 0; i < ELECTIONS; i++) {
+            term = group.elect();
+        }
+        return term;
     }
 }

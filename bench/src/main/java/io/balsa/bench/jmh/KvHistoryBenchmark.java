@@ -36,7 +36,7 @@ public class KvHistoryBenchmark {
     private final KvPuts puts = new KvPuts();
     private int number;
 
-    /** Fills the store. */
+    /** Fills the store and its history, so that each measured put also discards an old change. */
     @Setup
     public void fill() {
         if (!history.equals("unknown")) {
@@ -45,8 +45,8 @@ public class KvHistoryBenchmark {
         if (history.equals("recent")) {
             puts.limitHistory(machine, HistoryLimits.RECENT);
         }
-        for (int i = 0; i < entries; i++) {
-            puts.apply(machine, i);
+        for (int i = 0; i < entries + HistoryLimits.RECENT.bytes() / KvPuts.VALUE_LENGTH; i++) {
+            puts.apply(machine, i % entries);
         }
     }
 

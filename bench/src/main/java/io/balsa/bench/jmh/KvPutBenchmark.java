@@ -3,10 +3,10 @@ package io.balsa.bench.jmh;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
@@ -23,6 +23,9 @@ import org.openjdk.jmh.annotations.TearDown;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class KvPutBenchmark {
+    /** Puts during one snapshot. The first puts cost the most, so their share must not depend on the length of an iteration. */
+    private static final int PUTS_PER_SNAPSHOT = 1_000;
+
     /**
      * Number of keys whose values are replaced in turn. 100,000 keys need thousands of pages, and the benchmark soon writes to all of them.
      * 1,000 keys fit into the processor's cache.
@@ -30,7 +33,7 @@ public class KvPutBenchmark {
     @Param({"1000", "100000"})
     private int entries;
 
-    /** Whether a snapshot is open. If so, each iteration starts a new snapshot. */
+    /** Whether a snapshot is open. If so, the score includes its start and its end. */
     @Param({"none", "open"})
     private String snapshot;
 
@@ -38,6 +41,7 @@ public class KvPutBenchmark {
     private final KvPuts puts = new KvPuts();
     private @Nullable StateSnapshot view;
     private int number;
+    private int putsInSnapshot;
 
     /** Fills the store. */
     @Setup
@@ -46,30 +50,13 @@ public class KvPutBenchmark {
         for (int i = 0; i < entries; i++) {
             puts.apply(machine, i);
         }
-    }
-
-    /** Starts a snapshot if the parameter {@code snapshot} is {@code open}. */
-    @Setup(Level.Iteration)
-    public void begin() {
-        if (snapshot.equals("open")) {
-            view = machine.beginSnapshot();
-        }
-    }
-
-    /** Ends the snapshot. */
-    @TearDown(Level.Iteration)
-    public void end() {
-        final StateSnapshot opened = view;
-        if (opened != null) {
-            opened.close();
-            view = null;
-        }
+        view = snapshot.equals("open") ? machine.beginSnapshot() : null;
     }
 
     /** Frees the store. */
     @TearDown
     public void close() {
-        machine.close();
+        CloseHelper.closeAll(view, machine);
     }
 
     /** Replaces one value. */
@@ -77,6 +64,11 @@ public class KvPutBenchmark {
     public long put() {
         long version;
         do {
+            if (view != null && ++putsInSnapshot == PUTS_PER_SNAPSHOT) {
+                view.close();
+                view = machine.beginSnapshot();
+                putsInSnapshot = 0;
+            }
             number = number == entries - 1 ? 0 : number + 1;
             version = puts.apply(machine, number);
         } while (Handicap.again());

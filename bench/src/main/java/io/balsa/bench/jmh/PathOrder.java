@@ -18,6 +18,7 @@ public final class PathOrder {
     /** The classes in display order. The list also names each method that is shown separately from its class. */
     private static final List<String> PLACES = List.of(
             "RingBenchmark",
+            "SharedRingBenchmark",
             "ProposeCommitBenchmark",
             "QuorumBenchmark",
             "CodecBenchmark",

@@ -42,25 +42,29 @@ public class RingBenchmark {
     private final IngressRing ingress = new IngressRing(RING_BYTES);
     private final EgressRing egress = new EgressRing(RING_BYTES);
     private UnsafeBuffer record;
-    private int recordLength;
 
     /** Creates the command. */
     @Setup
     public void encode() {
-        record = new UnsafeBuffer(new byte[payloadBytes + 64]);
+        record = command(payloadBytes);
+    }
+
+    /** Returns a command as a client writes it to the ring. */
+    static UnsafeBuffer command(final int payloadBytes) {
+        final UnsafeBuffer record = new UnsafeBuffer(new byte[payloadBytes + 64]);
         final CommandEntryEncoder command = new CommandEntryEncoder()
                 .wrapAndApplyHeader(record, 0, new MessageHeaderEncoder())
                 .sessionId(1)
                 .sequence(1)
                 .ackedSequence(0);
-        recordLength = command.limit() + payloadBytes;
+        return new UnsafeBuffer(record, 0, command.limit() + payloadBytes);
     }
 
     /** Passes a batch of commands. The score is for the whole batch. */
     @Benchmark
     public long ingress() {
         for (int i = 0; i < batch; i++) {
-            require(ingress.offerCommand(1, record, 0, recordLength));
+            require(ingress.offerCommand(1, record, 0, record.capacity()));
         }
         // One poll stops at the end of the ring's buffer, so a batch that wraps around needs a second poll.
         for (int taken = 0; taken < batch; ) {
@@ -88,8 +92,8 @@ public class RingBenchmark {
     }
 
     /** Reads each record and does nothing else. */
-    private static final class Taker implements IngressHandler, EgressHandler {
-        private long sum;
+    static final class Taker implements IngressHandler, EgressHandler {
+        long sum;
 
         @Override
         public boolean onCommand(

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
@@ -53,6 +54,14 @@ public class SubmitBenchmark {
                 new ThreadedCluster(TemporaryFolder.inMemory("balsa-bench-submit-"), 1, payloadBytes, FixedAnswer::new);
         client = new PipelinedClient(cluster.clientConfig(way).build(), new CheckedAnswers());
         client.awaitConnected();
+    }
+
+    /** Replaces the requests that were answered since the last iteration. Otherwise each iteration would get that many for free. */
+    @Setup(Level.Iteration)
+    public void refill() {
+        for (int i = 0; i < outstanding; i++) {
+            submit();
+        }
     }
 
     /** Stops the node and deletes its files. */

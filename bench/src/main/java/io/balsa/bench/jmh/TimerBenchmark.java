@@ -63,7 +63,7 @@ public class TimerBenchmark {
     private ApplyAgent agent;
     private long commitIndex;
 
-    /** Opens the session and starts the timers. */
+    /** Opens the session, starts the timers, and processes each once. Their order in that first cycle is not the lasting one. */
     @Setup
     public void start() {
         agent = new ApplyAgent(
@@ -77,6 +77,9 @@ public class TimerBenchmark {
                 Integer.MAX_VALUE,
                 COMMAND_BYTES);
         apply(1 + ENTRIES_PER_MS);
+        for (int ms = 0; ms < pending / TIMERS_PER_MS; ms++) {
+            millisecond();
+        }
     }
 
     /** Applies the entries of the next millisecond. */

@@ -5,6 +5,7 @@
  *
  * <pre>
  *   RingBenchmark            writes a command to the ring and reads it                     io.balsa.client
+ *   SharedRingBenchmark      does the same with three producers and a consumer
  *   ProposeCommitBenchmark   proposes entries until all cores have committed them          io.balsa.consensus
  *   QuorumBenchmark          computes the commit index of 1, 3, 5 or 7 voters              io.balsa.consensus.quorum
  *   CodecBenchmark           writes and checks the frame of an entry                       io.balsa.codec

@@ -146,7 +146,13 @@ public final class ChangedCode {
 
     private void findConstants(final ClassFiles old, final ClassFiles young) throws IOException {
         for (final String user : classes) {
-            young.texts(user).stream()
+            final List<String> texts;
+            try {
+                texts = young.texts(user);
+            } catch (final IOException e) {
+                continue; // A project may have a damaged class as test data. It uses no constants.
+            }
+            texts.stream()
                     .map(text -> text + ".class")
                     .filter(file -> classes.contains(file) && !file.equals(user))
                     .forEach(file -> users.computeIfAbsent(file, none -> new HashSet<>()).add(user));

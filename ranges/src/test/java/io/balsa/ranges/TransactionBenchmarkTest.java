@@ -1,0 +1,23 @@
+package io.balsa.ranges;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+class TransactionBenchmarkTest {
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldCommitEachTransfer() throws IOException {
+        final TransactionBenchmark benchmark = new TransactionBenchmark();
+        benchmark.hosts = 1;
+        benchmark.start();
+        try {
+            assertThat(LongStream.generate(benchmark::transfer).limit(3)).containsExactly(0L, 1L, 1L);
+        } finally {
+            benchmark.close();
+        }
+    }
+}
