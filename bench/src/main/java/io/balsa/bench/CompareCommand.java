@@ -89,7 +89,8 @@ final class CompareCommand implements Callable<Integer> {
         if (comparesClusters) {
             return compareClusters(home, profile, revisionB);
         }
-        final BaselineRun baselines = new BaselineRun(spec.commandLine(), home, profile, options.save, options.baseline, options.resumes);
+        final BaselineRun baselines =
+                new BaselineRun(spec.commandLine(), home, profile, options.save, options.baseline, options.resumes);
         final Comparisons comparisons = options.open(home, profile);
         try (ScratchFolder scratch = ScratchFolder.create(Suite.arms(home))) {
             if (options.base == null && options.baseline == null) {
@@ -105,7 +106,8 @@ final class CompareCommand implements Callable<Integer> {
             final List<String> remarks = new ArrayList<>();
             final Arm old = options.oldJvm().applyTo(older(comparisons, revisionB, remarks));
             final Arm armB = options.newJvm().applyTo(comparisons.builder().build("B", revisionB));
-            final Arm armA = options.sharesBenchmarks ? BenchmarkCode.onOldLibrary(old, armB, scratch.path(), remarks) : old;
+            final Arm armA =
+                    options.sharesBenchmarks ? BenchmarkCode.onOldLibrary(old, armB, scratch.path(), remarks) : old;
             final SideBySide.Found found =
                     comparisons.ofBenchmarks(Comparisons.words("ab", armA, armB), armA, armB, remarks);
             if (options.explains) {
@@ -125,7 +127,11 @@ final class CompareCommand implements Callable<Integer> {
     /** Returns B. Without an option that names a build, the first two words are A and B. All other words are benchmarks. */
     private String readWords() {
         String revisionB = ArmBuilder.HERE;
-        if (options.base == null && options.baseline == null && options.save == null && !options.lists && !words.isEmpty()) {
+        if (options.base == null
+                && options.baseline == null
+                && options.save == null
+                && !options.lists
+                && !words.isEmpty()) {
             options.base = words.remove(0);
             revisionB = words.isEmpty() ? revisionB : words.remove(0);
         }
@@ -142,7 +148,8 @@ final class CompareCommand implements Callable<Integer> {
         if (!hasOlder && !options.lists) {
             options.checking(options::checkAlone);
         }
-        require(options.save == null || (options.newJdk == null && options.newFlags.isEmpty()),
+        require(
+                options.save == null || (options.newJdk == null && options.newFlags.isEmpty()),
                 "--save records the times of this JVM, so it takes no --new-jdk or --new-jvm-arg");
         require(!comparesClusters || words.isEmpty(), "--load takes no benchmarks: found=" + words);
     }
@@ -161,13 +168,15 @@ final class CompareCommand implements Callable<Integer> {
         final Suite suite = comparisons.suite();
         final BaselineBuilds builds = new BaselineBuilds(suite.home(), comparisons.builder());
         return builds.find(builds.load(suite, Objects.requireNonNull(options.baseline)), "A")
-                .orElseThrow(() -> new IOException("the build of this baseline no longer exists: name=" + options.baseline
-                        + "; save it again with --save"));
+                .orElseThrow(() -> new IOException("the build of this baseline no longer exists: name="
+                        + options.baseline + "; save it again with --save"));
     }
 
     /** The history follows commits, so it must not get the effect of a profile, a JDK or other benchmarks. */
     private int conclude(final Path home, final SideBySide.Found found) throws IOException {
-        return profileB == null && (comparesClusters ? Objects.equals(options.oldJdk, options.newJdk) : !options.choosesJvm()) && !options.sharesBenchmarks
+        return profileB == null
+                        && (comparesClusters ? Objects.equals(options.oldJdk, options.newJdk) : !options.choosesJvm())
+                        && !options.sharesBenchmarks
                 ? ComparisonOutcome.conclude(home, found)
                 : ComparisonOutcome.tell(found.directory());
     }

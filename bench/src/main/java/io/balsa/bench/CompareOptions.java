@@ -39,7 +39,18 @@ final class CompareOptions extends SharedOptions {
 
     /** Removes the options that choose the two sides from a command that chooses them itself, except for the kept ones. */
     static void withoutSides(final CommandSpec command, final String... kept) {
-        Stream.of("--base", "--baseline", "--save", "--list", "--resume", "--flames", "--new-benchmarks", "--old-jdk", "--new-jdk", "--old-jvm-arg", "--new-jvm-arg")
+        Stream.of(
+                        "--base",
+                        "--baseline",
+                        "--save",
+                        "--list",
+                        "--resume",
+                        "--flames",
+                        "--new-benchmarks",
+                        "--old-jdk",
+                        "--new-jdk",
+                        "--old-jvm-arg",
+                        "--new-jvm-arg")
                 .filter(option -> !List.of(kept).contains(option))
                 .forEach(option -> command.remove(command.findOption(option)));
     }
@@ -109,7 +120,8 @@ final class CompareOptions extends SharedOptions {
         }
     }
 
-    private BenchSettings given(final BenchSettings settings, final String option, final BenchSetting setting, final Number value) {
+    private BenchSettings given(
+            final BenchSettings settings, final String option, final BenchSetting setting, final Number value) {
         return isGiven(option) ? with(settings, option, setting, value.toString()) : settings;
     }
 

@@ -56,7 +56,8 @@ record Comparisons(Suite suite, Profile profile, Path folder, SharedOptions opti
                     armA, BenchmarkModule.of(armA.jar()), armB, BenchmarkModule.of(armB.jar()), hasEdits));
         }
         final Edits edits = new Commits(suite.home()).edits(armA, armB, options.allowsIdentical);
-        return sides().knowing(edits.withoutOtherCopies()).compare(ComparisonRecord.Kind.BRANCHES, words, armA, armB, all);
+        return sides().knowing(edits.withoutOtherCopies())
+                .compare(ComparisonRecord.Kind.BRANCHES, words, armA, armB, all);
     }
 
     LoadArm cluster(final Arm build) throws IOException {

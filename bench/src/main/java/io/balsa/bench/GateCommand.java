@@ -66,8 +66,7 @@ final class GateCommand implements Callable<Integer> {
                 ? Comparisons.sharingTime(profile.settings())
                 : profile.settings();
         options.checkBenchmarks(settings);
-        final Comparisons comparisons =
-                options.open(home, new Profile(profile.name(), settings, profile.nodes()));
+        final Comparisons comparisons = options.open(home, new Profile(profile.name(), settings, profile.nodes()));
         System.out.println("1 of 4: counters");
         final int counters = counters(home);
         System.out.println("2 of 4: allocation");

@@ -38,14 +38,23 @@ final class LoadOptions {
     /** Rejects the options of the other kind of comparison. */
     void rejectOthers(final boolean isOn) {
         for (final String option : isOn
-                ? List.of("--benchmarks", "--exclude", "--list", "--new-benchmarks", "--save", "--flames", "--curve", "--warmup-iterations", "--iterations", "--iteration-ms", "--allocation", "--allocation-margin", "--allow-identical", "--old-jvm-arg", "--new-jvm-arg")
-                : List.of(
-                        "--loads",
-                        "--profile-b",
-                        "--workload",
-                        "--clients",
-                        "--service",
-                        "--groups")) {
+                ? List.of(
+                        "--benchmarks",
+                        "--exclude",
+                        "--list",
+                        "--new-benchmarks",
+                        "--save",
+                        "--flames",
+                        "--curve",
+                        "--warmup-iterations",
+                        "--iterations",
+                        "--iteration-ms",
+                        "--allocation",
+                        "--allocation-margin",
+                        "--allow-identical",
+                        "--old-jvm-arg",
+                        "--new-jvm-arg")
+                : List.of("--loads", "--profile-b", "--workload", "--clients", "--service", "--groups")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new ParameterException(
                         spec.commandLine(), option + (isOn ? " does not work with" : " needs") + " --load");

@@ -54,7 +54,8 @@ final class ServiceBaseline {
         final Build current = keep(temporary, "this build", cluster.program().classPath());
         final List<Path> shared = Stream.concat(
                         cluster.program().classPath().stream()
-                                .filter(entry -> entry.endsWith("test-classes") && !Files.exists(entry.resolve(service))),
+                                .filter(entry ->
+                                        entry.endsWith("test-classes") && !Files.exists(entry.resolve(service))),
                         Stream.of(Harness.copy(classPath(current), home.resolve("results"))))
                 .toList();
         final List<Path> load = classPath(keep(temporary + "-load", "load", shared));

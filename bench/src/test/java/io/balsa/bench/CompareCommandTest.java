@@ -49,14 +49,23 @@ class CompareCommandTest {
 
     @Test
     void shouldPlanWithTheOptionsOfVersus() {
-        final String line = "compare . --warmup-iterations=0 --iterations=3 --iteration-ms=7 --allocation=report --new-jvm-arg=-Xint";
+        final String line =
+                "compare . --warmup-iterations=0 --iterations=3 --iteration-ms=7 --allocation=report --new-jvm-arg=-Xint";
         final CompareOptions options = (CompareOptions) Main.commandLine()
-                .parseArgs(line.split(" ", -1)).subcommand().commandSpec().mixins().get("options").userObject();
+                .parseArgs(line.split(" ", -1))
+                .subcommand()
+                .commandSpec()
+                .mixins()
+                .get("options")
+                .userObject();
 
         final ComparisonPlan plan = new Comparisons(null, options.profile(Path.of("..")), null, options).plan();
 
-        assertThat(plan.benchmarks()).allMatch(fork -> fork.warmupIterations() == 0 && fork.iterations() == 3 && fork.iterationMs() == 7);
-        assertThat(plan.settings()).containsEntry("compare.allocation", "report").containsEntry("compare.jvms", "old, new with -Xint");
+        assertThat(plan.benchmarks())
+                .allMatch(fork -> fork.warmupIterations() == 0 && fork.iterations() == 3 && fork.iterationMs() == 7);
+        assertThat(plan.settings())
+                .containsEntry("compare.allocation", "report")
+                .containsEntry("compare.jvms", "old, new with -Xint");
     }
 
     private static String run(final String arguments, final int exitCode) {

@@ -19,7 +19,8 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class MavenProperties {
     private static final String PREFIX = "versus.";
     private static final String JVM_FLAG = "-jvm-arg";
-    private static final Set<String> SHORT = Set.of("base", "baseline", "save", "benchmarks", "minutes", "margin", "resume", "profile");
+    private static final Set<String> SHORT =
+            Set.of("base", "baseline", "save", "benchmarks", "minutes", "margin", "resume", "profile");
 
     /** The width of the tables, and the usual property for the version of a plugin. */
     private static final Set<String> NO_OPTIONS = Set.of("versus.columns", "versus.version");
@@ -34,12 +35,14 @@ public final class MavenProperties {
     public MavenProperties(final String... more) {
         Stream.concat(
                         Stream.of(more),
-                        CommandSpec.forAnnotatedObject(new SharedOptions()).options().stream().map(OptionSpec::longestName))
+                        CommandSpec.forAnnotatedObject(new SharedOptions()).options().stream()
+                                .map(OptionSpec::longestName))
                 .forEach(flag -> flags.put(property(flag), flag));
     }
 
     private static String property(final String flag) {
-        final String name = WORD_START.matcher(flag.substring(2)).replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
+        final String name = WORD_START.matcher(flag.substring(2)).replaceAll(start -> start.group(1)
+                .toUpperCase(Locale.ROOT));
         return SHORT.contains(name) ? name : PREFIX + name + (flag.endsWith(JVM_FLAG) ? "s" : "");
     }
 
@@ -56,7 +59,8 @@ public final class MavenProperties {
     public Map<String, String> read(final Properties given) {
         for (final String name : given.stringPropertyNames()) {
             if (name.startsWith(PREFIX) && !has(name) && !NO_OPTIONS.contains(name)) {
-                throw new IllegalArgumentException("no such option: found=-D" + name + ", expected=one of " + String.join(", ", flags.keySet()));
+                throw new IllegalArgumentException(
+                        "no such option: found=-D" + name + ", expected=one of " + String.join(", ", flags.keySet()));
             }
         }
         final Map<String, String> values = new LinkedHashMap<>();
@@ -76,6 +80,7 @@ public final class MavenProperties {
 
     /** Replaces the flags in a message with the properties that set them. */
     public String translate(final String message) {
-        return FLAG.matcher(message).replaceAll(flag -> flags.containsValue(flag.group()) ? "-D" + property(flag.group()) : flag.group());
+        return FLAG.matcher(message)
+                .replaceAll(flag -> flags.containsValue(flag.group()) ? "-D" + property(flag.group()) : flag.group());
     }
 }

@@ -19,18 +19,22 @@ class MavenPropertiesTest {
 
     @Test
     void shouldHaveEachPropertyOfTheManual() throws IOException {
-        assertThat(Pattern.compile("-D(versus\\.\\w+)").matcher(Files.readString(Path.of("README.md"))).results())
+        assertThat(Pattern.compile("-D(versus\\.\\w+)")
+                        .matcher(Files.readString(Path.of("README.md")))
+                        .results())
                 .isNotEmpty()
                 .allSatisfy(found -> assertThat(found.group(1)).matches(properties::has));
     }
 
     @Test
     void shouldTurnPropertiesIntoFlagsAndBack() {
-        given.putAll(Map.of("versus.newJvmArgs", " -Xint  -Da=b", "margin", "2", "base", "", "versus.version", "1", "other", "1"));
+        given.putAll(Map.of(
+                "versus.newJvmArgs", " -Xint  -Da=b", "margin", "2", "base", "", "versus.version", "1", "other", "1"));
 
         assertThat(MavenProperties.arguments(properties.read(given)))
                 .containsExactly("--margin=2", "--new-jvm-arg=-Xint", "--new-jvm-arg=-Da=b");
-        assertThat(properties.translate("--allocation-margin, --base, --help")).isEqualTo("-Dversus.allocationMargin, -Dbase, --help");
+        assertThat(properties.translate("--allocation-margin, --base, --help"))
+                .isEqualTo("-Dversus.allocationMargin, -Dbase, --help");
     }
 
     @ParameterizedTest

@@ -39,7 +39,8 @@ public final class Harness {
         return harness;
     }
 
-    private static void copyFiles(final Path root, final ZipOutputStream jar, final Set<String> copied) throws IOException {
+    private static void copyFiles(final Path root, final ZipOutputStream jar, final Set<String> copied)
+            throws IOException {
         final Path balsa = root.resolve("io/balsa");
         if (!Files.isDirectory(balsa)) {
             return;
@@ -47,7 +48,9 @@ public final class Harness {
         try (Stream<Path> files = Files.walk(balsa)) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
                 final String name = root.relativize(file).toString();
-                if (Files.exists(balsa.resolve(balsa.relativize(file).getName(0)).resolve(MARK)) && copied.add(name)) {
+                if (Files.exists(
+                                balsa.resolve(balsa.relativize(file).getName(0)).resolve(MARK))
+                        && copied.add(name)) {
                     jar.putNextEntry(new ZipEntry(name));
                     Files.copy(file, jar);
                 }

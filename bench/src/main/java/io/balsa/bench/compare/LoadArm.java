@@ -25,7 +25,8 @@ public record LoadArm(Arm build, ClusterSpec cluster) {
     public static LoadArm of(final Arm build, final Profile profile, final String java, final Path ownJar)
             throws IOException {
         final ClusterSpec cluster = ClusterSpec.of(profile);
-        final List<Path> classPath = List.of(Harness.copy(List.of(ownJar), ownJar.resolveSibling("")), build.jar(), ownJar);
+        final List<Path> classPath =
+                List.of(Harness.copy(List.of(ownJar), ownJar.resolveSibling("")), build.jar(), ownJar);
         return new LoadArm(
                 build, cluster.withProgram(cluster.program().withJava(java).withClassPath(classPath)));
     }

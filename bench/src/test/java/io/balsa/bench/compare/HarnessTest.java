@@ -22,7 +22,10 @@ class HarnessTest {
     /** A new module of the suite fails this test until it has the mark. An earlier build would lack it, or have another version. */
     @Test
     void shouldCopyAllModulesOfTheSuiteButNotTheLibrary(@TempDir final Path folder) throws IOException {
-        final List<Path> classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)).map(Path::of).toList();
+        final List<Path> classPath = Stream.of(
+                        System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(Path::of)
+                .toList();
         final Path jar = Harness.copy(List.of(Harness.copy(classPath, folder)), folder);
 
         final Set<String> used = new TreeSet<>();
@@ -33,12 +36,15 @@ class HarnessTest {
                         .results()
                         .forEach(type -> used.add(type.group(1) + ".class"));
             }
-            assertThat(used).contains("io/balsa/rig/Child.class", "io/balsa/node/RaftNode.class")
-                    .allSatisfy(file -> assertThat(harness.getEntry(file) == null).as(file).isEqualTo(isOfLibrary(file)));
+            assertThat(used)
+                    .contains("io/balsa/rig/Child.class", "io/balsa/node/RaftNode.class")
+                    .allSatisfy(file ->
+                            assertThat(harness.getEntry(file) == null).as(file).isEqualTo(isOfLibrary(file)));
         }
     }
 
     private static boolean isOfLibrary(final String file) {
-        return Stream.of("core", "consensus").anyMatch(module -> Files.exists(Path.of("..", module, "target/classes", file)));
+        return Stream.of("core", "consensus")
+                .anyMatch(module -> Files.exists(Path.of("..", module, "target/classes", file)));
     }
 }

@@ -135,11 +135,16 @@ public final class ChangedCode {
                 .collect(Collectors.toSet());
         for (final String file : classes) {
             final Path jar = young.homes.get(file);
-            if (jar != null && Files.isRegularFile(jar) && !now.compiled.has(file) && source(file).isEmpty()) {
+            if (jar != null
+                    && Files.isRegularFile(jar)
+                    && !now.compiled.has(file)
+                    && source(file).isEmpty()) {
                 final Path real = jar.toRealPath();
                 final boolean isShaded = shaded.contains(jar);
-                final String packages = file.replaceFirst("^((?:[^/]+/){0,2}).*", "$1*").replace('/', '.');
-                libraries.put(file, isShaded ? packages : new File(origins.getOrDefault(real, real.toString())).getName());
+                final String packages =
+                        file.replaceFirst("^((?:[^/]+/){0,2}).*", "$1*").replace('/', '.');
+                libraries.put(
+                        file, isShaded ? packages : new File(origins.getOrDefault(real, real.toString())).getName());
             }
         }
     }
@@ -155,7 +160,8 @@ public final class ChangedCode {
             texts.stream()
                     .map(text -> text + ".class")
                     .filter(file -> classes.contains(file) && !file.equals(user))
-                    .forEach(file -> users.computeIfAbsent(file, none -> new HashSet<>()).add(user));
+                    .forEach(file ->
+                            users.computeIfAbsent(file, none -> new HashSet<>()).add(user));
         }
         for (final String file : List.copyOf(users.keySet())) {
             if (old.constants(file).equals(young.constants(file))) {
@@ -197,7 +203,9 @@ public final class ChangedCode {
             return;
         }
         unbuilt.add(source);
-        files.stream().filter(file -> isCode && edits.mayBeCopied() && !now.compiled.has(file)).forEach(file -> borrowed.put(file, source));
+        files.stream()
+                .filter(file -> isCode && edits.mayBeCopied() && !now.compiled.has(file))
+                .forEach(file -> borrowed.put(file, source));
     }
 
     private boolean differs(final String file) {

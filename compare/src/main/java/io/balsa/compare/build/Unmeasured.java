@@ -37,13 +37,15 @@ final class Unmeasured {
                 names.add(name);
                 changes.source(file)
                         .map(source -> bySource.computeIfAbsent(source, none -> new ArrayList<>()))
-                        .or(() -> changes.library(file).map(jar -> libraries.computeIfAbsent(jar, none -> new ArrayList<>())))
+                        .or(() -> changes.library(file)
+                                .map(jar -> libraries.computeIfAbsent(jar, none -> new ArrayList<>())))
                         .orElse(classes)
                         .add(name);
             }
         }
         names.addAll(unbuilt);
-        final Set<String> inPart = loaded.stream().flatMap(file -> changes.source(file).stream()).collect(Collectors.toSet());
+        final Set<String> inPart =
+                loaded.stream().flatMap(file -> changes.source(file).stream()).collect(Collectors.toSet());
         bySource.keySet().stream().filter(source -> !inPart.contains(source)).forEach(sources::add);
         bySource.forEach((source, parts) -> {
             if (inPart.contains(source)) {
@@ -55,14 +57,19 @@ final class Unmeasured {
     List<String> remarks() {
         final List<String> remarks = new ArrayList<>();
         ClassReport.add(remarks, UNLOADED + "these edits: ", sources, ", ");
-        ClassReport.add(remarks, ClassReport.NOT_MEASURED + ", because these edits changed no built file: ", unbuilt, ", ");
+        ClassReport.add(
+                remarks, ClassReport.NOT_MEASURED + ", because these edits changed no built file: ", unbuilt, ", ");
         ClassReport.add(remarks, UNLOADED + "these changed classes: ", classes, ", ");
         ClassReport.add(remarks, CONSTANTS, constants, ", ");
         // Without sources, the user's code is among the libraries. It usually has the fewest changes.
         libraries.entrySet().stream()
                 .sorted(Comparator.comparingInt(library -> library.getValue().size()))
                 .limit(TOLD_LIBRARIES)
-                .forEach(library -> ClassReport.add(remarks, UNLOADED + "these changed classes of " + library.getKey() + ": ", library.getValue(), ", "));
+                .forEach(library -> ClassReport.add(
+                        remarks,
+                        UNLOADED + "these changed classes of " + library.getKey() + ": ",
+                        library.getValue(),
+                        ", "));
         if (libraries.size() > TOLD_LIBRARIES) {
             remarks.add(UNLOADED + "changed classes of " + (libraries.size() - TOLD_LIBRARIES) + " more dependencies");
         }

@@ -44,7 +44,8 @@ public final class Profiler {
     /** Creates a temporary file for a recording. In a path, async-profiler takes a comma for its end, and a percent sign for a placeholder. */
     static Path newRecording() throws IOException {
         final Path usual = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
-        final Path file = Files.createTempFile(usual.toString().matches(".*[,%].*") ? Path.of("/tmp") : usual, "versus-", ".jfr");
+        final Path file =
+                Files.createTempFile(usual.toString().matches(".*[,%].*") ? Path.of("/tmp") : usual, "versus-", ".jfr");
         file.toFile().deleteOnExit();
         return file;
     }

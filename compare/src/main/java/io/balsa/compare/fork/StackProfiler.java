@@ -45,7 +45,8 @@ public final class StackProfiler implements InternalProfiler {
     }
 
     @Override
-    public List<Result<?>> afterIteration(final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
+    public List<Result<?>> afterIteration(
+            final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
         if (iteration.getType() == IterationType.MEASUREMENT && measuredCount == iteration.getCount()) {
             execute("stop");
         }
@@ -59,7 +60,10 @@ public final class StackProfiler implements InternalProfiler {
             }
             profiler.getClass().getMethod("execute", String.class).invoke(profiler, command);
         } catch (final IOException | ReflectiveOperationException e) {
-            throw new IllegalStateException("async-profiler failed: command=" + command + ", cause=" + Objects.requireNonNullElse(e.getCause(), e), e);
+            throw new IllegalStateException(
+                    "async-profiler failed: command=" + command + ", cause="
+                            + Objects.requireNonNullElse(e.getCause(), e),
+                    e);
         }
     }
 

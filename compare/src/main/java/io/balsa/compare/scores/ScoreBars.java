@@ -26,7 +26,9 @@ final class ScoreBars {
         comparison.rows.stream()
                 .filter(ScoreRow::isPrimary)
                 .collect(Collectors.groupingBy(
-                        row -> List.of(row.owner(), row.key().mode(), row.key().baseUnit()), LinkedHashMap::new, Collectors.toList()))
+                        row -> List.of(row.owner(), row.key().mode(), row.key().baseUnit()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .values()
                 .forEach(bars::addChart);
         return bars.html.toString();
@@ -35,16 +37,19 @@ final class ScoreBars {
     private void addChart(final List<ScoreRow> rows) {
         final Score first = rows.get(0).first();
         final String unit = first.unit();
-        final DoubleSummaryStatistics ends = rows.stream().mapToDouble(row -> end(row, unit)).summaryStatistics();
+        final DoubleSummaryStatistics ends =
+                rows.stream().mapToDouble(row -> end(row, unit)).summaryStatistics();
         final boolean isApart = comparison.files.size() > 1 && ends.getMax() > WIDEST_RATIO * ends.getMin();
         html.append("<figure class=\"scores\"><figcaption>")
-                .append(HtmlTables.escape(rows.get(0).owner() + " " + first.run().mode() + ", " + unit))
+                .append(HtmlTables.escape(
+                        rows.get(0).owner() + " " + first.run().mode() + ", " + unit))
                 .append(first.isTime() ? "; less is better" : "; more is better")
                 .append(isApart ? "; each benchmark has its own scale" : "")
                 .append("</figcaption>\n");
         for (final ScoreRow row : rows) {
             html.append("<p>").append(HtmlTables.escape(row.name())).append("</p>\n");
-            row.scores().forEach((file, score) -> addBar(row, file, score, unit, isApart ? end(row, unit) : ends.getMax()));
+            row.scores()
+                    .forEach((file, score) -> addBar(row, file, score, unit, isApart ? end(row, unit) : ends.getMax()));
         }
         html.append("</figure>\n");
     }
@@ -52,13 +57,21 @@ final class ScoreBars {
     private void addBar(final ScoreRow row, final int file, final Score score, final String unit, final double end) {
         final Score drawn = score.in(unit);
         final Score then = row.scores().get(0);
-        html.append("<span>").append(comparison.files.size() > 1 ? HtmlTables.escape(comparison.labels.get(file)) : "").append("</span>");
-        html.append(String.format(Locale.ROOT, "<div><i style=\"background:var(--s%d);width:%.1f%%\"></i>",
-                file % ScorePage.LINES_PER_CHART, percent(drawn.value(), end)));
+        html.append("<span>")
+                .append(comparison.files.size() > 1 ? HtmlTables.escape(comparison.labels.get(file)) : "")
+                .append("</span>");
+        html.append(String.format(
+                Locale.ROOT,
+                "<div><i style=\"background:var(--s%d);width:%.1f%%\"></i>",
+                file % ScorePage.LINES_PER_CHART,
+                percent(drawn.value(), end)));
         if (Double.isFinite(drawn.error())) {
             final double from = percent(drawn.value() - drawn.error(), end);
-            html.append(String.format(Locale.ROOT, "<i class=\"error\" style=\"left:%.1f%%;width:%.1f%%\"></i>",
-                    from, percent(drawn.value() + drawn.error(), end) - from));
+            html.append(String.format(
+                    Locale.ROOT,
+                    "<i class=\"error\" style=\"left:%.1f%%;width:%.1f%%\"></i>",
+                    from,
+                    percent(drawn.value() + drawn.error(), end) - from));
         }
         html.append("</div><span>")
                 .append(HtmlTables.escape(ScoreComparison.text(score).replace("+-", "±")))

@@ -151,10 +151,7 @@ public final class ScoreComparison {
             for (int file = 0; file < logs.length; file++) {
                 table.row(
                         labels.get(file),
-                        file == 0
-                                ? ""
-                                : change(
-                                        1, Math.exp(logs[file] - logs[0]), isRough, first.unit()),
+                        file == 0 ? "" : change(1, Math.exp(logs[file] - logs[0]), isRough, first.unit()),
                         first.run().mode(),
                         Format.count(group.size()),
                         Numbers.text(Math.exp(logs[file])) + " " + first.unit());
@@ -192,7 +189,8 @@ public final class ScoreComparison {
                                             .mapToObj(at -> change(
                                                     then.msAt().applyAsDouble(at),
                                                     now.msAt().applyAsDouble(at),
-                                                    false, "ms/op")))
+                                                    false,
+                                                    "ms/op")))
                             .toArray(String[]::new));
                 }
             }
@@ -235,8 +233,7 @@ public final class ScoreComparison {
                     notes,
                     "Rounded too much for a comparison (use -rf json, or another time unit): ",
                     row -> row.scores().values().stream().anyMatch(score -> score.isRoundedBy(USELESS)));
-            notes.add(
-                    "A change is that of the score: plus means slower for a time, and faster for a rate.");
+            notes.add("A change is that of the score: plus means slower for a time, and faster for a rate.");
             notes.add(
                     "This is not a verdict. The files were measured one after the other. A change in the machine's speed between the two runs can outweigh a change in the code.");
             notes.add("For a verdict, compare the builds: java -jar versus.jar OLD.jar NEW.jar");
@@ -279,7 +276,9 @@ public final class ScoreComparison {
         if (then > 0 && now > 0 && Percent.isLarge(logRatio)) {
             final String factor = unit.startsWith("ops/")
                     ? Percent.signed(logRatio, "faster", "slower")
-                    : unit.matches("([num]?s|min)/op") ? Percent.signed(logRatio) : Percent.signed(logRatio, "more", "less");
+                    : unit.matches("([num]?s|min)/op")
+                            ? Percent.signed(logRatio)
+                            : Percent.signed(logRatio, "more", "less");
             return (isRough ? "about " : "") + factor;
         }
         final double share = then == now ? 0 : (now - then) / Math.abs(then);

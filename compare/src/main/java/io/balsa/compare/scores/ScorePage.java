@@ -207,7 +207,9 @@ public final class ScorePage {
             charts.add(new Chart(
                     plot.kind(),
                     plot.kind(),
-                    series.size() > step ? (from / step + 1) + " of " + ((series.size() - 1) / step + 1) + ": " + plot.title() : plot.title(),
+                    series.size() > step
+                            ? (from / step + 1) + " of " + ((series.size() - 1) / step + 1) + ": " + plot.title()
+                            : plot.title(),
                     x,
                     series.subList(from, Math.min(series.size(), from + step)),
                     null,

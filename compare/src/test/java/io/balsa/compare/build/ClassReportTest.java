@@ -116,14 +116,22 @@ class ClassReportTest {
     @ParameterizedTest
     @CsvSource({"'', B.jar", "x/jmh_generated/B_jmhTest.class=1, org.lib.*"})
     void shouldNameEditedSourcesBeforeEachDependency(final String benchmark, final String library) throws IOException {
-        edits = new Edits(List.of("src/z/Half.java", "src/z/Own.java", "other/Far.java"), file -> Edits.Kind.CODE, false);
+        edits = new Edits(
+                List.of("src/z/Half.java", "src/z/Own.java", "other/Far.java"), file -> Edits.Kind.CODE, false);
         final String own = "z/Half.class=# z/Half$In.class=# z/Own.class=# z/Own$1.class=# z/Generated.class=#";
         final List<Arm> arms = new ArrayList<>();
         for (final String name : List.of("A", "B")) {
             final Path jar = folder.resolve(name + "-lib").resolve(name + ".jar");
             Files.createDirectory(jar.getParent());
-            run("jar", "cf", jar, "-C", files(name + ".lib", "org/lib/a/X.class=# org/lib/Y.class=# ".replace("#", name) + benchmark), ".");
-            arms.add(with(arm(name, own.replace("#", name), ""), name + 2, new BenchmarkModule(List.of(jar), List.of())));
+            run(
+                    "jar",
+                    "cf",
+                    jar,
+                    "-C",
+                    files(name + ".lib", "org/lib/a/X.class=# org/lib/Y.class=# ".replace("#", name) + benchmark),
+                    ".");
+            arms.add(with(
+                    arm(name, own.replace("#", name), ""), name + 2, new BenchmarkModule(List.of(jar), List.of())));
         }
         final ClassReport report = report(arms.get(0), arms.get(1));
 
@@ -134,7 +142,8 @@ class ClassReportTest {
                         "not measured, because no benchmark loaded these edits: src/z/Own.java, src/z/Half.java (only Half$In)",
                         "not measured, because these edits changed no built file: other/Far.java",
                         "not measured, because no benchmark loaded these changed classes: z.Generated",
-                        "not measured, because no benchmark loaded these changed classes of " + library + ": org.lib.Y, org.lib.a.X");
+                        "not measured, because no benchmark loaded these changed classes of " + library
+                                + ": org.lib.Y, org.lib.a.X");
     }
 
     @Test
@@ -148,7 +157,14 @@ class ClassReportTest {
                 """;
         final List<Arm> arms = new ArrayList<>();
         for (final String name : List.of("1", "2")) {
-            run("javac", "-proc:none", "-cp", folder, "-d", folder.resolve(name), Files.writeString(folder.resolve("All.java"), source.replace("#", name)));
+            run(
+                    "javac",
+                    "-proc:none",
+                    "-cp",
+                    folder,
+                    "-d",
+                    folder.resolve(name),
+                    Files.writeString(folder.resolve("All.java"), source.replace("#", name)));
             arms.add(new Arm(name, name, name, folder.resolve(name), List.of(), false));
         }
         final ClassReport report = report(arms.get(0), arms.get(1));
@@ -174,7 +190,8 @@ class ClassReportTest {
 
     private static void run(final String tool, final Object... arguments) {
         final String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
-        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, words)).isZero();
+        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, words))
+                .isZero();
     }
 
     @Test

@@ -45,10 +45,17 @@ class ScoreComparisonTest {
     void shouldDrawErrorBarsWithoutParameters() throws IOException {
         final String head = "Benchmark  Mode  Cnt  Score  Error  Units\n";
         final Path then = Files.writeString(folder.resolve("a"), head + "Hash.of  thrpt  5  80.000 ± 20.000  ops/s");
-        final Path now = Files.writeString(folder.resolve("b"), head + "Hash.of  thrpt  5  600.000 ± 1200.000  ops/min");
+        final Path now =
+                Files.writeString(folder.resolve("b"), head + "Hash.of  thrpt  5  600.000 ± 1200.000  ops/min");
 
         assertThat(Files.readString(ScorePage.write(ScoreComparison.read(then, now), folder)))
-                .containsSubsequence("Hash thrpt, ops/s; more is better", "width:80.0%", "left:60.0%;width:40.0%", "width:10.0%", "left:0.0%;width:30.0%", "8.0× slower");
+                .containsSubsequence(
+                        "Hash thrpt, ops/s; more is better",
+                        "width:80.0%",
+                        "left:60.0%;width:40.0%",
+                        "width:10.0%",
+                        "left:0.0%;width:30.0%",
+                        "8.0× slower");
     }
 
     @Test
@@ -61,7 +68,10 @@ class ScoreComparisonTest {
 
         final String page = Files.readString(ScorePage.write(ScoreComparison.read(file, file), folder));
 
-        assertThat(Pattern.compile("\"title\" ?: ?\"([^\"]*)").matcher(page).results().map(title -> title.group(1)))
+        assertThat(Pattern.compile("\"title\" ?: ?\"([^\"]*)")
+                        .matcher(page)
+                        .results()
+                        .map(title -> title.group(1)))
                 .hasSize(3)
                 .doesNotHaveDuplicates();
     }
