@@ -112,6 +112,11 @@
         <field name="zone" id="2" type="int32" description="Zone of the sender as long as this connection lasts, from 1"/>
     </sbe:message>
 
+    <sbe:message name="WitnessNotice" id="45" sinceVersion="11" blockLength="8"
+                 description="Sent before an IndexReport to a witness of the sender's membership, unless it has reported that it runs as one">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+    </sbe:message>
+
     <sbe:message name="LogOrigin" id="6" sinceVersion="3" blockLength="32"
                  description="Origin of the sender's log; valid for all messages that follow, until the next LogOrigin. Outside a link: origin of a restored group that other hosts run">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>

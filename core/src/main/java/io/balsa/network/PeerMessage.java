@@ -24,6 +24,7 @@ import io.balsa.codec.sbe.peer.SplitStatusDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
 import io.balsa.codec.sbe.peer.TermHistoryDecoder;
 import io.balsa.codec.sbe.peer.WakeDecoder;
+import io.balsa.codec.sbe.peer.WitnessNoticeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -116,6 +117,7 @@ public final class PeerMessage {
             case AppliedDecoder.TEMPLATE_ID -> Feature.APPLY_REPORTS.sinceVersion();
             case TermHistoryDecoder.TEMPLATE_ID -> Feature.TERM_HISTORY.sinceVersion();
             case PaceDecoder.TEMPLATE_ID -> Feature.PACE_REPORTS.sinceVersion();
+            case WitnessNoticeDecoder.TEMPLATE_ID -> Feature.PACE_REPORTS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };

@@ -27,6 +27,7 @@ import io.balsa.log.LogCursor;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
+import io.balsa.network.PeerMessage;
 import io.balsa.network.Transport;
 import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.statemachine.StateHash;
@@ -76,6 +77,7 @@ final class SteppedCluster implements AutoCloseable {
     private final Map<Integer, MemoryGauge> memories = new TreeMap<>();
     private long nowNs;
     private boolean mayFail;
+    private int ignoredTemplateId = -1;
 
     SteppedCluster(final Consumer<NodeConfig.Builder> usual) {
         this.usual = usual;
@@ -108,6 +110,11 @@ final class SteppedCluster implements AutoCloseable {
     /** Sets the memory of a node from its next start on. */
     void limitMemory(final int nodeId, final MemoryGauge memory) {
         memories.put(nodeId, memory);
+    }
+
+    /** Lets the nodes that start from now on miss one type of message, like an older release. */
+    void ignore(final int templateId) {
+        ignoredTemplateId = templateId;
     }
 
     /** Lets nodes stop with an error without failing the test. */
@@ -422,6 +429,23 @@ final class SteppedCluster implements AutoCloseable {
         }
     }
 
+    private record Ignoring(FrameHandler handler, int templateId) implements FrameHandler {
+        @Override
+        public boolean onFrame(final int from, final DirectBuffer buffer, final int offset, final int length) {
+            return PeerMessage.templateId(buffer, offset) == templateId || handler.onFrame(from, buffer, offset, length);
+        }
+
+        @Override
+        public void onPeerConnected(final int peerId) {
+            handler.onPeerConnected(peerId);
+        }
+
+        @Override
+        public void onPeerDisconnected(final int peerId) {
+            handler.onPeerDisconnected(peerId);
+        }
+    }
+
     /** The environment of a node. */
     private final class Surroundings extends SteppedEnvironment {
         private static final long START_MS = 1_700_000_000_000L;
@@ -450,7 +474,7 @@ final class SteppedCluster implements AutoCloseable {
                 final FrameHandler handler,
                 final int maxMessageLength,
                 final NetworkCounters counters) {
-            return network.join(nodeId, handler, counters, () -> {});
+            return network.join(nodeId, ignoredTemplateId < 0 ? handler : new Ignoring(handler, ignoredTemplateId), counters, () -> {});
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.codec.sbe.peer.WitnessNoticeDecoder;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
@@ -22,11 +23,14 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The full nodes 1 and 2 have started a cluster, and node 1 leads. Node 3 runs as a witness, but is not a member yet. */
 class WitnessNodeTest {
     private static final Consumer<NodeConfig.Builder> FULL = config -> {};
     private static final Consumer<NodeConfig.Builder> WITNESS = config -> config.set(NodeSetting.WITNESS, 1);
+    private static final Consumer<NodeConfig.Builder> EMPTIED = config -> config.dataDirectory(Path.of("/empty"));
     private static final MembershipChange ADD = MembershipChange.of(Operation.ADD_WITNESS, 3);
     private static final Path WITNESS_DIRECTORY = Path.of("/node-3");
     /** Enough for several snapshots and segments. */
@@ -196,6 +200,36 @@ class WitnessNodeTest {
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("data directory belongs to a witness");
         assertThat(cluster.files(3)).isEqualTo(files);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, MANY_COMMANDS})
+    void shouldStopAnEmptiedWitnessUntilItHasItsSetting(final int commands) {
+        cluster.change(ADD);
+        write(commands);
+        cluster.allowFailures();
+
+        restart(3, EMPTIED);
+
+        assertThat(cluster.node(3).failure()).hasMessageContaining("start it with witness=1");
+        restart(3, EMPTIED.andThen(WITNESS));
+        cluster.await(() -> cluster.node(3).status().lastIndex() == cluster.node(1).status().lastIndex());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, MANY_COMMANDS})
+    void shouldSendNoDataToAnEmptiedWitnessOfAnOlderRelease(final int commands) {
+        cluster.change(ADD);
+        write(commands);
+        cluster.ignore(WitnessNoticeDecoder.TEMPLATE_ID);
+
+        restart(3, EMPTIED);
+        for (int cycle = 0; cycle < 6_000; cycle++) {
+            cluster.step();
+        }
+
+        assertThat(cluster.node(3).status().leaderId()).isEqualTo(1);
+        assertThat(cluster.node(3).status().lastIndex()).isZero();
     }
 
     @Test

@@ -155,7 +155,7 @@ final class OutputRouter extends PeerPublisher implements Rest.Output, History.O
     @Override
     public long sendSnapshotOffer(final int peerId, final long term, final long minIndex) {
         agenda.mark(Topic.SNAPSHOTS);
-        return snapshots.offer(peerId, term, minIndex);
+        return isBarred(peerId) ? 0 : snapshots.offer(peerId, term, minIndex);
     }
 
     @Override

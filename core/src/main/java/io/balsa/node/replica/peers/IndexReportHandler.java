@@ -34,6 +34,9 @@ public interface IndexReportHandler {
     /** Receives the two halves of a peer's {@link io.balsa.statemachine.StateGuard#ownKey}, directly before each index report. */
     default void onKey(final int from, final long high, final long low) {}
 
+    /** Receives the notice that the membership of a peer has this node as a witness. */
+    default void onWitnessNotice(final int from) {}
+
     /** Receives the report that a peer cannot serve. The peer repeats it as long as that lasts. */
     default void onLagging(final int from) {}
 

@@ -35,6 +35,7 @@ import io.balsa.codec.sbe.peer.TimeoutNowDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.WakeDecoder;
+import io.balsa.codec.sbe.peer.WitnessNoticeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
 import io.balsa.monitoring.Logs;
 import io.balsa.network.Feature;
@@ -132,6 +133,7 @@ final class MessageCheck {
             case LaggingDecoder.TEMPLATE_ID -> LaggingDecoder.BLOCK_LENGTH;
             case AppliedDecoder.TEMPLATE_ID -> AppliedDecoder.BLOCK_LENGTH;
             case TermHistoryDecoder.TEMPLATE_ID -> TermHistoryDecoder.BLOCK_LENGTH;
+            case WitnessNoticeDecoder.TEMPLATE_ID -> WitnessNoticeDecoder.BLOCK_LENGTH;
             case PaceDecoder.TEMPLATE_ID -> PaceDecoder.BLOCK_LENGTH;
             case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
             case ExceptionCountDecoder.TEMPLATE_ID -> ExceptionCountDecoder.BLOCK_LENGTH;

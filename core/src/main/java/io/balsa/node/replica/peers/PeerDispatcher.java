@@ -33,6 +33,7 @@ import io.balsa.codec.sbe.peer.VoteReplyFlagsDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestFlagsDecoder;
 import io.balsa.codec.sbe.peer.WakeDecoder;
+import io.balsa.codec.sbe.peer.WitnessNoticeDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
 import io.balsa.consensus.InvariantViolation;
 import io.balsa.consensus.OriginReport;
@@ -264,6 +265,7 @@ public final class PeerDispatcher implements FrameHandler {
                 indexReports.onApplied(from, message.question() != 0, new CatchUp(message.index(), message.parts()));
                 yield null;
             }
+            case WitnessNoticeDecoder.TEMPLATE_ID -> onWitnessNotice(from);
             case PaceDecoder.TEMPLATE_ID -> onPace(from, buffer, block);
             case RestDecoder.TEMPLATE_ID -> onRest(from, buffer, block);
             case WakeDecoder.TEMPLATE_ID -> {
@@ -284,6 +286,11 @@ public final class PeerDispatcher implements FrameHandler {
             case SnapshotEndedDecoder.TEMPLATE_ID -> snapshots.onEnded(from, buffer, block);
             default -> throw new AssertionError("unchecked template: templateId=" + templateId);
         };
+    }
+
+    private @Nullable String onWitnessNotice(final int from) {
+        indexReports.onWitnessNotice(from);
+        return null;
     }
 
     private @Nullable String onPace(final int from, final DirectBuffer buffer, final int block) {

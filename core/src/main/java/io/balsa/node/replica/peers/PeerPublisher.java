@@ -20,6 +20,7 @@ import io.balsa.codec.sbe.peer.TimeoutNowEncoder;
 import io.balsa.codec.sbe.peer.VoteReplyEncoder;
 import io.balsa.codec.sbe.peer.VoteRequestEncoder;
 import io.balsa.codec.sbe.peer.WakeEncoder;
+import io.balsa.codec.sbe.peer.WitnessNoticeEncoder;
 import io.balsa.codec.sbe.peer.ZoneEncoder;
 import io.balsa.consensus.Taken;
 import io.balsa.log.LogRange;
@@ -61,6 +62,7 @@ public class PeerPublisher {
     private final MessageSender sender;
 
     private IntPredicate isWitness = peerId -> false;
+    private @Nullable PeerReports reports;
 
     /**
      * Creates the publisher of a group.
@@ -97,6 +99,20 @@ public class PeerPublisher {
      */
     public void withholdPayloadsFrom(final IntPredicate witnesses) {
         isWitness = witnesses;
+    }
+
+    void barUnprovenWitnesses(final PeerReports source) {
+        reports = source;
+    }
+
+    /** Returns whether a peer must get neither entries nor a snapshot now. */
+    protected final boolean isBarred(final int peerId) {
+        return reports != null && reports.isUnprovenWitness(peerId);
+    }
+
+    void sendWitnessNotice(final int peerId) {
+        sender.begin(groupId, WitnessNoticeEncoder.TEMPLATE_ID, WitnessNoticeEncoder.BLOCK_LENGTH);
+        sender.send(transport, peerId);
     }
 
     /** See {@link io.balsa.consensus.RaftOutput#sendVoteRequest}. */
@@ -158,7 +174,7 @@ public class PeerPublisher {
             final int entryCount,
             final long commitIndex,
             final long readRound) {
-        if (transport.version(peerId) == ProtocolVersions.NONE || (entryCount > 0 && transport.refusesBodies(peerId))) {
+        if (transport.version(peerId) == ProtocolVersions.NONE || (entryCount > 0 && (transport.refusesBodies(peerId) || isBarred(peerId)))) {
             return Taken.NOTHING;
         }
         final LogRange range = codecs.sentRange;

@@ -1,7 +1,9 @@
 package io.balsa.node.replica.peers;
 
+import io.balsa.apply.WrongRoleException;
 import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
 import io.balsa.log.SyncPolicy;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.NodeConfig;
@@ -123,6 +125,7 @@ public final class PeerReports implements IndexReportHandler, Part {
     public void connect(final PeerPublisher newPeers) {
         peers = newPeers;
         newPeers.withholdPayloadsFrom(this::isWitness);
+        newPeers.barUnprovenWitnesses(this);
     }
 
     /** Sets the owner of the keys, null for none. Called before the first duty cycle. */
@@ -222,6 +225,9 @@ public final class PeerReports implements IndexReportHandler, Part {
     }
 
     private void tell(final Peer peer) {
+        if (peers != null && isUnprovenWitness(peer.nodeId)) {
+            peers.sendWitnessNotice(peer.nodeId);
+        }
         ownIndex = promises ? Math.max(ownIndex, raft.status().reportableIndex()) : 0;
         if (peers != null
                 && tellZone(peer)
@@ -263,6 +269,26 @@ public final class PeerReports implements IndexReportHandler, Part {
     /** Returns whether a peer has reported on the current connection that it is a witness. */
     boolean isWitness(final int peerId) {
         return commandVersionOf(peerId) == PartSettings.WITNESS_VERSION;
+    }
+
+    /**
+     * Returns whether a witness of the membership may have lost its disk and its setting, and would store all data. A full node that an
+     * earlier release has already filled goes on, because an upgrade may need its vote.
+     */
+    boolean isUnprovenWitness(final int peerId) {
+        final Membership members = raft.membership();
+        final Peer peer = members.witnessMask() != 0 && members.isWitness(peerId) ? find(peerId) : null;
+        return peer != null && peer.heardIndex == 0 && !isWitness(peerId);
+    }
+
+    /** The notice usually precedes the first term, so the directory can still become that of a witness. */
+    @Override
+    public void onWitnessNotice(final int from) {
+        if (ownCommandVersion != PartSettings.WITNESS_VERSION && raft.lastIndex() == 0) {
+            throw new WrongRoleException("this node id belongs to a witness, which must store no data: nodeId=" + nodeId
+                    + ", reportedBy=" + from + "; start it with witness=1 and an empty data directory,"
+                    + " or give a full node an unused id");
+        }
     }
 
     /** Tells the connected peers that this node cannot serve. */
