@@ -2,6 +2,7 @@ package io.balsa.bench;
 
 import io.balsa.bench.profile.ProfileOptions;
 import io.balsa.compare.comparison.HardwareMismatchException;
+import io.balsa.compare.platform.Interruption;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
@@ -178,18 +179,6 @@ public final class Main {
         return EXIT_USAGE;
     }
 
-    /** Returns whether the JVM is shutting down. */
-    private static boolean isEnding() {
-        final Thread probe = new Thread();
-        try {
-            Runtime.getRuntime().addShutdownHook(probe);
-            Runtime.getRuntime().removeShutdownHook(probe);
-            return false;
-        } catch (final IllegalStateException e) {
-            return true;
-        }
-    }
-
     /**
      * Describes an error. If the message of a file system exception is only the file's name, the description also contains the exception's
      * type.
@@ -206,7 +195,7 @@ public final class Main {
 
     private static int onFailure(
             final Exception error, final CommandLine command, final CommandLine.ParseResult arguments) {
-        if (isEnding()) {
+        if (Interruption.isEnding()) {
             // Ctrl-C stops the nodes while the run still uses them. Do not report the resulting errors.
             command.getErr()
                     .println(command.getCommandSpec().qualifiedName()

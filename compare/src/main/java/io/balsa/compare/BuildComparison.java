@@ -6,6 +6,7 @@ import io.balsa.compare.build.Commits;
 import io.balsa.compare.build.Edits;
 import io.balsa.compare.build.ProjectBuilder;
 import io.balsa.compare.build.SameBytes;
+import io.balsa.compare.build.Sites;
 import io.balsa.compare.build.Workplace;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
@@ -76,7 +77,7 @@ final class BuildComparison {
     Standing alone(final Build build) throws IOException, InterruptedException {
         try (ScratchFolder scratch = ScratchFolder.create(place.folder())) {
             final ForkRunner runner = new ForkRunner(ForkHelpers.jar(), scratch.path());
-            final Arm arm = newJvm.applyTo(build.arm("B", jvmArguments));
+            final Arm arm = new Sites(root, place, scratch.path()).ofNew(newJvm.applyTo(build.arm("B", jvmArguments)));
             final List<ForkPlan> plans = choose(runner.benchmarks(arm));
             if (options.lists) {
                 plans.forEach(plan -> System.out.println(plan.text()));
@@ -197,11 +198,15 @@ final class BuildComparison {
                     place.folder(), ForkHelpers.jar(), EnvironmentReader.read(root, place.folder(), List.of()));
             final ForkRunner runner = new ForkRunner(suite.jar(), scratch.path());
             final List<String> remarks = new ArrayList<>(known);
-            final Arm armB = newJvm.applyTo(now.arm("B", jvmArguments));
+            final Sites sites = new Sites(root, place, scratch.path());
+            final Arm armB = sites.ofNew(newJvm.applyTo(now.arm("B", jvmArguments)));
             final List<ForkPlan> chosen = choose(runner.benchmarks(armB));
             final Arm old = oldJvm.applyTo(then.arm("A", jvmArguments));
-            final Arm armA =
-                    options.sharesBenchmarks ? BenchmarkCode.onOldLibrary(old, armB, scratch.path(), remarks) : old;
+            final Arm armA = sites.ofOld(
+                    options.sharesBenchmarks ? BenchmarkCode.onOldLibrary(old, armB, scratch.path(), remarks) : old,
+                    then,
+                    now,
+                    remarks);
             final List<ForkPlan> benchmarks = options.sharesBenchmarks
                     ? chosen
                     : common(chosen, runner.benchmarks(armA), runner.benchmarks(armB), then.label(), remarks);
@@ -219,7 +224,7 @@ final class BuildComparison {
                         modules(runner, armA, benchmarks),
                         armB,
                         measured,
-                        !edits.files().isEmpty()));
+                        !edits.files().isEmpty() && !edits.mayIncludeData()));
             }
             remarks.addAll(ignoredSettings(runner, armB, benchmarks));
             return work.on(new Pair(suite, armA, armB, benchmarks, edits, remarks));
@@ -240,7 +245,7 @@ final class BuildComparison {
             throws IOException, InterruptedException {
         final Set<String> names = new LinkedHashSet<>();
         for (final ForkPlan plan : plans) {
-            names.addAll(runner.module(arm, plan).ignored(plan));
+            names.addAll(runner.ignored(arm, plan));
         }
         return names.isEmpty()
                 ? List.of()

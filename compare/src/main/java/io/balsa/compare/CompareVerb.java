@@ -8,7 +8,6 @@ import io.balsa.compare.build.Recipe;
 import io.balsa.compare.build.Workplace;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.flames.ProfileEvent;
-import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.scores.ResultFile;
 import io.balsa.compare.scores.ScoreComparison;
@@ -164,7 +163,7 @@ public final class CompareVerb implements Callable<Integer> {
                 standing = comparison.compare(then, now, remarks);
             }
             if (options.save != null) {
-                store.keepModules(options.save, BenchmarkModule.of(now.jar()), options.save, now.commit(), now.dirty());
+                store.save(options.save, now);
                 System.out.println("kept as " + options.save + "; to compare with this build, use "
                         + (options.isMaven ? "-Dbaseline=" : "--baseline ") + options.save);
             }

@@ -2,6 +2,7 @@ package io.balsa.compare;
 
 import io.balsa.compare.build.BuildStore;
 import io.balsa.compare.comparison.AllocationChange;
+import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.fork.JvmChoice;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,12 +23,14 @@ import picocli.CommandLine.Spec;
  */
 public class SharedOptions {
     /** The options that only say how a difference is judged. */
-    public static final List<String> OF_VERDICT = List.of("--margin", "--allocation-margin", "--allocation", "--allow-identical");
+    public static final List<String> OF_VERDICT =
+            List.of("--margin", "--allocation-margin", "--allocation", "--allow-identical");
 
     /** The options that set the length of a fork. */
     public static final List<String> OF_FORK = List.of("--warmup-iterations", "--iterations", "--iteration-ms");
 
-    private static final List<String> OF_TWO_BUILDS = List.of("--base", "--baseline", "--resume", "--flames", "--new-benchmarks", "--old-jdk", "--old-jvm-arg");
+    private static final List<String> OF_TWO_BUILDS =
+            List.of("--base", "--baseline", "--resume", "--flames", "--new-benchmarks", "--old-jdk", "--old-jvm-arg");
 
     /** The command that has these options. */
     @Spec(Spec.Target.MIXEE)
@@ -39,7 +42,11 @@ public class SharedOptions {
             description = "Compare this work tree with its merge base, or with a tag or commit.")
     public @Nullable String base;
 
-    @Option(names = {"--benchmarks", "--benchmark"}, paramLabel = "REGEX", description = "A regular expression as in JMH, or a name such as 'Parser.parse{size=64}'. Append @sample for percentiles. Repeatable.")
+    @Option(
+            names = {"--benchmarks", "--benchmark"},
+            paramLabel = "REGEX",
+            description =
+                    "A regular expression as in JMH, or a name such as 'Parser.parse{size=64}'. Append @sample for percentiles. Repeatable.")
     public List<String> wanted = new ArrayList<>();
 
     @Option(names = "--exclude", paramLabel = "REGEX", description = "Leave these benchmarks out. Repeatable.")
@@ -96,13 +103,14 @@ public class SharedOptions {
             names = "--warmup-iterations",
             paramLabel = "N",
             description = "Minimum number of unmeasured iterations in each fork. Default: ${DEFAULT-VALUE}.")
-    public int warmupIterations = 14;
+    public int warmupIterations = ForkEffort.USUAL_WARMUP;
 
     @Option(
             names = "--iterations",
             paramLabel = "N",
-            description = "Measured iterations in each fork. Default: ${DEFAULT-VALUE}.")
-    public int iterations = 10;
+            description =
+                    "Measured iterations in each fork. Default: ${DEFAULT-VALUE}, and up to 30 after a long warm-up.")
+    public int iterations = ForkEffort.USUAL_ITERATIONS;
 
     @Option(
             names = "--iteration-ms",
@@ -113,13 +121,19 @@ public class SharedOptions {
     @Option(names = "--flames", description = "Draw differential flame graphs of the benchmarks that became worse.")
     public boolean explains;
 
-    @Option(names = {"--old-jdk", "--jdk-a"}, paramLabel = "DIR", description = "The JDK of the old build. Default: this one.")
+    @Option(
+            names = {"--old-jdk", "--jdk-a"},
+            paramLabel = "DIR",
+            description = "The JDK of the old build. Default: this one.")
     public @Nullable Path oldJdk;
 
     @Option(names = "--old-jvm-arg", paramLabel = "FLAG", description = "A JVM flag for the old build. Repeatable.")
     public List<String> oldFlags = new ArrayList<>();
 
-    @Option(names = {"--new-jdk", "--jdk-b"}, paramLabel = "DIR", description = "The JDK of the new build. Default: this one.")
+    @Option(
+            names = {"--new-jdk", "--jdk-b"},
+            paramLabel = "DIR",
+            description = "The JDK of the new build. Default: this one.")
     public @Nullable Path newJdk;
 
     @Option(names = "--new-jvm-arg", paramLabel = "FLAG", description = "A JVM flag for the new build. Repeatable.")
@@ -130,9 +144,17 @@ public class SharedOptions {
 
     /** Refuses values that are unusable or contradict each other, with an {@link IllegalArgumentException}. */
     public void check() {
-        inRange(minutes == null || (minutes > 0 && Double.isFinite(minutes)), "--minutes", minutes, "a positive number of minutes");
+        inRange(
+                minutes == null || (minutes > 0 && Double.isFinite(minutes)),
+                "--minutes",
+                minutes,
+                "a positive number of minutes");
         inRange(margin > 0 && margin < 100, "--margin", margin, "above 0 and below 100");
-        inRange(allocationMargin >= 0 && Double.isFinite(allocationMargin), "--allocation-margin", allocationMargin, "0 or more");
+        inRange(
+                allocationMargin >= 0 && Double.isFinite(allocationMargin),
+                "--allocation-margin",
+                allocationMargin,
+                "0 or more");
         inRange(warmupIterations >= 0, "--warmup-iterations", warmupIterations, "0 or more");
         inRange(iterations > 0, "--iterations", iterations, "1 or more");
         inRange(iterationMs > 0, "--iteration-ms", iterationMs, "1 or more");
@@ -198,7 +220,9 @@ public class SharedOptions {
 
     /** Refuses the options that need an old build. Margins get only a note, because scripts save and compare with the same options. */
     public final void checkAlone() {
-        refuse(OF_TWO_BUILDS, "a run of one build takes no %s; to compare two builds, use compare with --base or --baseline");
+        refuse(
+                OF_TWO_BUILDS,
+                "a run of one build takes no %s; to compare two builds, use compare with --base or --baseline");
         final String unused = given(OF_VERDICT);
         if (!unused.isEmpty()) {
             spec.commandLine().getErr().println("not used, because one build gets no verdict: " + unused);

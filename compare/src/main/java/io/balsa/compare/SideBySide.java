@@ -11,8 +11,10 @@ import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.comparison.RecordedArms;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.platform.Interruption;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
+import io.balsa.compare.report.comparison.ComparisonReport;
 import io.balsa.compare.report.comparison.PlanText;
 import io.balsa.compare.verdict.NoiseHistory;
 import java.io.IOException;
@@ -79,7 +81,7 @@ public final class SideBySide {
                     .orElseThrow(() -> new IOException("nothing to resume: these two builds were never compared with"
                             + " these settings: directory=" + comparisons + "; run the command without --resume"));
             final Begun again = begin(earlier, "continued: " + what, plan.secondsAtMost());
-            return new Found(earlier, again.comparison().resume(armA, armB, again.progress()));
+            return again.finish(() -> again.comparison().resume(armA, armB, again.progress()));
         }
         final Begun begun = begin(words, what, plan.secondsAtMost());
         begun.directory().writeBuilds(builds);
@@ -91,7 +93,7 @@ public final class SideBySide {
         }
         final List<String> all = new ArrayList<>(remarks);
         all.addAll(BenchmarkCode.edits(armA, armB, plan.benchmarks()));
-        return new Found(begun.directory(), begun.comparison().run(kind, armA, armB, all, begun.progress()));
+        return begun.finish(() -> begun.comparison().run(kind, armA, armB, all, begun.progress()));
     }
 
     /**
@@ -109,7 +111,15 @@ public final class SideBySide {
     }
 
     /** A new or continued comparison, ready to run. */
-    private record Begun(ComparisonDirectory directory, Comparison comparison, Progress progress) {}
+    private record Begun(ComparisonDirectory directory, Comparison comparison, Progress progress) {
+        Found finish(final Interruption.Work<ComparisonRecord> work) throws IOException, InterruptedException {
+            final Interruption.Report report = () -> {
+                comparison.cutShort();
+                ComparisonReport.tell(directory, System.out);
+            };
+            return new Found(directory, Interruption.reporting(report, work));
+        }
+    }
 
     private Begun begin(final String words, final String what, final double seconds) throws IOException {
         return begin(ComparisonDirectory.create(comparisons, Instant.now(), words), what, seconds);

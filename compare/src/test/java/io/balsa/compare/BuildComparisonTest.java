@@ -55,6 +55,6 @@ class BuildComparisonTest {
     }
 
     private static JmhBenchmark benchmark(final String name, final Map<String, List<String>> parameters) {
-        return new JmhBenchmark(name, parameters, List.of(), null, List.of(), "");
+        return new JmhBenchmark(name, parameters, List.of(), null, List.of(), List.of("avgt"));
     }
 }

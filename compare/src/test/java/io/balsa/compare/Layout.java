@@ -6,8 +6,11 @@ import static io.balsa.compare.SampleProject.needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A way to arrange a JMH project. Its library has three classes, each with a benchmark. A change makes {@code Slower} slower, makes
@@ -129,7 +132,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
 
     /** Returns the layouts that are known. */
     static List<Layout> all() {
-        return List.of(modules(), plugins(), scripts(), others()).stream()
+        return List.of(modules(), plugins(), scripts(), modes(), files(), others()).stream()
                 .flatMap(List::stream)
                 .toList();
     }
@@ -268,6 +271,82 @@ record Layout(String name, String start, List<String> options, String plain, Str
                 }));
     }
 
+    /** The other layouts have JMH's default mode, a rate. */
+    private static List<Layout> modes() {
+        final Stream<Layout> annotated = Stream.of("AverageTime", "SampleTime", "SingleShotTime")
+                .map(mode -> scripted("the mode " + mode, one -> {
+                    one.library("src");
+                    one.benchmarks(
+                            "src",
+                            "@BenchmarkMode(Mode." + mode
+                                    + ") @OutputTimeUnit(java.util.concurrent.TimeUnit.MICROSECONDS)"
+                                    + " @Warmup(iterations = 1) @Measurement(iterations = 5)");
+                }));
+        // The mean time of these threads stays the same, but their rate does not.
+        final Layout unequal = scripted("unequal threads", one -> {
+            one.library(
+                    "src", "", ms -> "Thread.sleep(Thread.currentThread().getName().endsWith(\"-1\") ? 140 - %d : %d);"
+                            .formatted(ms, ms));
+            one.benchmarks("src", "@Threads(2)");
+        });
+        final Layout groups = scripted("groups", one -> {
+            one.library("src");
+            one.project()
+                    .write(
+                            "src/bench/Bench.java",
+                            one.times().keySet().stream()
+                                    .sorted()
+                                    .map(name -> """
+                        @Benchmark @Group("%1$s") @GroupThreads(2) public void %1$sWork() throws Exception { demo.%2$s.work(); }
+                        @Benchmark @Group("%1$s") public void %1$sWait() throws Exception { Thread.sleep(40); }
+                        """.formatted(name.toLowerCase(Locale.ROOT), name))
+                                    .collect(Collectors.joining(
+                                            "",
+                                            "package bench; import org.openjdk.jmh.annotations.*; public class Bench {",
+                                            "}")));
+        });
+        return Stream.concat(annotated, Stream.of(unequal, groups)).toList();
+    }
+
+    private static Layout scripted(final String name, final Sources sources) {
+        return new Layout(name, ".", SCRIPT, "sh build.sh && jmh build/app.jar", "", one -> {
+            one.script("build/classes", "");
+            sources.write(one);
+        });
+    }
+
+    private static List<Layout> files() {
+        final String testing = """
+            <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><skipTests>false</skipTests></configuration></plugin>""";
+        return List.of(
+                new Layout(
+                        "tests with their own resources", ".", NONE, "build compile && jmh target/classes", "", one -> {
+                            one.oneModule(MAIN, OWN, testing);
+                            one.libraryWithResources(MAIN);
+                            one.resources("src/main/resources");
+                            new Version(one.project(), false).resources("src/test/resources");
+                            one.project()
+                                    .write(
+                                            "src/test/java/FailingTest.java",
+                                            "public class FailingTest { public void testIt() { throw new Error(); } }");
+                        }),
+                new Layout(
+                        "generated files in a module",
+                        ".",
+                        NONE,
+                        "build package && cd jmh && jmh target/classes:../lib/target/classes",
+                        "",
+                        one -> {
+                            one.twoModules(1, "");
+                            one.library(
+                                    "lib/" + MAIN,
+                                    "",
+                                    ms ->
+                                            "Thread.sleep(new java.io.File(\"target/classes/NAME.txt\").exists() ? 10 : 60);");
+                            one.resources("jmh/src/main/resources");
+                        }));
+    }
+
     private static List<Layout> others() {
         return List.of(
                 new Layout(
@@ -288,7 +367,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
                         "Gradle",
                         ".",
                         NONE,
-                        "gradle -q --no-daemon jmhClasses && jmh build/classes/java/jmh:build/classes/java/main",
+                        "gradle -q --no-daemon jmhClasses && jmh build/classes/java/jmh:build/classes/java/main -t 2 -tu ms -jvmArgs -Dfactor=1",
                         "",
                         one -> {
                             one.project().write("settings.gradle", "rootProject.name = 'demo'");
@@ -299,8 +378,12 @@ record Layout(String name, String start, List<String> options, String plain, Str
                         dependencies {
                             jmhImplementation sourceSets.main.output, 'org.openjdk.jmh:jmh-core:1.37'
                             jmhAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:1.37'
+                        }
+                        tasks.register('jmh', JavaExec) {
+                            mainClass = 'org.openjdk.jmh.Main'; classpath = sourceSets.jmh.runtimeClasspath
+                            systemProperty 'factor', '1'; args '-t', '2', '-tu', 'ms'
                         }""");
-                            one.library(MAIN);
+                            one.library(MAIN, "", ms -> "Thread.sleep(Integer.getInteger(\"factor\") * " + ms + ");");
                             one.benchmarks("src/jmh/java", "");
                         }));
     }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(900)
 class PlainJmhTest {
     private static final double MARGIN = 1.3;
+    private static final Pattern PERCENTILE = Pattern.compile("[ :]p\\d");
     private static final Map<String, Outcome> PLANTED = Map.of(
             "Bench.slower", Outcome.REGRESSED, "Bench.faster", Outcome.IMPROVED, "Bench.same", Outcome.EQUIVALENT);
 
@@ -43,7 +45,7 @@ class PlainJmhTest {
         jmh() {
           J=$R/org/openjdk/jmh/jmh-core/1.37/jmh-core-1.37.jar:$R/net/sf/jopt-simple/jopt-simple/5.0.4/jopt-simple-5.0.4.jar
           java -Djmh.ignoreLock=true -cp "$1:$J:$R/org/apache/commons/commons-math3/3.6.1/commons-math3-3.6.1.jar" org.openjdk.jmh.Main \\
-            -foe true -f 1 -wi 1 -w 50ms -i "${ITERATIONS:-5}" -r 50ms -bm avgt -rf csv -rff "$R/scores.csv"
+            -foe true -f 1 -wi 1 -w 50ms -i "${ITERATIONS:-5}" -r 50ms -rf csv -rff "$R/scores.csv" "${@:2}"
         }
         """;
 
@@ -76,9 +78,11 @@ class PlainJmhTest {
     void shouldAgreeWithPlainJmhOrRefuse(final Layout layout) throws Exception {
         assumeTrue(!layout.plain().startsWith("gradle") || SampleProject.hasGradle());
         commitBoth(layout);
-        final Map<String, Double> before = plain(layout, "old");
+        final Map<String, Score> before = plain(layout, "old");
         final Map<String, Outcome> referee = new TreeMap<>();
-        plain(layout, "new").forEach((name, time) -> referee.put(name, outcome(time / before.get(name))));
+        plain(layout, "new")
+                .forEach((name, score) -> referee.put(
+                        name, outcome(score.cost() / before.get(name).cost())));
         // Versus gets a work tree with the output of the old commit, in which the change is not committed yet.
         new Git(folder.resolve("old")).carryOut("not changed", "read-tree", "-u", "--reset", "new");
         final SampleProject project = new SampleProject(folder.resolve("old"), plugins);
@@ -91,11 +95,19 @@ class PlainJmhTest {
 
         if (layout.refusal().isEmpty()) {
             final ComparisonRecord found = project.compare(layout.start(), options);
-            assertThat(found.verdicts().stream().collect(Collectors.toMap(Verdict::key, Verdict::outcome)))
+            assertThat(found.verdicts().stream()
+                            .filter(verdict ->
+                                    !PERCENTILE.matcher(verdict.key()).find())
+                            .collect(Collectors.toMap(Verdict::key, Verdict::outcome)))
                     .isEqualTo(referee)
-                    .isEqualTo(PLANTED);
+                    .containsAllEntriesOf(PLANTED);
+            assertThat(project.latest(layout.start()).readForks())
+                    .allSatisfy(fork -> assertThat(fork.details().settings())
+                            .containsAllEntriesOf(before.get(fork.key()).settings()));
             assertThat(found.remarks()).noneMatch(remark -> remark.startsWith(ClassReport.NOT_MEASURED));
-            assertThat(found.remarks().toString().contains("not followed: exec-maven-plugin (-Djmh.ignoreLock -f -wi"))
+            assertThat(found.remarks()
+                            .toString()
+                            .contains("not followed: exec-maven-plugin (-f -r), iterations, warmupIterations"))
                     .isEqualTo(layout.options().contains("-Pbenchmark"));
             assertThat(found.armB().label()).isEqualTo("this work tree");
         } else {
@@ -120,7 +132,17 @@ class PlainJmhTest {
         }
     }
 
-    private Map<String, Double> plain(final Layout layout, final String tag) throws Exception {
+    /** A line of JMH's results. A higher cost is worse. */
+    private record Score(double cost, Map<String, String> settings) {
+        static Score of(final String[] cells) {
+            final double score = Double.parseDouble(cells[4]);
+            return new Score(
+                    cells[1].equals("thrpt") ? 1 / score : score,
+                    Map.of("mode", cells[1], "threads", cells[2], "timeUnit", cells[6]));
+        }
+    }
+
+    private Map<String, Score> plain(final Layout layout, final String tag) throws Exception {
         new Git(folder).carryOut("not cloned", "clone", "--branch", tag, "origin", tag);
         shell(folder.resolve(tag), layout.plain());
         final List<String> lines = Files.readAllLines(plugins.resolve("scores.csv"));
@@ -128,7 +150,9 @@ class PlainJmhTest {
         return lines.stream()
                 .skip(1)
                 .map(line -> line.replace("\"", "").split(",", -1))
-                .collect(Collectors.toMap(cells -> cells[0].replace("bench.", ""), cells -> Double.valueOf(cells[4])));
+                .filter(cells -> !PERCENTILE.matcher(cells[0]).find())
+                .collect(
+                        Collectors.toMap(cells -> cells[0].replace("bench.", "").replace(':', ' '), Score::of));
     }
 
     private static Outcome outcome(final double ratio) {

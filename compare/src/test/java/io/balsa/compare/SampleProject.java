@@ -69,9 +69,12 @@ record SampleProject(Path folder, Path plugins) {
                 : null;
         new CompareVerb(root, recipe)
                 .run(options.stream().filter(option -> !option.startsWith("-P")).toArray(String[]::new));
-        try (Stream<Path> all = Files.list(root.resolve(".versus/comparisons"))) {
-            return ComparisonDirectory.open(all.max(Comparator.naturalOrder()).orElseThrow())
-                    .read();
+        return latest(start).read();
+    }
+
+    ComparisonDirectory latest(final String start) throws IOException {
+        try (Stream<Path> all = Files.list(folder.resolve(start).resolve(".versus/comparisons"))) {
+            return ComparisonDirectory.open(all.max(Comparator.naturalOrder()).orElseThrow());
         }
     }
 

@@ -37,11 +37,12 @@ public final class ArmBuilder {
         final List<String> command = List.of(
                 maven(System.getenv()), "-B", "-ntp", "-q", "-pl", "bench", "-am", "package", "-Dmaven.test.skip=true");
         builder = new ProjectBuilder(
-                suite.home(),
-                new BuildStore(arms),
-                arms,
-                Recipe.ofJar(command, "bench/target/benchmarks.jar"),
-                line -> progress.accept(line + "; this takes about half a minute"));
+                        suite.home(),
+                        new BuildStore(arms),
+                        arms,
+                        Recipe.ofJar(command, "bench/target/benchmarks.jar"),
+                        progress)
+                .withoutTrees();
     }
 
     /**

@@ -19,8 +19,10 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.platform.Interruption;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
+import io.balsa.compare.report.comparison.ComparisonReport;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.NoiseHistory;
 import io.balsa.compare.verdict.Question;
@@ -98,7 +100,7 @@ public final class LoadComparison {
             final LoadArm armB,
             final boolean resumes)
             throws IOException, InterruptedException {
-        final List<LoadSpec> loads = loads(armA, armB);
+
         final String builds = armA.identity() + armB.identity();
         final Optional<ComparisonDirectory> earlier =
                 resumes ? ComparisonDirectory.latest(comparisons, builds, settings.values()) : Optional.empty();
@@ -106,13 +108,7 @@ public final class LoadComparison {
         final ComparisonDirectory directory = earlier.isPresent()
                 ? earlier.get()
                 : ComparisonDirectory.create(comparisons, startedAt, words + "-load");
-        final Question question = Question.ofPercent(settings.number(BenchSetting.TURNS_MARGIN))
-                .atLook(earlier.isPresent() ? directory.read().question().look() + 1 : 1);
-        final List<String> known = earlier.isPresent() ? directory.read().remarks() : List.of();
         directory.writeBuilds(builds);
-        ForkFile.dropUnfinishedLine(directory.forksFile());
-        final int first = nextPair(directory);
-        final PairPlan plan = new PairPlan(seconds, Math.max(1, Starts.FEWEST_PAIRS - first));
         System.out.printf(
                 "%s%s against %s under load; takes at most %.0f s; results in %s%n",
                 earlier.isPresent() ? "continued: " : resumes ? "nothing to resume, so a new comparison starts: " : "",
@@ -120,6 +116,29 @@ public final class LoadComparison {
                 armA.build().label(),
                 seconds,
                 directory.path());
+        return Interruption.reporting(
+                () -> {
+                    directory.write(Judgement.ofKilled(directory.read(), directory.readForks(), NoiseHistory.NONE));
+                    ComparisonReport.tell(directory, System.out);
+                },
+                () -> run(kind, armA, armB, directory, startedAt));
+    }
+
+    private SideBySide.Found run(
+            final ComparisonRecord.Kind kind,
+            final LoadArm armA,
+            final LoadArm armB,
+            final ComparisonDirectory directory,
+            final Instant startedAt)
+            throws IOException, InterruptedException {
+        final List<LoadSpec> loads = loads(armA, armB);
+        final boolean isContinued = ComparisonDirectory.isComparison(directory.path());
+        final Question question = Question.ofPercent(settings.number(BenchSetting.TURNS_MARGIN))
+                .atLook(isContinued ? directory.read().question().look() + 1 : 1);
+        final List<String> known = isContinued ? directory.read().remarks() : List.of();
+        ForkFile.dropUnfinishedLine(directory.forksFile());
+        final int first = nextPair(directory);
+        final PairPlan plan = new PairPlan(seconds, Math.max(1, Starts.FEWEST_PAIRS - first));
         final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds);
         try (ClusterTurns turns = new ClusterTurns(settings, dataPlace, progress)) {
             boolean hasNext = true;
@@ -152,6 +171,10 @@ public final class LoadComparison {
                 final List<Map<String, StartTurns>> starts =
                         measure(turns, loads, warmups, rest.turnSeconds(), progress);
                 save(starts, directory, pair, progress.elapsedSeconds() - fromSeconds);
+                Judgement.of(directory.read(), directory.readForks(), NoiseHistory.NONE).verdicts().stream()
+                        .filter(verdict -> verdict.estimate() != null)
+                        .forEach(verdict -> progress.result(
+                                "so far " + verdict.key().replaceFirst("\\{.*}", "") + ": " + verdict.estimate()));
                 hasNext = rest.pairs() > 0 && !isDecided(directory);
             }
             return judge(directory, turns);

@@ -111,7 +111,7 @@ final class StartTurns {
                 percentiles,
                 LatencyHistogram.encode(latencies),
                 null,
-                new ForkDetails(List.of(), Map.of(), details, ForkDetails.Fixtures.NONE, false, List.of()));
+                new ForkDetails(List.of(), Map.of(), details, ForkDetails.Fixtures.NONE, false, List.of(), Map.of()));
     }
 
     /** A turn in which the cluster stalled counts as one command per second. */

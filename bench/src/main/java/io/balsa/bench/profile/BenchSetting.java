@@ -135,12 +135,12 @@ public enum BenchSetting {
                     + "WholeClusterBenchmark.commit{size=3, payloadBytes=256, batch=16}@sample"),
     /**
      * Minimum number of unmeasured iterations in each fork (benchmark JVM) of a comparison. The warm-up goes on until compilation and speed
-     * have settled in both arms, at most five times as long.
+     * have settled in both arms, at most twelve times as long.
      */
-    COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.NUMBER, "14"),
+    COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.NUMBER, "6"),
     /** Regular expression for the benchmarks that get four times that minimum; empty for none. */
     COMPARE_WARMUP_LONG("compare.warmup.long", Kind.PATTERN, ""),
-    /** Number of measured iterations in each fork. */
+    /** Number of measured iterations in each fork. The default grows to at most 30 after a long warm-up. */
     COMPARE_ITERATIONS("compare.iterations", Kind.COUNT, "10"),
     /** Length of each iteration. */
     COMPARE_ITERATION_MS("compare.iteration.ms", Kind.COUNT, "100"),

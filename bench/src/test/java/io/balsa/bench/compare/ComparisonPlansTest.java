@@ -15,13 +15,13 @@ class ComparisonPlansTest {
     @Test
     void shouldWarmUpNamedBenchmarksLonger() throws ProfileException {
         assertThat(warmUps(Map.of("compare.benchmarks", BENCHMARKS, "compare.warmup.long", "^Whole")))
-                .containsExactly(14, 56);
+                .containsExactly(6, 24);
     }
 
     @Test
     void shouldWarmUpAllBenchmarksEquallyWhenThePatternIsEmpty() throws ProfileException {
         assertThat(warmUps(Map.of("compare.benchmarks", BENCHMARKS, "compare.warmup.long", "")))
-                .containsExactly(14, 14);
+                .containsExactly(6, 6);
     }
 
     @Test

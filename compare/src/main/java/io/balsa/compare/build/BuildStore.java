@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   NAME.jar             the manifest contains the class path, the label and the commit; an entry lists the modules
  *   NAME-TIME/0, 1, ...  copies of what may change: class directories, and jars that Maven did not download as releases
+ *   NAME-TIME/tree       the {@link BuiltTree}, unless the build is a plain jar
  * </pre>
  */
 public final class BuildStore {
@@ -46,6 +47,8 @@ public final class BuildStore {
     private static final Attributes.Name DIRTY = new Attributes.Name("Versus-Dirty");
     private static final Attributes.Name COPIES = new Attributes.Name("Versus-Copies");
     private static final Attributes.Name ORIGINS = new Attributes.Name("Versus-Origins");
+    private static final Attributes.Name BUILT_IN = new Attributes.Name("Versus-Built-In");
+    private static final String TREE = "tree";
     private static final String OF_COMMIT = "[0-9a-f]{40,64}(-[0-9a-f]+)?";
 
     private final Path folder;
@@ -77,6 +80,28 @@ public final class BuildStore {
     public Build keepModules(
             final String name,
             final List<BenchmarkModule> modules,
+            final String label,
+            final String commit,
+            final boolean dirty)
+            throws IOException {
+        return keepModules(name, modules, null, label, commit, dirty);
+    }
+
+    /** Keeps a copy of a build under a name that the user has chosen. */
+    public void save(final String name, final Build build) throws IOException {
+        keepModules(
+                name,
+                BenchmarkModule.of(build.jar()),
+                tree(build.jar()).orElse(null),
+                name,
+                build.commit(),
+                build.dirty());
+    }
+
+    Build keepModules(
+            final String name,
+            final List<BenchmarkModule> modules,
+            final @Nullable BuiltTree tree,
             final String label,
             final String commit,
             final boolean dirty)
@@ -120,10 +145,20 @@ public final class BuildStore {
         attributes.put(COPIES, copies.getFileName().toString());
         attributes.put(BuildDigest.NAME, BuildDigest.of(whole));
         FileTree.delete(unpacked);
+        if (tree != null) {
+            FileTree.fill(tree.folder(), copies.resolve(TREE));
+            attributes.put(BUILT_IN, tree.origin().toUri().toString());
+        }
+        publish(name, copies, manifest, text.toString());
+        return new Build(jarOf(name), label, commit, dirty);
+    }
+
+    private void publish(final String name, final Path copies, final Manifest manifest, final String modules)
+            throws IOException {
         final Path unfinished = folder.resolve(copies.getFileName() + ".tmp");
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(unfinished), manifest)) {
             jar.putNextEntry(new JarEntry(BenchmarkModule.ENTRY));
-            jar.write(text.toString().getBytes(StandardCharsets.UTF_8));
+            jar.write(modules.getBytes(StandardCharsets.UTF_8));
         }
         final Path earlier = copiesOf(name);
         Files.move(unfinished, jarOf(name), StandardCopyOption.ATOMIC_MOVE);
@@ -134,7 +169,14 @@ public final class BuildStore {
         if (earlier != null) {
             FileTree.delete(earlier);
         }
-        return new Build(jarOf(name), label, commit, dirty);
+    }
+
+    /** Returns the tree of a kept build, if it has one. */
+    static Optional<BuiltTree> tree(final Path jar) throws IOException {
+        final Attributes attributes = attributes(jar);
+        return Optional.ofNullable(attributes.getValue(BUILT_IN))
+                .map(origin -> new BuiltTree(
+                        jar.resolveSibling(attributes.getValue(COPIES)).resolve(TREE), Path.of(URI.create(origin))));
     }
 
     /** Returns the build with this name, if there is one. */
@@ -185,16 +227,22 @@ public final class BuildStore {
         return origins;
     }
 
-    /** Deletes the builds of commits, except this number of the most recently used ones. */
-    void limitCommits(final int most) throws IOException {
+    /** Deletes the builds of commits, except the most recently used ones that fit into both limits. The latest one always stays. */
+    void limitCommits(final int most, final long mostBytes) throws IOException {
+        int count = 0;
+        long bytes = 0;
         for (final String name : allNames().stream()
                 .filter(one -> one.matches(OF_COMMIT))
                 .sorted(Comparator.comparingLong(one -> -jarOf(one).toFile().lastModified()))
-                .skip(most)
                 .toList()) {
             // A user may save a build under the hash of a commit. Its label is then its name.
             if (find(name).filter(build -> !name.equals(build.label())).isPresent()) {
-                remove(name);
+                final Path copies = copiesOf(name);
+                count++;
+                bytes += copies == null || Files.notExists(copies) ? 0 : FileTree.size(copies);
+                if (count > most || (count > 1 && bytes > mostBytes)) {
+                    remove(name);
+                }
             }
         }
     }

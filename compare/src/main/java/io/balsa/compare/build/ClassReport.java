@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,6 +45,9 @@ public final class ClassReport implements ClassLog.Listener {
     private final Map<Path, String> origins = new HashMap<>();
     private final Set<String> lines = new TreeSet<>();
     private final Set<String> warnings = new TreeSet<>();
+
+    /** The benchmarks that have run, and whether a fork may have loaded a changed class. */
+    private final Map<String, Boolean> touched = new ConcurrentHashMap<>();
 
     /** Creates a report, or continues the one in the file. */
     public ClassReport(final ChangedCode changes, final Path file) throws IOException {
@@ -72,6 +76,13 @@ public final class ClassReport implements ClassLog.Listener {
         }
         final String helpers = ForkHelpers.jar().toRealPath().toString();
         final int known = lines.size();
+        touched.merge(
+                plan.key(),
+                loads.isEmpty()
+                        || loads.stream()
+                                .anyMatch(load -> changes.classes.contains(load.file())
+                                        && !load.source().equals(helpers)),
+                Boolean::logicalOr);
         for (final ClassLog.Load load : loads) {
             if (load.source().equals(helpers)) {
                 continue;
@@ -92,6 +103,15 @@ public final class ClassReport implements ClassLog.Listener {
                     Stream.concat(lines.stream(), unmeasured().names.stream().map(name -> name + "\t" + NOT_MEASURED))
                             .toList());
         }
+    }
+
+    /** Returns whether the change consists of classes, and the logs of a benchmark's forks show that it has loaded none of them. */
+    public boolean isUntouched(final String benchmark) {
+        return !changes.classes.isEmpty()
+                && changes.resources.isEmpty()
+                && !changes.edits.mayIncludeData()
+                && changes.armA.javaHome().equals(changes.armB.javaHome())
+                && !touched.getOrDefault(benchmark, true);
     }
 
     private String origin(final ClassLog.Load load) {

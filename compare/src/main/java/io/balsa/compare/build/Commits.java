@@ -121,6 +121,15 @@ public final class Commits {
         }
     }
 
+    /** Returns the folder with the sources of the project. A repository of personal settings is no reason to take a whole home folder. */
+    Path sources() {
+        final Path top = top();
+        return top.equals(Path.of(System.getProperty("user.home")))
+                        && git.ask("ls-files").orElse("").isEmpty()
+                ? home
+                : top;
+    }
+
     /** Returns the root of the work tree; without a repository, the selected directory. */
     Path top() {
         return git.ask("rev-parse", "--show-toplevel")

@@ -40,6 +40,11 @@ public record Edits(List<String> files, Function<String, Kind> kinds, boolean al
         return new Edits(files, kinds, allowsStale, false);
     }
 
+    /** Returns whether an edited file is neither code nor a page nor hidden. A benchmark may read it, and no log would show that. */
+    public boolean mayIncludeData() {
+        return files.stream().anyMatch(file -> !file.matches("\\..*|.*\\.(java|kt|scala|md|adoc)"));
+    }
+
     static boolean hasSameCode(final String one, final String other) {
         return TOKEN.matcher(one)
                 .replaceAll("$1 ")

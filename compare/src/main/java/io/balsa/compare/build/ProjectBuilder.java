@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Builds a work tree or a commit of a project, and keeps the class path of its benchmarks.
+ * Builds a work tree or a commit of a project, and keeps the class path of its benchmarks, and the built tree in which they run.
  *
  * <p>Threading: one thread.
  */
 public final class ProjectBuilder {
     private static final int KEPT_COMMITS = 20;
+    private static final long KEPT_BYTES = 4L << 30;
 
     private final Path root;
     private final Path top;
@@ -27,6 +28,7 @@ public final class ProjectBuilder {
     private final Path trees;
     private final Recipe recipe;
     private final Consumer<String> progress;
+    private boolean keepsTrees = true;
 
     /**
      * Creates a builder.
@@ -42,12 +44,18 @@ public final class ProjectBuilder {
             final Recipe recipe,
             final Consumer<String> progress) {
         this.root = root.toAbsolutePath().normalize();
-        top = new Commits(root).top();
+        top = new Commits(root).sources();
         git = new Git(this.root);
         this.store = store;
         this.trees = trees;
         this.recipe = recipe;
         this.progress = progress;
+    }
+
+    /** Keeps only class paths, for benchmarks that read no file of their project. */
+    public ProjectBuilder withoutTrees() {
+        keepsTrees = false;
+        return this;
     }
 
     /**
@@ -60,17 +68,14 @@ public final class ProjectBuilder {
         final boolean dirty = git.ask("status", "--porcelain")
                 .map(changes -> !changes.isBlank())
                 .orElse(true);
-        // A repository of personal settings is no reason to copy a whole home folder.
-        final boolean isInHome = top.equals(Path.of(System.getProperty("user.home")))
-                && git.ask("ls-files").orElse("").isEmpty();
-        final Path sources = isInHome ? root : top;
+
         try (CommitTree tree = CommitTree.ofWorkTree(
-                sources, Files.createDirectories(trees).toAbsolutePath().resolve("here"))) {
-            return keep(name, tree.path(), isInHome ? tree.path() : project(tree), "this work tree", commit, dirty);
+                top, Files.createDirectories(trees).toAbsolutePath().resolve("here"))) {
+            return keep(name, tree.path(), project(tree), "this work tree", commit, dirty);
         } catch (final IOException e) {
             progress.accept(
                     "building in the work tree's own folder, because a clean copy of it failed: " + e.getMessage());
-            return keep(name, sources, root, "this work tree with its old output", commit, dirty);
+            return keep(name, top, root, "this work tree with its old output", commit, dirty);
         }
     }
 
@@ -87,7 +92,11 @@ public final class ProjectBuilder {
     public Build commit(final Commits.Base base) throws IOException, InterruptedException {
         final String commit = base.commit();
         final String label = base.label();
-        final String name = commit + recipe.suffix();
+        final String name = commit
+                + recipe.suffix(SourceFiles.ignoredResources(top).stream()
+                        .map(file -> top.resolve(file).toFile())
+                        .map(file -> file + " " + file.length() + " " + file.lastModified())
+                        .toList());
         final Optional<Build> kept = store.reuse(name);
         if (kept.isPresent()) {
             return new Build(kept.get().jar(), label, commit, false);
@@ -99,7 +108,7 @@ public final class ProjectBuilder {
             if (store.reuse(name).isPresent()) {
                 return commit(base); // Another process has built this commit in the meantime.
             }
-            store.limitCommits(KEPT_COMMITS - 1);
+            store.limitCommits(KEPT_COMMITS - 1, KEPT_BYTES);
             // A project of benchmarks may be newer than its library.
             return keep(
                     name, tree.path(), Files.exists(project(tree)) ? project(tree) : tree.path(), label, commit, false);
@@ -119,14 +128,34 @@ public final class ProjectBuilder {
             final String commit,
             final boolean dirty)
             throws IOException, InterruptedException {
+        for (final Path resource : SourceFiles.ignoredResources(top)) {
+            FileTree.fill(top.resolve(resource), tree.resolve(resource));
+        }
         final Path scratch = Files.createTempDirectory("versus-");
         try {
             final FileTime start = Files.getLastModifiedTime(scratch);
             final List<BenchmarkModule> modules = new ArrayList<>();
-            // The tree is deleted after the build, so paths in settings must lead to the work tree.
-            recipe.build(project, scratch).forEach(module -> modules.add(module.replacing(tree, top)));
+            for (final BenchmarkModule module : recipe.build(project, scratch, progress)) {
+                // The tree moves after the build. Until a run gives it a place, paths in settings lead to the work
+                // tree.
+                final Path folder = project.resolve(String.join("", module.values(BenchmarkModule.FOLDER)))
+                        .toFile()
+                        .getCanonicalFile()
+                        .toPath();
+                final Path real = tree.toRealPath();
+                modules.add(module.with(
+                                BenchmarkModule.FOLDER,
+                                List.of((folder.startsWith(real) ? real.relativize(folder) : folder).toString()))
+                        .replacing(real, top));
+            }
             modules.addAll(BuildOutput.in(tree, start, scratch));
-            return store.keepModules(name, modules, label, commit, dirty);
+            return store.keepModules(
+                    name,
+                    modules,
+                    keepsTrees && !tree.equals(top) ? new BuiltTree(tree, tree) : null,
+                    label,
+                    commit,
+                    dirty);
         } finally {
             FileTree.delete(scratch);
         }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The command that builds the benchmarks of a project. */
@@ -23,14 +24,14 @@ public final class Recipe {
 
     private static final String TOOL_OPTIONS = "JAVA_TOOL_OPTIONS";
     private static final String JMH_RUNNER = "org/openjdk/jmh/runner/Runner";
-    private static final int TOLD_LINES = 15;
 
     private final List<String> choices;
     private final Steps steps;
 
     @FunctionalInterface
     private interface Steps {
-        List<BenchmarkModule> build(Path project, Path scratch) throws IOException, InterruptedException;
+        List<BenchmarkModule> build(Path project, Path scratch, BuildProcess process)
+                throws IOException, InterruptedException;
     }
 
     private Recipe(final List<String> choices, final Steps steps) {
@@ -50,22 +51,24 @@ public final class Recipe {
                 .filter(word -> !word.matches("-o|-Dversus\\..*"))
                 .sorted()
                 .toList();
-        return new Recipe(List.of("package", choices.toString()), (project, scratch) -> {
+        return new Recipe(List.of("package", choices.toString()), (project, scratch, process) -> {
             final List<String> command = new ArrayList<>(maven);
             if (maven.stream().noneMatch(word -> word.matches("-pl|-f|--(projects|file).*"))) {
                 MavenReactor.withLibraries(project).ifPresent(pom -> command.addAll(List.of("-f", pom.toString())));
             }
-            command.addAll(List.of("-q", "-B", "-ntp", "-DskipTests", "-Dmaven.javadoc.skip", "-Dmaven.source.skip"));
+            command.addAll(List.of("-B", "-ntp", "-Dmaven.javadoc.skip", "-Dmaven.source.skip"));
+            // A POM can override skipTests, but hardly any sets the older property.
+            command.addAll(List.of("-DskipTests", "-Dmaven.test.skip.exec"));
             // Maven would take an earlier shaded jar for up to date, and keep the old library in it.
             command.addAll(List.of("-Dmaven.jar.forceCreation", "-Djar.forceCreation"));
             command.addAll(List.of("package", "io.balsa:versus:" + version + ":classpath"));
-            return modules(project, command, scratch);
+            return modules(process, command, scratch);
         });
     }
 
     /** Returns the recipe for a Gradle project. It uses the project's wrapper, if there is one. */
     public static Recipe ofGradle(final List<String> options) {
-        return new Recipe(List.of("gradle", options.toString()), (project, scratch) -> {
+        return new Recipe(List.of("gradle", options.toString()), (project, scratch, process) -> {
             final Path script = scratch.resolve("versus.gradle");
             try (InputStream text = Objects.requireNonNull(Recipe.class.getResourceAsStream("versus.gradle"))) {
                 Files.copy(text, script);
@@ -81,8 +84,13 @@ public final class Recipe {
             command.addAll(options);
             // A daemon would go on compiling itself beside the forks.
             command.addAll(List.of(
-                    "-q", "--no-daemon", "--no-configuration-cache", "-I", script.toString(), "versusClasspath"));
-            return modules(project, command, scratch);
+                    "--console=plain",
+                    "--no-daemon",
+                    "--no-configuration-cache",
+                    "-I",
+                    script.toString(),
+                    "versusClasspath"));
+            return modules(process, command, scratch);
         });
     }
 
@@ -93,13 +101,13 @@ public final class Recipe {
      */
     public static Recipe ofJar(final List<String> command, final String jar) {
         final PathMatcher pattern = Path.of("").getFileSystem().getPathMatcher("glob:" + jar.replaceFirst("^\\./", ""));
-        return new Recipe(List.of(String.join(" ", command), jar), (project, scratch) -> {
+        return new Recipe(List.of(String.join(" ", command), jar), (project, scratch, process) -> {
             final long startMs = Files.getLastModifiedTime(scratch).toMillis();
             try {
-                run(project, command, withoutJmh(scratch));
+                process.run(command, withoutJmh(scratch));
             } catch (final IOException e) {
                 // The JVM announces the added flag, which confuses a script that reads the output of java -version.
-                run(project, command, Map.of());
+                process.run(command, Map.of());
             }
             final Map<Path, Path> newest = new TreeMap<>();
             try (Stream<Path> files = new File(project.toFile(), jar).isFile()
@@ -130,24 +138,26 @@ public final class Recipe {
         });
     }
 
-    /** Returns a suffix for the name of a build. Recipes and JDKs that can build different code have different suffixes. */
-    String suffix() {
-        return "-"
-                + Integer.toHexString(
-                        Objects.hash(choices, BenchmarkModule.COMPILED, System.getProperty("java.vm.version")));
+    /** Returns a suffix for the name of a build. Recipes, JDKs and further inputs that can build different code have different suffixes. */
+    String suffix(final List<String> inputs) {
+        return "-" + Integer.toHexString(Objects.hash(choices, inputs, System.getProperty("java.vm.version")));
     }
 
     /** Builds a project, and returns its modules. The scratch folder must be new. */
-    List<BenchmarkModule> build(final Path project, final Path scratch) throws IOException, InterruptedException {
-        return steps.build(project, scratch);
+    List<BenchmarkModule> build(final Path project, final Path scratch, final Consumer<String> progress)
+            throws IOException, InterruptedException {
+        return steps.build(project, scratch, new BuildProcess(project, scratch.resolve("build.log"), progress));
     }
 
-    private static List<BenchmarkModule> modules(final Path project, final List<String> command, final Path scratch)
+    private static List<BenchmarkModule> modules(
+            final BuildProcess process, final List<String> command, final Path scratch)
             throws IOException, InterruptedException {
         final Path file = Files.createFile(scratch.resolve("modules"));
         command.add("-D" + CLASS_PATH_FILE + "=" + file);
-        run(project, command, withoutJmh(scratch));
-        return BenchmarkModule.parse(Files.readString(file), file);
+        process.run(command, withoutJmh(scratch));
+        return BenchmarkModule.parse(Files.readString(file), file).stream()
+                .map(JmhCommand::expand)
+                .toList();
     }
 
     /** Returns the environment in which {@link IdleRunner} hides JMH's runner from every class loader that asks its parent first. */
@@ -165,32 +175,5 @@ public final class Recipe {
                 TOOL_OPTIONS,
                 System.getenv().getOrDefault(TOOL_OPTIONS, "") + " \"-Xbootclasspath/a:" + scratch.resolve("idle")
                         + "\"");
-    }
-
-    private static void run(final Path project, final List<String> command, final Map<String, String> variables)
-            throws IOException, InterruptedException {
-        final ProcessBuilder builder =
-                new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true);
-        builder.environment().putAll(variables);
-        final Process process = builder.start();
-        process.getOutputStream().close();
-        try {
-            final List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .takeWhile(line -> !line.contains("To see the full stack trace") && !line.equals("* Try:"))
-                    .map(line -> line.replaceAll("\\e\\[[\\d;]*m", "")
-                            .replaceFirst("^\\[ERROR]", "")
-                            .strip())
-                    .filter(line -> !line.isEmpty()
-                            && !line.equals("-> [Help 1]")
-                            && !line.startsWith("Picked up " + TOOL_OPTIONS))
-                    .toList();
-            if (process.waitFor() != 0) {
-                throw new IOException("the build failed: project=" + project + ", output="
-                        + String.join(" | ", lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size())));
-            }
-        } finally {
-            process.destroy();
-        }
     }
 }

@@ -1,5 +1,8 @@
 package io.balsa.compare.build;
 
+import static io.balsa.compare.platform.FileTree.isFolder;
+import static io.balsa.compare.platform.FileTree.list;
+
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.Git;
 import java.io.File;
@@ -8,14 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Copies the sources of a work tree. It leaves out the usual folders for output unless git tracks them, and what git ignores. Ignored resources
- * are copied, because benchmarks often download their data there.
+ * Copies the sources of a work tree. It leaves out the usual folders for output unless git tracks them, and what git ignores. It also finds
+ * the files that belong to no commit, such as downloaded data. All builds get those alike.
  */
 final class SourceFiles {
     private static final Set<String> OUTPUT = Set.of("target", "build", "out", ".gradle", Workplace.NAME);
@@ -31,17 +34,76 @@ final class SourceFiles {
         this.top = top;
         this.trees = trees;
         git = new Git(top);
-        ignored = Stream.of(git.ask("ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
-                        .orElse("")
-                        .split("\0", -1))
-                .filter(name -> !name.matches("(.*/)?src/[^/]+/(resources/.*)?"))
-                .map(name -> name.replaceFirst("/$", ""))
-                .collect(Collectors.toSet());
+        ignored = Set.copyOf(others("--ignored", "--exclude-standard", "--directory"));
     }
 
     /** Makes a folder equal to the sources of a work tree. The folder's own repositories stay. */
     static void copy(final Path top, final Path to) throws IOException {
         new SourceFiles(top.toRealPath(), to.resolve("..").normalize().toRealPath()).copyFolder(top.toRealPath(), to);
+    }
+
+    /** Returns the resources that git ignores, relative to the work tree. */
+    static List<Path> ignoredResources(final Path top) throws IOException {
+        final List<Path> files = new ArrayList<>();
+        for (final Path repository : repositories(top)) {
+            for (final String name : new SourceFiles(repository, repository).ignored) {
+                if (name.matches("(.*/)?src/[^/]+(/resources(/.*)?)?")) {
+                    try (Stream<Path> walk = Files.walk(repository.resolve(name))) {
+                        walk.filter(file -> !isFolder(file))
+                                .map(top::relativize)
+                                .filter(file -> file.toString()
+                                        .replace(File.separatorChar, '/')
+                                        .contains("/resources/"))
+                                .forEach(files::add);
+                    }
+                }
+            }
+        }
+        return files.stream().sorted().distinct().toList();
+    }
+
+    /**
+     * Returns the files and folders of a work tree that git does not track. Of a folder for output, it returns the entries that a built tree
+     * lacks. The user has made those in another way, while the others may be outdated.
+     */
+    static List<Path> untracked(final Path top, final Path built) throws IOException {
+        final List<Path> all = new ArrayList<>();
+        for (final Path repository : repositories(top)) {
+            final SourceFiles files = new SourceFiles(repository, repository);
+            final List<Path> paths = Files.exists(repository.resolve(".git"))
+                    ? files.others("--directory").stream()
+                            .map(repository::resolve)
+                            .toList()
+                    : list(repository);
+            for (final Path path : paths) {
+                if (files.isOutput(path) && !path.getFileName().toString().startsWith(".")) {
+                    list(path).stream()
+                            .filter(entry -> Files.notExists(built.resolve(top.relativize(entry))))
+                            .forEach(all::add);
+                } else {
+                    all.add(path);
+                }
+            }
+        }
+        return all;
+    }
+
+    private static List<Path> repositories(final Path top) {
+        final String submodules = Files.exists(top.resolve(".gitmodules"))
+                ? new Git(top)
+                        .ask("submodule", "foreach", "--quiet", "--recursive", "echo \"$displaypath\"")
+                        .orElse("")
+                : "";
+        return Stream.concat(Stream.of(top), submodules.lines().map(top::resolve))
+                .toList();
+    }
+
+    private List<String> others(final String... selection) {
+        final String[] command = Stream.concat(Stream.of("ls-files", "-z", "--others"), Stream.of(selection))
+                .toArray(String[]::new);
+        return Stream.of(git.ask(command).orElse("").split("/?\0", -1))
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     private void copyFolder(final Path from, final Path to) throws IOException {
@@ -71,15 +133,5 @@ final class SourceFiles {
                 && isFolder(path)
                 && !("/" + top.relativize(path)).contains("/src/")
                 && git.ask("ls-files", "--", path.toString()).orElse("").isEmpty();
-    }
-
-    private static boolean isFolder(final Path path) {
-        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
-    }
-
-    private static List<Path> list(final Path folder) throws IOException {
-        try (Stream<Path> paths = Files.list(folder)) {
-            return paths.filter(path -> !path.endsWith(".git")).toList();
-        }
     }
 }

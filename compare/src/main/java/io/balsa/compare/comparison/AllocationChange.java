@@ -7,6 +7,7 @@ import io.balsa.compare.verdict.RankSum;
 import io.balsa.compare.verdict.TimedCost;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Median;
@@ -39,8 +40,8 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
 
     private static final double LEAST_SHARE = 0.02;
 
-    /** JMH and its profilers allocate less than this many bytes per nanosecond. The value equals 1 MB in an iteration of 100 ms. */
-    private static final double MOST_OF_HARNESS = 0.01;
+    /** JMH and its profilers allocate less than this many bytes in an iteration. */
+    private static final double MOST_OF_HARNESS = 1e6;
 
     /** Returns the accepted increase, as a share of the old bytes. */
     public static double margin(final Map<String, String> settings) {
@@ -89,17 +90,31 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
     private static boolean isMore(
             final List<ForkRecord> before, final List<ForkRecord> after, final double enough, final double confidence) {
         final ToDoubleFunction<ForkRecord.Iteration> all = ForkRecord.Iteration::allocatedBytes;
-        final double harness =
-                Math.min(MOST_OF_HARNESS, median(values(before, one -> one.allocatedBytes() / one.time())));
-        final ToDoubleFunction<ForkRecord.Iteration> own = one -> one.allocatedBytes() - harness * one.time();
+        final double harness = Math.min(
+                MOST_OF_HARNESS,
+                median(before.stream()
+                        .mapToDouble(AllocationChange::perIteration)
+                        .toArray()));
         return isMore(values(before, all), values(after, all), enough, confidence)
-                && isMore(values(before, own), values(after, own), enough, confidence)
+                && isMore(own(before, harness), own(after, harness), enough, confidence)
                 && ForkPairs.methods(before, after).stream()
                         .allMatch(method -> isMore(
                                 perCall(before, method),
                                 perCall(after, method),
                                 LEAST_SHARE * median(perCall(after, method)),
                                 confidence));
+    }
+
+    private static double perIteration(final ForkRecord fork) {
+        return median(fork, i -> fork.iterations().get(i).allocatedBytes() * fork.operations(i));
+    }
+
+    /** Returns the bytes per operation of each fork, without those that JMH allocates in each iteration. */
+    private static double[] own(final List<ForkRecord> forks, final double harness) {
+        return forks.stream()
+                .mapToDouble(fork ->
+                        median(fork, i -> fork.iterations().get(i).allocatedBytes() - harness / fork.operations(i)))
+                .toArray();
     }
 
     /**
@@ -132,6 +147,12 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
                 .mapToDouble(fork ->
                         median(fork.iterations().stream().mapToDouble(part).toArray()))
                 .toArray();
+    }
+
+    private static double median(final ForkRecord fork, final IntToDoubleFunction ofIteration) {
+        return median(IntStream.range(0, fork.iterations().size())
+                .mapToDouble(ofIteration)
+                .toArray());
     }
 
     private static double median(final double[] values) {

@@ -22,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the forks of two arms and judges them.
@@ -37,6 +38,7 @@ public final class Comparison {
     private final Instant startedAt;
     private final ForkRunner runner;
     private final Edits edits;
+    private volatile @Nullable Continuation running;
 
     /** Forks that ran earlier. They belong to a baseline, or to the comparison that is being resumed. */
     private final List<ForkRecord> earlier = new ArrayList<>();
@@ -95,12 +97,25 @@ public final class Comparison {
         final ForkSession session = session(progress);
         final ClassReport classes = new ClassReport(ChangedCode.between(armA, armB, edits), directory.classesFile());
         runner.watch(classes);
+        needs.knowing(classes::isUntouched);
+        running = needs;
         session.run(schedule(armA, armB), needs, plan);
         progress.finish();
         final ComparisonRecord whole = needs.completed(judge(needs.record(), session.forks()), session.forks())
                 .remarking(ClassReport::isOwn, classes.remarks());
         directory.write(whole);
         return whole;
+    }
+
+    /** Judges the forks that have been saved, because the process is ending. Any thread may call this. The result is never a pass. */
+    public void cutShort() throws IOException {
+        final Continuation needs = running;
+        if (needs == null) {
+            throw new IOException("no fork has run");
+        }
+        final List<ForkRecord> forks = directory.readForks();
+        directory.write(needs.completed(
+                Judgement.ofKilled(needs.record(), forks, noise), forks.subList(earlier.size(), forks.size())));
     }
 
     private ForkSchedule schedule(final Arm... arms) {

@@ -4,8 +4,11 @@ import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Question;
+import io.balsa.compare.verdict.RankSum;
+import io.balsa.compare.verdict.SignedRank;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The benchmarks of a comparison, and its duration.
@@ -41,19 +44,24 @@ public record ComparisonPlan(
         return pairs;
     }
 
-    int verdicts(final List<ForkRecord> forks) {
-        return benchmarks.stream()
-                .mapToInt(plan ->
-                        (plan.mode() == ForkPlan.Mode.SAMPLE ? SAMPLED_VERDICTS : 1) * (1 + methods(plan, forks)))
-                .sum();
+    /** Returns the minimum number of pairs for a benchmark that passes. That needs no adjustment, but more allocation must be able to show. */
+    int fewestToPass(final Question asked) {
+        int pairs = SignedRank.fewestPairs(asked.confidence());
+        while (!RankSum.enough(pairs, pairs, 1 - asked.alpha() / benchmarks.size())) {
+            pairs++;
+        }
+        return pairs;
     }
 
-    private static int methods(final ForkPlan plan, final List<ForkRecord> forks) {
-        return forks.stream()
-                .filter(fork -> fork.key().equals(plan.key()))
-                .findFirst()
-                .map(fork -> fork.details().methods().size())
-                .orElse(0);
+    int verdicts(final List<ForkRecord> forks) {
+        final Map<String, Integer> methods = forks.stream()
+                .filter(fork -> !fork.details().methods().isEmpty())
+                .collect(Collectors.toMap(
+                        ForkRecord::key, fork -> fork.details().methods().size(), Math::max));
+        return benchmarks.stream()
+                .mapToInt(plan -> (plan.mode() == ForkPlan.Mode.SAMPLE ? SAMPLED_VERDICTS : 1)
+                        * (1 + methods.getOrDefault(plan.key(), 0)))
+                .sum();
     }
 
     /** Returns the approximate duration of the fewest pairs that give each benchmark a verdict. */

@@ -6,6 +6,7 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Gate;
+import io.balsa.compare.verdict.Interim;
 import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outcome;
@@ -18,15 +19,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides which further forks must run in a new or a continued comparison. */
 final class Continuation {
     private static final Set<Outcome> OPEN = Set.of(Outcome.INCONCLUSIVE, Outcome.UNSTABLE);
 
+    private static final String UNTOUCHED = "this benchmark has loaded no changed class";
+
+    /** After a proven slowdown, the other benchmarks still get their verdicts if that takes about this long at most. */
+    private static final double BRIEF_SECONDS = 90;
+
     private final ComparisonRecord record;
     private final List<ForkRecord> earlier;
     private final ComparisonPlan plan;
+    private Predicate<String> isUntouched = key -> false;
 
     /** Prepares a new comparison. */
     Continuation(final ComparisonRecord begun, final ComparisonPlan plan) {
@@ -58,28 +66,63 @@ final class Continuation {
         return record;
     }
 
-    /** Returns the benchmarks that need more forks. A proven slowdown ends a new comparison, once each benchmark has a verdict. */
+    /** Sets the test for the benchmarks that run no changed code. */
+    void knowing(final Predicate<String> untouched) {
+        isUntouched = untouched;
+    }
+
+    /** Returns the benchmarks that need more forks. */
     List<ForkPlan> open(final List<ForkRecord> added) {
-        final boolean isDecided = record.question().look() == 1
-                && plan.benchmarks().stream().allMatch(one -> missingPairs(one.key(), added) == 0)
-                && plan.benchmarks().stream().anyMatch(one -> isSlower(one.key(), added));
-        return plan.benchmarks().stream()
-                .filter(one -> !isDecided && !isKnown(one.key(), added))
-                .toList();
+        return isDecided(added)
+                ? List.of()
+                : plan.benchmarks().stream()
+                        .filter(one -> !isKnown(one.key(), added))
+                        .toList();
+    }
+
+    /** A proven slowdown ends a new comparison, once each benchmark that looks changed has a verdict. */
+    private boolean isDecided(final List<ForkRecord> added) {
+        if (record.question().look() > 1 || plan.benchmarks().stream().noneMatch(one -> isSlower(one.key(), added))) {
+            return false;
+        }
+        final double missingSeconds = plan.benchmarks().stream()
+                .mapToDouble(one -> 2 * one.seconds() * missingPairs(one.key(), added))
+                .sum();
+        return (missingSeconds == 0 || missingSeconds > BRIEF_SECONDS)
+                && plan.benchmarks().stream().noneMatch(one -> isUrgent(one.key(), added));
+    }
+
+    /** Returns whether a benchmark goes before the others: it has not run yet, or it looks changed and has too few pairs for a verdict. */
+    boolean isUrgent(final String key, final List<ForkRecord> added) {
+        return pairs(key, added)
+                .map(pairs -> Interim.looksChanged(pairs, record.question()) && missingPairs(key, added) > 0)
+                .orElse(true);
     }
 
     /** Returns how many more pairs a benchmark must run before its result can be significant. */
     int missingPairs(final String key, final List<ForkRecord> added) {
-        return Math.max(
-                0,
-                plan.fewestBlocks(record.question(), all(added))
-                        - pairs(key, added).map(pairs -> pairs.forks() / 2).orElse(0));
+        final Optional<ForkPairs> pairs = pairs(key, added);
+        if (pairs.filter(Continuation::isRefused).isPresent()) {
+            return 0;
+        }
+        final boolean passes = pairs.filter(known -> !known.armA().isEmpty())
+                .filter(known -> showsOnlyNoise(known)
+                        || verdicts(known).stream().allMatch(one -> one.outcome() == Outcome.EQUIVALENT))
+                .isPresent();
+        final int fewest =
+                passes ? plan.fewestToPass(record.question()) : plan.fewestBlocks(record.question(), all(added));
+        return Math.max(0, fewest - pairs.map(known -> known.forks() / 2).orElse(0));
     }
 
-    /** If both arms have the same bytes, an estimate within the margin is enough. The bytes never contradict a measurement. */
-    private boolean showsOnlyNoise(final Verdict verdict) {
+    private static boolean isRefused(final ForkPairs pairs) {
+        return SettingDifferences.of(pairs.armA(), pairs.armB()).forbidVerdict();
+    }
+
+    /** If both arms run the same bytes, an estimate within the margin is enough. The bytes never contradict a measurement. */
+    private boolean showsOnlyNoise(final ForkPairs pairs, final Verdict verdict) {
         final Estimate estimate = verdict.estimate();
-        return record.remarks().contains(SameBytes.UNAFFECTED)
+        return (record.remarks().contains(SameBytes.UNAFFECTED) || isUntouched.test(pairs.key()))
+                && SettingDifferences.of(pairs.armA(), pairs.armB()).others().isEmpty()
                 && estimate != null
                 && Math.max(
                                 estimate.effect(),
@@ -89,43 +132,84 @@ final class Continuation {
     }
 
     private boolean showsOnlyNoise(final ForkPairs pairs) {
-        return Gate.paired(
-                        Stream.concat(pairs.armA().stream(), pairs.armB().stream())
-                                .toList(),
-                        record.armA().name(),
-                        record.armB().name(),
-                        record.question())
-                .stream()
-                .allMatch(this::showsOnlyNoise);
+        return verdicts(pairs).stream().allMatch(verdict -> showsOnlyNoise(pairs, verdict));
     }
 
-    /** Adds what the forks cannot show: that a benchmark had no time for an estimate, or that both arms ran the same bytes. */
+    /** Judges a benchmark as if it were alone. */
+    private List<Verdict> verdicts(final ForkPairs pairs) {
+        return Gate.paired(
+                Stream.concat(pairs.armA().stream(), pairs.armB().stream()).toList(),
+                record.armA().name(),
+                record.armB().name(),
+                record.question());
+    }
+
+    /** Describes what is known about a benchmark: its scores, its estimate with the interval, and its state. */
+    String state(final String key, final List<ForkRecord> added) {
+        final Optional<ForkPairs> found =
+                pairs(key, added).filter(pairs -> !pairs.armA().isEmpty());
+        if (found.isEmpty() || isRefused(found.get())) {
+            return found.isEmpty() ? "no pair has a result" : "not comparable";
+        }
+        final String state = isSlower(key, added)
+                ? Outcome.REGRESSED.toString()
+                : isKnown(key, added)
+                        ? "done"
+                        : Interim.looksChanged(found.get(), record.question()) ? "looks changed" : "open";
+        return Interim.scores(found.get()) + ", " + Interim.change(found.get(), record.question()) + ": " + state;
+    }
+
+    /** Adds what the forks cannot show: that a benchmark has too few pairs for an estimate and why, or that both arms ran the same bytes. */
     ComparisonRecord completed(final ComparisonRecord found, final List<ForkRecord> added) {
+        final String cause = found.cutShort()
+                ? "interrupted"
+                : isDecided(added) ? "another benchmark is slower" : "the time was over";
         final Map<String, Verdict> all = new LinkedHashMap<>();
         found.verdicts().forEach(verdict -> all.put(verdict.key(), verdict));
         for (final ForkPlan benchmark : plan.benchmarks()) {
             final String key = benchmark.key();
+            final Optional<ForkPairs> pairs =
+                    pairs(key, added).filter(known -> !known.armA().isEmpty());
             final int missing = missingPairs(key, added);
             if (missing > 0 && (!all.containsKey(key) || all.get(key).estimate() == null)) {
-                // The next look needs one more pair.
-                all.put(
-                        key,
-                        new Verdict(
-                                key,
-                                Outcome.INCONCLUSIVE,
-                                Metric.WALL_TIME,
-                                null,
-                                null,
-                                Margin.of(record.question()),
-                                missing + 1,
-                                List.of("the time was over: missing pairs of forks=" + missing)));
+                all.put(key, undecided(key, missing, cause));
+                pairs.stream()
+                        .flatMap(known -> known.withMethods().stream())
+                        .forEach(part -> all.put(
+                                part.key(),
+                                undecided(
+                                        part.key(),
+                                        missing,
+                                        "so far " + Interim.change(part, record.question()) + "; " + cause)));
             }
+            pairs.ifPresent(known -> all.replaceAll((name, verdict) ->
+                    isOf(verdict, key) && OPEN.contains(verdict.outcome()) && showsOnlyNoise(known, verdict)
+                            ? verdict.overruled(Outcome.EQUIVALENT, UNTOUCHED)
+                            : verdict));
         }
-        all.replaceAll((key, verdict) -> OPEN.contains(verdict.outcome()) && showsOnlyNoise(verdict)
-                ? verdict.overruled(Outcome.EQUIVALENT, SameBytes.UNAFFECTED)
-                : verdict);
         return found.judged(
-                found.elapsedSeconds(), List.copyOf(all.values()), found.allocations(), found.problems(), false);
+                found.elapsedSeconds(),
+                List.copyOf(all.values()),
+                found.allocations(),
+                found.problems(),
+                found.cutShort());
+    }
+
+    private Verdict undecided(final String key, final int missing, final String cause) {
+        // The next look needs one more pair.
+        return new Verdict(
+                key,
+                Outcome.INCONCLUSIVE,
+                Metric.WALL_TIME,
+                null,
+                null,
+                Margin.of(record.question()),
+                missing + 1,
+                List.of(cause + ": missing pairs of forks=" + missing));
+    }
+
+    private static boolean isOf(final Verdict verdict, final String key) {
+        return (verdict.key() + " ").startsWith(key + " ");
     }
 
     /**
@@ -138,6 +222,7 @@ final class Continuation {
                         .filter(pairs ->
                                 missingPairs(key, added) == 0 && pairs.armA().size() >= advisedPairs(key))
                         .filter(pairs -> pairs.armA().isEmpty()
+                                || isRefused(pairs)
                                 || Precision.suffices(pairs, record.question())
                                 || showsOnlyNoise(pairs))
                         .isPresent();
@@ -166,7 +251,7 @@ final class Continuation {
      */
     private int advisedPairs(final String key) {
         return record.verdicts().stream()
-                .filter(verdict -> (verdict.key() + " ").startsWith(key + " "))
+                .filter(verdict -> isOf(verdict, key))
                 .mapToInt(Continuation::advisedPairs)
                 .max()
                 .orElse(0);

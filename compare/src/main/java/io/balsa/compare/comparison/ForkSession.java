@@ -6,6 +6,7 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.platform.Progress;
+import io.balsa.compare.verdict.Precision;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +56,11 @@ final class ForkSession {
     void run(final ForkSchedule schedule, final int blocks) throws IOException, InterruptedException {
         for (int block = 0; block < blocks; block++) {
             progress.phase(String.format(Locale.ROOT, "block %d of %d", block + 1, blocks), schedule.secondsPerBlock());
-            run(schedule.nextBlock(), block);
+            for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
+                run(contest, block);
+                progress.tick();
+            }
+            requireSuccess();
         }
     }
 
@@ -67,26 +72,38 @@ final class ForkSession {
     void run(final ForkSchedule schedule, final Continuation needs, final ComparisonPlan plan)
             throws IOException, InterruptedException {
         runner.limit(plan.secondsAtMost() - progress.elapsedSeconds());
+        progress.phase("starting the first forks", 0, secondsLeft(plan.benchmarks(), plan));
         for (int block = 0; !runner.isTimeOver(); block++) {
-            final List<ForkPlan> next = next(needs, plan);
+            final List<ForkPlan> open = needs.open(forks);
+            final List<ForkPlan> next = next(open, needs, plan);
             if (next.isEmpty()) {
                 return;
             }
-            progress.phase(
-                    String.format(Locale.ROOT, "block %d, benchmarks: %d", block + 1, next.size()),
-                    next.stream().mapToDouble(this::pairSeconds).sum(),
-                    plan.secondsAtMost() - progress.elapsedSeconds());
-            run(
-                    schedule.nextBlock().stream()
-                            .filter(contest -> next.contains(contest.plan()))
-                            .toList(),
-                    block);
+            for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
+                final ForkPlan benchmark = contest.plan();
+                if (next.contains(benchmark) && !runner.isTimeOver()) {
+                    run(new ForkSchedule.Contest(benchmark.after(forksOf(benchmark)), contest.arms()), block);
+                    progress.step(
+                            benchmark.key() + ": " + needs.state(benchmark.key(), forks), secondsLeft(open, plan));
+                }
+            }
+            requireSuccess();
         }
     }
 
+    /** Assumes that each open benchmark passes as early as it usually can. */
+    private double secondsLeft(final List<ForkPlan> open, final ComparisonPlan plan) {
+        return Math.min(
+                plan.secondsAtMost() - progress.elapsedSeconds(),
+                open.stream()
+                        .mapToDouble(one -> Math.max(
+                                        1, Precision.FEWEST_PAIRS - forksOf(one).size() / 2)
+                                * pairSeconds(one))
+                        .sum());
+    }
+
     /** Chooses the benchmarks of a block. If time is short, a verdict on some of them is worth more than too few pairs of all. */
-    private List<ForkPlan> next(final Continuation needs, final ComparisonPlan plan) {
-        final List<ForkPlan> open = needs.open(forks);
+    private List<ForkPlan> next(final List<ForkPlan> open, final Continuation needs, final ComparisonPlan plan) {
         final List<ForkPlan> lacking = open.stream()
                 .filter(one -> forks.isEmpty() || needs.missingPairs(one.key(), forks) > 0)
                 .toList();
@@ -99,43 +116,47 @@ final class ForkSession {
                 leftSeconds -= seconds;
             }
         }
-        return next.isEmpty() ? lacking.stream().limit(1).toList() : next;
+        final List<ForkPlan> urgent =
+                next.stream().filter(one -> needs.isUrgent(one.key(), forks)).toList();
+        return next.isEmpty() ? lacking.stream().limit(1).toList() : urgent.isEmpty() ? next : urgent;
     }
 
     private double pairSeconds(final ForkPlan plan) {
         return 2
-                * forks.stream()
-                        .filter(fork -> fork.key().equals(plan.key()))
+                * forksOf(plan).stream()
                         .mapToDouble(ForkRecord::seconds)
                         .average()
                         .orElse(plan.seconds());
     }
 
-    private void run(final List<ForkSchedule.Contest> contests, final int block)
-            throws IOException, InterruptedException {
-        int failures = 0;
-        int run = 0;
-        for (final ForkSchedule.Contest contest : contests) {
-            for (final ForkRecord fork : runner.run(contest, firstBlock + block, firstOrder + forks.size())) {
-                ForkFile.append(file, fork);
-                forks.add(fork);
-                run++;
-                if (fork.failure() != null) {
-                    failures++;
-                    progress.result("FAILED: arm " + fork.arm() + ", " + fork.key() + ": " + fork.failure());
-                }
-            }
-            progress.tick();
-            if (runner.hasHung()) {
-                throw new IOException(
-                        "stopped, because a fork hangs and later forks would probably hang, too: benchmark="
-                                + contest.plan().key()
-                                + "; the failure above shows where the fork hangs. Repair or exclude this benchmark."
-                                + " If it is only slow, choose longer iterations");
+    private List<ForkRecord> forksOf(final ForkPlan plan) {
+        return forks.stream()
+                .filter(fork -> fork.benchmark().equals(plan.benchmark())
+                        && fork.parameters().equals(plan.parameters()))
+                .toList();
+    }
+
+    private void run(final ForkSchedule.Contest contest, final int block) throws IOException, InterruptedException {
+        for (final ForkRecord fork : runner.run(contest, firstBlock + block, firstOrder + forks.size())) {
+            ForkFile.append(file, fork);
+            forks.add(fork);
+
+            if (fork.failure() != null) {
+
+                progress.result("FAILED: arm " + fork.arm() + ", " + fork.key() + ": " + fork.failure());
             }
         }
-        if (block == 0 && run > 0 && failures == run) {
-            throw new IOException("no fork of the first block succeeded: failed=" + failures
+        if (runner.hasHung()) {
+            throw new IOException("stopped, because a fork hangs and later forks would probably hang, too: benchmark="
+                    + contest.plan().key()
+                    + "; the failure above shows where the fork hangs. Repair or exclude this benchmark."
+                    + " If it is only slow, choose longer iterations");
+        }
+    }
+
+    private void requireSuccess() throws IOException {
+        if (!forks.isEmpty() && forks.stream().allMatch(fork -> fork.failure() != null)) {
+            throw new IOException("no fork of the first block succeeded: failed=" + forks.size()
                     + "; see the failures above; more blocks would fail in the same way");
         }
     }

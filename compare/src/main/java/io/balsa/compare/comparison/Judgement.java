@@ -24,13 +24,29 @@ public final class Judgement {
      * Judges a comparison.
      *
      * @param begun the record that was saved when the comparison started
-     * @param forks the forks, in the order in which they ran
+     * @param all the forks, in the order in which they ran
      */
     public static ComparisonRecord of(
-            final ComparisonRecord begun, final List<ForkRecord> forks, final NoiseHistory noise) {
+            final ComparisonRecord begun, final List<ForkRecord> all, final NoiseHistory noise) {
         final String armA = begun.armA().name();
         final String armB = begun.armB().name();
         final List<String> remarks = new ArrayList<>();
+        final List<String> problems = problems(begun, all);
+        final List<ForkRecord> forks = new ArrayList<>(all);
+        for (final String key : keys(all)) {
+            final SettingDifferences differences =
+                    SettingDifferences.of(measured(all, key, armA), measured(all, key, armB));
+            differences.others().forEach(one -> remarks.add("the sides differ in " + one));
+            if (differences.forbidVerdict()) {
+                forks.removeIf(fork -> fork.key().equals(key));
+                problems.add("the scores of the sides mean different things: benchmark=" + key + ", "
+                        + String.join("; ", differences.defining())
+                        + "; exclude it, or run the new benchmark on both sides with "
+                        + (begun.settings().containsKey(ComparisonRecord.BY_MAVEN)
+                                ? "-Dversus.newBenchmarks"
+                                : "--new-benchmarks"));
+            }
+        }
         forks.forEach(fork -> fork.details().remarks().forEach(remark -> remarks.add(fork.key() + ": " + remark)));
         keys(forks)
                 .forEach(key -> addLoneMethods(key, measured(forks, key, armA), measured(forks, key, armB), remarks));
@@ -40,12 +56,12 @@ public final class Judgement {
         final List<AllocationChange> allocations = allocations(forks, armA, armB, begun, remarks);
         return begun.remarking(remarks)
                 .judged(
-                        seconds(begun, forks),
+                        seconds(begun, all),
                         begun.kind() == Kind.BASELINE
                                 ? Gate.unpaired(forks, armA, armB, begun.question(), noise)
                                 : Gate.paired(forks, armA, armB, begun.question()),
                         allocations,
-                        problems(begun, forks),
+                        problems,
                         false);
     }
 

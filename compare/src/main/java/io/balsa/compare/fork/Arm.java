@@ -15,6 +15,7 @@ import java.util.List;
  * @param dirty whether the sources had uncommitted changes
  * @param addedArguments JVM flags that all forks get, in addition to the others
  * @param javaHome the JDK that runs the forks
+ * @param site where the forks run
  */
 public record Arm(
         String name,
@@ -24,7 +25,8 @@ public record Arm(
         List<String> jvmArguments,
         boolean dirty,
         List<String> addedArguments,
-        Path javaHome) {
+        Path javaHome,
+        Site site) {
     /** Creates an arm that runs on the JDK of this process, without additional flags. */
     public Arm(
             final String name,
@@ -33,19 +35,33 @@ public record Arm(
             final Path jar,
             final List<String> jvmArguments,
             final boolean dirty) {
-        this(name, label, commit, jar, jvmArguments, dirty, List.of(), Path.of(System.getProperty("java.home")));
+        this(
+                name,
+                label,
+                commit,
+                jar,
+                jvmArguments,
+                dirty,
+                List.of(),
+                Path.of(System.getProperty("java.home")),
+                Site.CURRENT);
     }
 
     /** Returns a copy with another name and more flags. */
     public Arm as(final String otherName, final String otherLabel, final List<String> furtherArguments) {
         final List<String> all = new ArrayList<>(addedArguments);
         all.addAll(furtherArguments);
-        return new Arm(otherName, otherLabel, commit, jar, jvmArguments, dirty, List.copyOf(all), javaHome);
+        return new Arm(otherName, otherLabel, commit, jar, jvmArguments, dirty, List.copyOf(all), javaHome, site);
     }
 
     /** Returns a copy that runs on another JDK. */
     public Arm on(final Path otherJavaHome) {
-        return new Arm(name, label, commit, jar, jvmArguments, dirty, addedArguments, otherJavaHome);
+        return new Arm(name, label, commit, jar, jvmArguments, dirty, addedArguments, otherJavaHome, site);
+    }
+
+    /** Returns a copy whose forks run at another site. */
+    public Arm at(final Site other) {
+        return new Arm(name, label, commit, jar, jvmArguments, dirty, addedArguments, javaHome, other);
     }
 
     /** Returns the first seven digits of the commit. */

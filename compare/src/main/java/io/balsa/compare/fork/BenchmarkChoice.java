@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,7 +44,8 @@ public final class BenchmarkChoice {
         final Matcher parts = parts(wanted);
         final List<ForkPlan> plans = new ArrayList<>();
         for (final JmhBenchmark benchmark : matching(parts.group(1))) {
-            final ForkPlan.Mode mode = ForkPlan.Mode.of(parts.group(3) == null ? benchmark.suffix() : parts.group(3));
+            final ForkPlan.Mode mode = ForkPlan.Mode.of(Objects.requireNonNullElse(
+                    parts.group(3), ForkPlan.Mode.first(benchmark.modes()).suffix()));
             for (final Map<String, String> parameters : combinations(benchmark, held(parts))) {
                 plans.add(effort.plan(shortName(benchmark), parameters, mode));
             }

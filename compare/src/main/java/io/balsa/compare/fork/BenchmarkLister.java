@@ -9,12 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.CompilerHints;
@@ -31,8 +28,6 @@ import org.openjdk.jmh.util.Optional;
 public final class BenchmarkLister {
     /** JVM flag that names the command file of the compiler. */
     static final String HINTS = "-XX:CompileCommandFile=";
-
-    private static final Map<Mode, String> SUFFIXES = Map.of(Mode.SampleTime, "@sample", Mode.SingleShotTime, "@shot");
 
     private BenchmarkLister() {}
 
@@ -55,11 +50,13 @@ public final class BenchmarkLister {
     /** Returns the benchmarks on the class path of this JVM, sorted by name. */
     public static List<JmhBenchmark> here() {
         final PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        // JMH lists a benchmark once per mode. The mean time is preferred, then samples, then single shots.
+        // JMH lists a benchmark once per mode.
         final Map<String, JmhBenchmark> all = new TreeMap<>();
         for (final BenchmarkListEntry entry : BenchmarkList.defaultList()
                 .getAll(OutputFormatFactory.createFormatInstance(nowhere, VerboseMode.SILENT), new ArrayList<>())) {
-            all.merge(entry.getUsername(), of(entry), BinaryOperator.minBy(Comparator.comparing(JmhBenchmark::suffix)));
+            all.computeIfAbsent(entry.getUsername(), name -> of(entry))
+                    .modes()
+                    .add(entry.getMode().shortLabel());
         }
         return List.copyOf(all.values());
     }
@@ -75,7 +72,7 @@ public final class BenchmarkLister {
                 flags(entry.getJvmArgsPrepend()),
                 entry.getJvmArgs().hasValue() ? flags(entry.getJvmArgs()) : null,
                 flags(entry.getJvmArgsAppend()),
-                SUFFIXES.getOrDefault(entry.getMode(), ""));
+                new ArrayList<>());
     }
 
     private static List<String> flags(final Optional<Collection<String>> given) {

@@ -6,9 +6,9 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,16 +38,32 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
     /** Marks a library that is a Java agent. The value is the path to which the build wrote it. */
     public static final String AGENT = "agent";
 
+    /** The working folder of the forks, relative to the root of the repository. Plain jars and builds of earlier releases lack it. */
+    public static final String FOLDER = "folder";
+
+    /** The flags of the JVM in which the project starts JMH. Forks inherit them. */
+    public static final String HOST_FLAGS = "hostArgs";
+
     /** The settings that become options of JMH's command line. */
     private static final Map<String, String> JMH_OPTIONS = new TreeMap<>(Map.of(
-            "threads", "-t",
-            "threadGroups", "-tg",
-            "batchSize", "-bs",
-            "warmupBatchSize", "-wbs",
-            "operationsPerInvocation", "-opi",
-            "forceGC", "-gc",
-            "synchronizeIterations", "-si",
-            "jmhTimeout", "-to"));
+            "threads",
+            "-t",
+            "timeUnit",
+            "-tu",
+            "threadGroups",
+            "-tg",
+            "batchSize",
+            "-bs",
+            "warmupBatchSize",
+            "-wbs",
+            "operationsPerInvocation",
+            "-opi",
+            "forceGC",
+            "-gc",
+            "synchronizeIterations",
+            "-si",
+            "jmhTimeout",
+            "-to"));
 
     /** The settings that count only for single shots. In other modes, the comparison chooses them. */
     private static final Map<String, String> SHOT_OPTIONS =
@@ -127,15 +143,41 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
     }
 
     /** Returns the names of the build's settings that a benchmark does not follow. */
-    public List<String> ignored(final ForkPlan plan) {
+    List<String> ignored(final ForkPlan plan, final List<String> requestedModes) {
         final Stream<String> counts =
                 SHOT_OPTIONS.keySet().stream().filter(name -> has(name) && plan.mode() != ForkPlan.Mode.SINGLE_SHOT);
-        final Stream<String> modes = values("benchmarkMode").stream()
+        final Stream<String> modes = requestedModes.stream()
                 .filter(mode -> ForkPlan.Mode.named(mode) != plan.mode() || mode.equalsIgnoreCase("all"))
                 .map(mode -> "benchmarkMode=" + mode);
         return Stream.of(values("ignored").stream(), counts, modes)
                 .flatMap(names -> names)
                 .toList();
+    }
+
+    /** Returns the name of the setting that becomes this option of JMH's command line. */
+    public static Optional<String> settingOf(final String jmhOption) {
+        return Stream.concat(JMH_OPTIONS.entrySet().stream(), SHOT_OPTIONS.entrySet().stream())
+                .filter(setting -> setting.getValue().equals(jmhOption))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Returns the names of all options. */
+    public List<String> optionNames() {
+        return options.stream()
+                .map(line -> line.substring(1, line.indexOf(' ')))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns a copy in which an option has these values. */
+    public BenchmarkModule with(final String name, final List<String> values) {
+        return new BenchmarkModule(
+                classPath,
+                Stream.concat(
+                                options.stream().filter(line -> !line.startsWith("-" + name + " ")),
+                                values.stream().map(value -> option(name, value)))
+                        .toList());
     }
 
     List<String> jmhOptions(final ForkPlan.Mode mode) {
@@ -170,11 +212,7 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
                 valuesOr("jvmArgsPrepend", one.prepended()),
                 values("jvmArgs").isEmpty() ? one.own() : values("jvmArgs"),
                 valuesOr("jvmArgsAppend", one.appended()),
-                values("benchmarkMode").stream()
-                        .map(ForkPlan.Mode::named)
-                        .min(Comparator.naturalOrder())
-                        .map(ForkPlan.Mode::suffix)
-                        .orElse(one.suffix()));
+                valuesOr("benchmarkMode", one.modes()));
     }
 
     private boolean matches(final String option, final JmhBenchmark benchmark) {

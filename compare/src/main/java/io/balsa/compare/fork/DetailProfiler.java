@@ -64,13 +64,17 @@ public final class DetailProfiler implements InternalProfiler {
         for (final String name : result.getRawSecondaryResults().keys()) {
             final var threads = result.getRawSecondaryResults().get(name);
             final DoubleStream scores = threads.stream().mapToDouble(thread -> thread.getScore());
+            final ScoreUnit unit = new ScoreUnit(threads.iterator().next().getScoreUnit());
             if (methods.size() > 1 && methods.contains(name)) {
-                results.add(own(METHOD + name, scores.average().orElse(0)));
-            } else if (threads.iterator().next() instanceof AverageTimeResult) {
+                results.add(own(
+                        METHOD + name,
+                        unit.toNs(
+                                unit.isRate() ? scores.sum() : scores.average().orElse(0))));
+            } else if (unit.isRate() || threads.iterator().next() instanceof AverageTimeResult) {
                 // The time per count is infinite for a thread that counted nothing. Rates can be added.
                 results.add(own(
                         COUNTER + name + " per second",
-                        scores.map(ns -> NS_PER_SECOND / ns).sum()));
+                        scores.map(score -> NS_PER_SECOND / unit.toNs(score)).sum()));
             } else if (!name.startsWith(OWN)) {
                 results.add(own(COUNTER + name + " per iteration", scores.sum()));
             }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -31,11 +32,11 @@ final class ForkCommand {
 
     private final Path ownJar;
     private final Path scratch;
-    private final Map<List<Path>, Map<BenchmarkModule, ArmListing>> listed = new HashMap<>();
+    private final Map<List<Object>, Map<BenchmarkModule, ArmListing>> listed = new HashMap<>();
 
     ForkCommand(final Path ownJar, final Path scratch) {
         this.ownJar = ownJar;
-        this.scratch = scratch;
+        this.scratch = scratch.toAbsolutePath();
     }
 
     /**
@@ -53,21 +54,18 @@ final class ForkCommand {
             final List<String> profilers)
             throws IOException, InterruptedException {
         final List<String> command = new ArrayList<>(List.of(java(arm)));
-        command.addAll(flags(arm, plan));
+        final List<BenchmarkModule> modules = BenchmarkModule.of(arm.jar());
+        flags(arm, plan).forEach(flag -> command.add(withOwnAgent(flag, modules)));
         final Map.Entry<BenchmarkModule, ArmListing> module = moduleOf(arm, plan);
+        final BenchmarkModule placed = arm.site().placed(module.getKey());
         command.addAll(module.getValue().flags());
         command.addAll(ownFlags);
-        command.addAll(List.of(
-                // Some results are read from the output, so numbers must have an English format.
-                "-Duser.language=en",
-                "-Djmh.ignoreLock=true",
-                "-cp",
-                classPath(module.getKey()),
-                ForkMain.class.getName()));
+        command.addAll(List.of("-Djmh.ignoreLock=true", "-cp", classPath(placed), ForkMain.class.getName()));
+
         plan.parameters().forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(ForkMain.OPTIONS, "(^|\\.)" + Pattern.quote(plan.benchmark()) + "$"));
-        command.addAll(List.of("-f", "0", "-bm", plan.mode().jmhName(), "-tu", "ns", "-foe", "true"));
-        command.addAll(module.getKey().jmhOptions(plan.mode()));
+        command.addAll(List.of("-f", "0", "-bm", plan.mode().jmhName(), "-foe", "true"));
+        command.addAll(placed.jmhOptions(plan.mode()));
         if (plan.mode() != ForkPlan.Mode.SINGLE_SHOT) {
             command.addAll(List.of("-wi", "" + plan.warmupIterations(), "-w", plan.iterationMs() + "ms"));
             command.addAll(List.of("-i", "" + plan.iterations(), "-r", plan.iterationMs() + "ms"));
@@ -75,20 +73,63 @@ final class ForkCommand {
         command.addAll(List.of("-prof", TurnProfiler.class.getName() + ":" + plan.mostWarmups()));
         profilers.forEach(profiler -> command.addAll(List.of("-prof", profiler)));
         command.addAll(List.of("-rf", "json", "-rff", json.toString()));
-        final ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().putAll(module.getKey().environment());
+        final ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(arm.site().root().resolve(folder(placed)).toFile());
+        builder.environment().putAll(placed.environment());
         return builder;
     }
 
-    private List<String> flags(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
-        final List<String> flags = new ArrayList<>(benchmarks(arm).stream()
+    private static String folder(final BenchmarkModule module) {
+        return String.join("", module.values(BenchmarkModule.FOLDER));
+    }
+
+    /** Returns what a fork is started with, for its record. Reports get published, so a checksum stands for each value that may be a secret. */
+    Map<String, String> settings(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
+        final BenchmarkModule placed = arm.site().placed(moduleOf(arm, plan).getKey());
+        final Stream<String> flags = flags(arm, plan).stream()
+                .map(flag -> flag.replace(arm.site().root().toString(), "."))
+                .map(flag -> flag.startsWith("-X") ? flag : concealed(flag));
+        final Stream<String> variables = placed.values("environment").stream()
+                .map(variable -> concealed(variable.replace(arm.site().root().toString(), ".")));
+        return Map.of(
+                "benchmarkMode", modes(arm, plan).stream().sorted().collect(Collectors.joining(" ")),
+                "JMH options", String.join(" ", placed.jmhOptions(plan.mode())),
+                "JVM flags", flags.collect(Collectors.joining(" ")),
+                "environment", variables.sorted().collect(Collectors.joining(" ")),
+                "working folder", folder(placed));
+    }
+
+    private static String concealed(final String setting) {
+        final String[] parts = setting.split("=", 2);
+        return parts.length == 1 ? setting : parts[0] + "=#" + Integer.toHexString(parts[1].hashCode() & 0xffff);
+    }
+
+    /** Returns the modes in which the project runs a benchmark. */
+    List<String> modes(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
+        return find(arm, plan).map(JmhBenchmark::modes).orElse(List.of());
+    }
+
+    /** Returns a plan that measures a rate, if the project does. */
+    ForkPlan inOwnMode(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
+        final boolean isRate =
+                plan.mode() == ForkPlan.Mode.AVERAGE && ForkPlan.Mode.first(modes(arm, plan)) == ForkPlan.Mode.RATE;
+        return isRate ? plan.in(ForkPlan.Mode.RATE) : plan;
+    }
+
+    private Optional<JmhBenchmark> find(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
+        return benchmarks(arm).stream()
                 .filter(benchmark -> benchmark.isCalled(plan.benchmark()))
-                .findFirst()
-                .map(benchmark -> benchmark.jvmArguments(arm.jvmArguments()))
-                .orElse(arm.jvmArguments()));
+                .findFirst();
+    }
+
+    private List<String> flags(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
+        final List<String> inherited = new ArrayList<>(arm.jvmArguments());
+        inherited.addAll(arm.site().placed(moduleOf(arm, plan).getKey()).values(BenchmarkModule.HOST_FLAGS));
+        final List<String> flags = new ArrayList<>(find(arm, plan)
+                .map(benchmark -> benchmark.jvmArguments(inherited))
+                .orElse(inherited));
         flags.addAll(arm.addedArguments());
-        final List<BenchmarkModule> modules = BenchmarkModule.of(arm.jar());
-        flags.replaceAll(flag -> withOwnAgent(flag, modules));
+
         return flags;
     }
 
@@ -105,18 +146,18 @@ final class ForkCommand {
                         .anyMatch(written -> written.endsWith(named)
                                 || named.toAbsolutePath().normalize().endsWith(written)))
                 .findFirst()
-                .map(module -> "-javaagent:" + module.classPath().get(0) + agent.group(2))
+                .map(module -> "-javaagent:" + module.classPath().get(0).toAbsolutePath() + agent.group(2))
                 .orElse(flag);
     }
 
     private static String java(final Arm arm) {
-        return arm.javaHome().resolve("bin").resolve("java").toString();
+        return arm.javaHome().resolve("bin").resolve("java").toAbsolutePath().toString();
     }
 
     private String classPath(final BenchmarkModule module) throws IOException {
         return Stream.of(List.of(ForkHelpers.jar()), module.classPath(), List.of(ownJar))
                 .flatMap(List::stream)
-                .map(Path::toString)
+                .map(element -> element.toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
@@ -145,15 +186,16 @@ final class ForkCommand {
     }
 
     private Map<BenchmarkModule, ArmListing> listings(final Arm arm) throws IOException, InterruptedException {
-        Map<BenchmarkModule, ArmListing> found = listed.get(List.of(arm.jar(), arm.javaHome()));
+        final List<Object> build = List.of(arm.jar(), arm.javaHome(), arm.site());
+        Map<BenchmarkModule, ArmListing> found = listed.get(build);
         if (found == null) {
             found = new LinkedHashMap<>();
             for (final BenchmarkModule module : BenchmarkModule.of(arm.jar())) {
                 if (module.hasBenchmarks()) {
-                    found.put(module, list(arm, module));
+                    found.put(module, list(arm, arm.site().placed(module)));
                 }
             }
-            listed.put(List.of(arm.jar(), arm.javaHome()), found);
+            listed.put(build, found);
         }
         return found;
     }
@@ -164,6 +206,10 @@ final class ForkCommand {
         try {
             final List<String> command = new ArrayList<>(List.of(java(arm)));
             command.addAll(arm.jvmArguments());
+            // These properties choose the kind of blackholes.
+            module.values(BenchmarkModule.HOST_FLAGS).stream()
+                    .filter(flag -> flag.startsWith("-Djmh."))
+                    .forEach(command::add);
             command.addAll(List.of("-cp", classPath(module), BenchmarkLister.class.getName(), file.toString()));
             final Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)

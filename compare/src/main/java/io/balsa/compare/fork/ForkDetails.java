@@ -12,6 +12,7 @@ import java.util.Map;
  * @param fixtures how often setups and tear-downs ran
  * @param singleShot whether each iteration was one call, or one batch of calls
  * @param remarks what the reader of a verdict must know about this fork
+ * @param settings what the fork ran with, by name; empty in old records and for clusters
  */
 public record ForkDetails(
         List<Double> operations,
@@ -19,10 +20,11 @@ public record ForkDetails(
         Map<String, Double> counters,
         Fixtures fixtures,
         boolean singleShot,
-        List<String> remarks) {
+        List<String> remarks,
+        Map<String, String> settings) {
     /** The details of a fork that has none. */
     public static final ForkDetails NONE =
-            new ForkDetails(List.of(), Map.of(), Map.of(), Fixtures.NONE, false, List.of());
+            new ForkDetails(List.of(), Map.of(), Map.of(), Fixtures.NONE, false, List.of(), Map.of());
 
     /** How often the most frequent setup or tear-down runs. JMH leaves fixtures out of the wall time, but a profiler counts their costs. */
     public enum Fixtures {

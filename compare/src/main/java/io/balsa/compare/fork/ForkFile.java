@@ -29,6 +29,9 @@ public final class ForkFile {
 
     private static void fillIn(final ObjectNode fork) {
         fork.putIfAbsent("details", NO_DETAILS);
+        if (fork.get("details") instanceof ObjectNode details) {
+            details.putIfAbsent("settings", details.objectNode());
+        }
         if (!fork.has("iterationMs")) {
             fork.put("iterationMs", 0);
         }

@@ -1,19 +1,24 @@
 package io.balsa.compare.fork;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.NoBenchmarksException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
- * The main class of a fork. It runs JMH in this JVM, and differs from JMH's own main class in three ways.
+ * The main class of a fork. It runs JMH in this JVM, and differs from JMH's own main class in four ways.
  *
  * <ul>
+ *   <li>It writes the {@link ForkNotes}.
  *   <li>It ends the JVM, even if the benchmark has left threads running.
  *   <li>It accepts parameter values that contain commas. JMH's command line would split such values.
  *   <li>If the JVM is told to end while the benchmark runs, this class prints the stacks of the benchmark's threads.
@@ -46,13 +51,14 @@ public final class ForkMain {
             code = 0;
         } catch (final NoBenchmarksException e) {
             System.out.println(NO_BENCHMARK);
-        } catch (final RunnerException | CommandLineOptionException | RuntimeException | Error e) {
+        } catch (final RunnerException | IOException | CommandLineOptionException | RuntimeException | Error e) {
             e.printStackTrace(System.out);
         }
         System.exit(code);
     }
 
-    private static void run(final List<String> arguments) throws RunnerException, CommandLineOptionException {
+    private static void run(final List<String> arguments)
+            throws RunnerException, CommandLineOptionException, IOException {
         final int separator = arguments.indexOf(OPTIONS);
         final ChainedOptionsBuilder options = new OptionsBuilder()
                 .parent(new CommandLineOptions(
@@ -61,7 +67,10 @@ public final class ForkMain {
             final String[] parts = parameter.split("=", 2);
             options.param(parts[0], parts[1]);
         }
-        new Runner(options.build()).run();
+        final Options all = options.build();
+        for (final RunResult result : new Runner(all).run()) {
+            ForkNotes.write(result, Path.of(all.getResult().get()));
+        }
     }
 
     /** Prints the innermost methods of each thread that is running the benchmark or the benchmark's setup. */

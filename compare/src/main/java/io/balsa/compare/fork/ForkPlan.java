@@ -1,6 +1,7 @@
 package io.balsa.compare.fork;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,9 @@ public record ForkPlan(
         int iterationMs) {
     /** What is measured. */
     public enum Mode {
-        /** Measures the mean time per operation in each iteration. */
+        /** Measures the operations of all threads per time. */
+        RATE("thrpt", ""),
+        /** Measures the mean time per operation in each iteration. The runner replaces it with {@link #RATE} if the project requests that. */
         AVERAGE("avgt", ""),
         /** Measures the mean time, and also the times of single operations, for percentiles. */
         SAMPLE("sample", "@sample"),
@@ -46,18 +49,27 @@ public record ForkPlan(
         /** Returns the mode that a suffix of a benchmark's name requests. */
         static Mode of(final String suffix) {
             return Arrays.stream(values())
-                    .filter(mode -> mode.suffix.equals(suffix))
+                    .filter(mode -> mode != RATE && mode.suffix.equals(suffix))
                     .findFirst()
                     .orElseThrow();
         }
 
-        /** Returns the mode that stands for one of JMH's, by its short or long name. A rate is measured as a mean time. */
+        /** Returns the mode that stands for one of JMH's, by its short or long name.  */
         static Mode named(final String name) {
             return switch (name.toLowerCase(Locale.ROOT)) {
                 case "sample", "sampletime" -> SAMPLE;
                 case "ss", "singleshottime" -> SINGLE_SHOT;
-                default -> AVERAGE;
+                case "avgt", "averagetime" -> AVERAGE;
+                default -> RATE;
             };
+        }
+
+        /** Returns the mode that is compared if a project requests several. */
+        static Mode first(final List<String> names) {
+            return names.stream()
+                    .map(Mode::named)
+                    .min(Comparator.naturalOrder())
+                    .orElse(AVERAGE);
         }
 
         String suffix() {
@@ -70,7 +82,9 @@ public record ForkPlan(
     }
 
     /** A warm-up that does not settle ends after this multiple of its minimum length. */
-    public static final int LONGEST_WARMUP = 5;
+    public static final int LONGEST_WARMUP = 12;
+
+    private static final int LONGEST_MEASUREMENT = 3;
 
     private static final Pattern TEXT = Pattern.compile("(\\w+\\.\\w+)(?:\\{([^{}]+)})?(@sample|@shot|)");
 
@@ -131,6 +145,26 @@ public record ForkPlan(
     /** Returns this plan in the format of {@link #parse}. */
     public String text() {
         return key() + mode.suffix;
+    }
+
+    /**
+     * Returns the plan for further forks of a benchmark. If a warm-up is expensive, more iterations narrow the interval at a lower price than
+     * more forks (Kalibera and Jones 2013). So a fork measures for half as long as the earlier ones have warmed up.
+     */
+    public ForkPlan after(final List<ForkRecord> earlier) {
+        final double warmups = earlier.stream()
+                .mapToInt(fork -> fork.warmup().size())
+                .average()
+                .orElse(0);
+        // The order of the turns is balanced after an even number of rounds.
+        final int longer = Math.min(LONGEST_MEASUREMENT * iterations, 2 * (int) (warmups / 4));
+        return iterations == ForkEffort.USUAL_ITERATIONS && longer > iterations
+                ? new ForkPlan(benchmark, parameters, mode, warmupIterations, longer, iterationMs)
+                : this;
+    }
+
+    ForkPlan in(final Mode other) {
+        return new ForkPlan(benchmark, parameters, other, warmupIterations, iterations, iterationMs);
     }
 
     /** Returns the number of iterations to which the warm-up may be extended; 0 if it is never extended. */

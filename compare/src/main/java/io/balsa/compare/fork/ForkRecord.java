@@ -88,7 +88,7 @@ public record ForkRecord(
     /**
      * A measured iteration.
      *
-     * @param time wall time per operation
+     * @param time wall time per operation; for a rate, its inverse
      * @param cpu processor time per operation, in the same unit; counts all threads of the fork except the compilers
      * @param allocatedBytes heap bytes allocated per operation
      * @param collections number of garbage collections
@@ -167,7 +167,8 @@ public record ForkRecord(
                 Map.of(),
                 details.fixtures(),
                 details.singleShot(),
-                List.of());
+                List.of(),
+                details.settings());
         return new ForkRecord(
                 schemaVersion,
                 block,
@@ -192,6 +193,16 @@ public record ForkRecord(
         return details.operations().isEmpty()
                 ? Math.max(1, iterationMs) * 1e6 / iterations.get(iteration).time()
                 : details.operations().get(iteration);
+    }
+
+    /** Returns the unit of JMH's score. */
+    public ScoreUnit scoreUnit() {
+        return new ScoreUnit(details.settings().getOrDefault(ForkNotes.UNIT, unit));
+    }
+
+    /** Returns the number of JMH's threads; 1 for old records. */
+    public int threads() {
+        return Integer.parseInt(details.settings().getOrDefault(ForkNotes.THREADS, "1"));
     }
 
     /** Returns the key of the benchmark: its class, method and parameters. Only forks with the same key are compared. */

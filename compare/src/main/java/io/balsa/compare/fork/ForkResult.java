@@ -3,7 +3,6 @@ package io.balsa.compare.fork;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.compare.fork.ForkRecord.Iteration;
-import io.balsa.compare.platform.ForeignText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** The results of a fork. JMH writes the measured iterations to a JSON file. It writes the unmeasured iterations only to its log. */
+/** The results of a fork. They come from JMH's JSON file and the {@link ForkNotes}. */
 record ForkResult(
         List<Double> warmup,
         List<Iteration> iterations,
@@ -27,9 +25,6 @@ record ForkResult(
         @Nullable String histogram,
         @Nullable String failure,
         ForkDetails details) {
-    /** Matches {@code # Warmup Iteration 1: 61.234 ns/op}. If operations are sampled, the time has the form {@code 61.234 ±(99.9%) 7.012 ns/op}. */
-    private static final Pattern WARMUP =
-            Pattern.compile("^# Warmup Iteration +\\d+: ([0-9.]+) (?:\\S+ [0-9.]+ )?ns/op.*");
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -37,8 +32,15 @@ record ForkResult(
         return new ForkResult(List.of(), List.of(), Map.of(), null, failure, ForkDetails.NONE);
     }
 
-    /** Reads the JSON file and the log of a successful fork. The remarks become a part of the details. */
-    static ForkResult read(final Path json, final Path log, final String... remarks) throws IOException {
+    /**
+     * Reads the files of a successful fork.
+     *
+     * @param started the settings with which the fork was started
+     * @param mostWarmups the limit of its warm-up; 0 if it has none
+     */
+    static ForkResult read(
+            final Path json, final Map<String, String> started, final int mostWarmups, final List<String> known)
+            throws IOException {
         final JsonNode runs = MAPPER.readTree(Files.readString(json));
         if (runs.size() != 1) {
             return failed("the name must match exactly one benchmark: found=" + runs.size()
@@ -49,9 +51,22 @@ record ForkResult(
         final Histogram histogram = histogramOf(primary);
         final JsonNode secondary = run.path("secondaryMetrics");
         final List<Iteration> iterations = iterationsOf(primary, secondary);
-        final ForkDetails details = detailsOf(run, secondary, List.of(remarks));
+        final Map<String, String> settings = ForkNotes.read(json);
+        settings.putAll(started);
+        final List<Double> warmup = Stream.of(
+                        String.valueOf(settings.remove(ForkNotes.WARMUP)).split(" ", -1))
+                .filter(ns -> !ns.isEmpty())
+                .map(ns -> round(Double.parseDouble(ns)))
+                .toList();
+        final List<String> remarks = new ArrayList<>(known);
+        if (mostWarmups > 0 && warmup.size() >= mostWarmups) {
+            remarks.add(
+                    "in some forks, the compiler or the speed had not settled when the warm-up reached its limit: iterations="
+                            + mostWarmups + "; more warm-up iterations raise the limit");
+        }
+        final ForkDetails details = detailsOf(run, secondary, remarks, settings);
         return new ForkResult(
-                warmupOf(log),
+                warmup,
                 iterations,
                 histogram == null ? Map.of() : percentilesOf(histogram, secondary, details),
                 histogram == null ? null : LatencyHistogram.encode(histogram),
@@ -59,7 +74,11 @@ record ForkResult(
                 details);
     }
 
-    private static ForkDetails detailsOf(final JsonNode run, final JsonNode secondary, final List<String> remarks) {
+    private static ForkDetails detailsOf(
+            final JsonNode run,
+            final JsonNode secondary,
+            final List<String> remarks,
+            final Map<String, String> settings) {
         final Map<String, List<Double>> methods = new TreeMap<>();
         final Map<String, Double> counters = new TreeMap<>();
         secondary.fieldNames().forEachRemaining(label -> {
@@ -76,18 +95,12 @@ record ForkResult(
                 counters,
                 ForkDetails.Fixtures.values()[(int) value(secondary, DetailProfiler.FIXTURES, 0)],
                 run.path("mode").asText().equals(ForkPlan.Mode.SINGLE_SHOT.jmhName()),
-                remarks);
+                remarks,
+                settings);
     }
 
-    static List<Double> warmupOf(final Path log) throws IOException {
-        final List<Double> values = new ArrayList<>();
-        for (final String line : ForeignText.lines(log)) {
-            final Matcher matcher = WARMUP.matcher(line);
-            if (matcher.matches()) {
-                values.add(Double.valueOf(matcher.group(1)));
-            }
-        }
-        return values;
+    private static double toNs(final JsonNode metric, final double score) {
+        return new ScoreUnit(metric.path("scoreUnit").asText()).toNs(score);
     }
 
     private static List<Iteration> iterationsOf(final JsonNode primary, final JsonNode secondary) {
@@ -131,11 +144,11 @@ record ForkResult(
         if (sampled.isMissingNode()) {
             final JsonNode plain = primary.path("rawData").path(0);
             final double[] times = new double[plain.size()];
-            Arrays.setAll(times, i -> round(plain.get(i).asDouble()));
+            Arrays.setAll(times, i -> round(toNs(primary, plain.get(i).asDouble())));
             return times;
         }
         final double[] means = new double[sampled.size()];
-        Arrays.setAll(means, i -> round(meanOf(sampled.get(i))));
+        Arrays.setAll(means, i -> round(toNs(primary, meanOf(sampled.get(i)))));
         return means;
     }
 
@@ -158,7 +171,9 @@ record ForkResult(
         for (final JsonNode iteration : sampled) {
             for (final JsonNode pair : iteration) {
                 histogram.recordValueWithCount(
-                        Math.min(LatencyHistogram.HIGHEST_NS, (long) pair.get(0).asDouble()),
+                        Math.min(
+                                LatencyHistogram.HIGHEST_NS,
+                                Math.round(toNs(primary, pair.get(0).asDouble()))),
                         pair.get(1).asLong());
             }
         }
@@ -174,7 +189,10 @@ record ForkResult(
             for (final String method : details.methods().keySet()) {
                 final JsonNode own = secondary.path(method).path("scorePercentiles");
                 values.put(
-                        method + " " + name, own.path(Double.toString(percent)).asDouble());
+                        method + " " + name,
+                        toNs(
+                                secondary.path(method),
+                                own.path(Double.toString(percent)).asDouble()));
             }
         }
         values.put("max", (double) histogram.getMaxValue());

@@ -2,6 +2,7 @@ package io.balsa.compare.fork;
 
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.ForeignText;
+import io.balsa.compare.platform.Interruption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -55,9 +57,9 @@ public final class ForkRunner {
     private final Random random = new Random();
 
     private final Duration morePatience;
-    private final Set<ForkPlan> tried = new HashSet<>();
+    private final Set<String> tried = new HashSet<>();
     /** The benchmarks whose forks cannot exist at the same time. */
-    private final Map<ForkPlan, Apart> apart = new HashMap<>();
+    private final Map<String, Apart> apart = new HashMap<>();
 
     private ClassLog.@Nullable Listener listener;
     private boolean hung;
@@ -82,13 +84,13 @@ public final class ForkRunner {
      * fork's planned duration, plus {@code morePatience}.
      */
     public ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience) {
-        this.scratch = scratch;
+        this.scratch = scratch.toAbsolutePath();
         this.morePatience = morePatience;
         command = new ForkCommand(ownJar, scratch);
     }
 
     /**
-     * Runs one fork of each arm at the same time. Their iterations take turns.
+     * Runs one fork of each arm at the same time. Their iterations take turns. All get the mode of the last arm.
      *
      * <p>A benchmark may need a file or a port for itself. So if its first forks fail, they are repeated one after the other. If that succeeds,
      * all its forks run in this way.
@@ -101,7 +103,10 @@ public final class ForkRunner {
      */
     public List<ForkRecord> run(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
-        final List<ForkRecord> records = isTimeOver() ? List.of() : runTogetherOrApart(contest, block, order);
+        final ForkPlan plan =
+                command.inOwnMode(contest.arms().get(contest.arms().size() - 1), contest.plan());
+        final List<ForkRecord> records =
+                isTimeOver() ? List.of() : runTogetherOrApart(new Contest(plan, contest.arms()), block, order);
         return isTimeOver() ? List.of() : records;
     }
 
@@ -129,13 +134,13 @@ public final class ForkRunner {
 
     private List<ForkRecord> runTogetherOrApart(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
-        final Apart known = apart.get(contest.plan());
+        final Apart known = apart.get(contest.plan().key());
         if (known != null) {
             return runApart(contest, block, order, known);
         }
         final List<ForkRecord> together = run(contest, block, order, SCORED, List.of());
         final Optional<String> failure = firstFailure(together);
-        if (!tried.add(contest.plan()) || failure.isEmpty() || together.size() == 1) {
+        if (!tried.add(contest.plan().key()) || failure.isEmpty() || together.size() == 1) {
             return together;
         }
         final Apart attempt = new Apart(
@@ -153,7 +158,7 @@ public final class ForkRunner {
             return together;
         }
         hung = false;
-        apart.put(contest.plan(), attempt);
+        apart.put(contest.plan().key(), attempt);
         return alone;
     }
 
@@ -208,6 +213,11 @@ public final class ForkRunner {
         return command.moduleOf(arm, plan).getKey();
     }
 
+    /** Returns the names of the project's settings that the forks of a benchmark do not follow. */
+    public List<String> ignored(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
+        return module(arm, plan).ignored(command.inOwnMode(arm, plan), command.modes(arm, plan));
+    }
+
     /** Returns the log file of the last fork that ran with a profiler. */
     public Path log() {
         return log(0);
@@ -257,13 +267,13 @@ public final class ForkRunner {
         } finally {
             processes.forEach(Process::destroyForcibly);
         }
+        Interruption.waitIfEnding(failures.stream().anyMatch(Objects::nonNull));
         final double seconds = (System.nanoTime() - startNs) / NS_PER_SECOND / processes.size();
         final List<ForkRecord> records = new ArrayList<>();
         for (int number = 0; number < processes.size(); number++) {
             final String failure = failures.get(number);
             reportClasses(contest, number, failure == null);
-            final ForkResult result =
-                    failure == null ? result(contest.plan(), number, remarks) : ForkResult.failed(failure);
+            final ForkResult result = failure == null ? result(contest, number, remarks) : ForkResult.failed(failure);
             records.add(new ForkRecord(
                     ForkRecord.SCHEMA_VERSION,
                     block,
@@ -299,14 +309,20 @@ public final class ForkRunner {
         return scratch.resolve("fork-" + number + ".classes");
     }
 
-    private ForkResult result(final ForkPlan plan, final int number, final List<String> known) throws IOException {
-        final List<String> remarks = new ArrayList<>(known);
-        if (plan.mostWarmups() > 0 && ForkResult.warmupOf(log(number)).size() >= plan.mostWarmups()) {
-            remarks.add(
-                    "in some forks, the compiler or the speed had not settled when the warm-up reached its limit: iterations="
-                            + plan.mostWarmups() + "; more warm-up iterations raise the limit");
+    private ForkResult result(final Contest contest, final int number, final List<String> remarks)
+            throws IOException, InterruptedException {
+        if (Files.notExists(ForkNotes.beside(json(number)))) {
+            return ForkResult.failed("the fork ended without a result: " + tail(log(number)));
         }
-        return ForkResult.read(json(number), log(number), remarks.toArray(new String[0]));
+        try {
+            return ForkResult.read(
+                    json(number),
+                    command.settings(contest.arms().get(number), contest.plan()),
+                    contest.plan().mostWarmups(),
+                    remarks);
+        } finally {
+            Files.delete(ForkNotes.beside(json(number)));
+        }
     }
 
     private Path json(final int number) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param prepended JVM flags that come first: {@code @Fork(jvmArgsPrepend)}
  * @param own JVM flags that replace the inherited ones: {@code @Fork(jvmArgs)}; {@code null} if there are none
  * @param appended JVM flags that come last: {@code @Fork(jvmArgsAppend)}
- * @param suffix the mode that the annotations request, as the suffix of a name; see {@link BenchmarkChoice}
+ * @param modes JMH's short names of the modes that the project requests
  */
 public record JmhBenchmark(
         String name,
@@ -25,7 +25,7 @@ public record JmhBenchmark(
         List<String> prepended,
         @Nullable List<String> own,
         List<String> appended,
-        String suffix) {
+        List<String> modes) {
 
     /** Returns whether this benchmark has a name, which may lack the package or its first parts. */
     public boolean isCalled(final String end) {
@@ -51,7 +51,7 @@ public record JmhBenchmark(
         out.writeBoolean(own != null);
         write(out, own == null ? List.of() : own);
         write(out, appended);
-        out.writeUTF(suffix);
+        write(out, modes);
     }
 
     static JmhBenchmark read(final DataInputStream in) throws IOException {
@@ -63,7 +63,7 @@ public record JmhBenchmark(
         final List<String> prepended = texts(in);
         final boolean hasOwn = in.readBoolean();
         final List<String> own = texts(in);
-        return new JmhBenchmark(name, parameters, prepended, hasOwn ? own : null, texts(in), in.readUTF());
+        return new JmhBenchmark(name, parameters, prepended, hasOwn ? own : null, texts(in), texts(in));
     }
 
     static void write(final DataOutputStream out, final List<String> texts) throws IOException {

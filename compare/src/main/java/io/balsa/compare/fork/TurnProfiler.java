@@ -42,6 +42,9 @@ public final class TurnProfiler implements InternalProfiler {
     /** The benchmark has threads of its own, so a turn lasts for {@link #LONG_TURN} iterations. */
     static final int HAS_THREADS = 2;
 
+    /** The next round still belongs to the warm-up. */
+    static final int WARMING = 4;
+
     static final int LONG_TURN = 4;
 
     private static final double NS_PER_MS = 1e6;
@@ -81,7 +84,9 @@ public final class TurnProfiler implements InternalProfiler {
         if (leftInTurn == 0
                 || iterations == warmup.getCount()
                 || iterations == warmup.getCount() + benchmark.getMeasurement().getCount()) {
-            final int flags = exchange(DONE | (warmsOn ? WARM_ON : 0) | (hasOwnThreads() ? HAS_THREADS : 0));
+            final int flags = exchange((warmsOn || iterations < warmup.getCount() ? WARMING : DONE)
+                    | (warmsOn ? WARM_ON : 0)
+                    | (hasOwnThreads() ? HAS_THREADS : 0));
             leftInTurn = (flags & HAS_THREADS) == 0 ? 1 : LONG_TURN;
             if ((flags & WARM_ON) != 0) {
                 extend(warmup, Math.min(leftInTurn, mostWarmups - iterations));
@@ -112,9 +117,8 @@ public final class TurnProfiler implements InternalProfiler {
 
     private boolean needsMoreWarmup(final IterationParams warmup, final IterationResult result) {
         iterations++;
-        if (iterations > warmup.getCount()
-                || iterations >= mostWarmups
-                || result.getRawPrimaryResults().isEmpty()) {
+        if (iterations > warmup.getCount() || result.getRawPrimaryResults().isEmpty()) {
+
             return false;
         }
         final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
@@ -129,8 +133,11 @@ public final class TurnProfiler implements InternalProfiler {
                         .mapToDouble(one -> one.getScore())
                         .sum();
         final double compilingMs = runningNs > 0 ? runningNs / NS_PER_MS : (double) (compiledMs - beforeMs);
-        settling.add(result.getPrimaryResult().getScore(), (System.nanoTime() - startNs) / NS_PER_MS, compilingMs);
-        return iterations == warmup.getCount() && !settling.isSettled();
+        final double ns = new ScoreUnit(result.getScoreUnit())
+                .toNs(result.getPrimaryResult().getScore());
+        ForkNotes.addWarmup(ns);
+        settling.add(ns, (System.nanoTime() - startNs) / NS_PER_MS, compilingMs);
+        return iterations == warmup.getCount() && iterations < mostWarmups && !settling.isSettled();
     }
 
     /** Adds iterations. JMH has no API for this, but it reads the count again before each iteration. */

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * time, and a wait for a clock or a disk ends even in a stopped process. So the turns of a benchmark with threads of its own are longer, and most
  * of its iterations follow directly on another one.
  *
+ * <p>During the warm-up, a fork without threads of its own is not stopped, so that the compilers of all forks can work at the same time.
+ *
  * <p>Most disturbances, such as a busy virtual machine on the same host, last for seconds. If forks ran one after the other, a disturbance could
  * affect one fork but not the next. If each turn lasts a tenth of a second, the disturbance affects all forks equally. In each round, every
  * fork has one turn, in a {@link FairOrder}.
@@ -132,8 +134,10 @@ final class Turns implements AutoCloseable {
             current.end();
         }
         final int answer = next(fork, waiting);
-        if (answer >= 0) {
+        if (answer >= 0 && (answer & (TurnProfiler.WARMING | TurnProfiler.HAS_THREADS)) != TurnProfiler.WARMING) {
             following.begin();
+        } else {
+            following.end();
         }
         return answer;
     }

@@ -1,10 +1,12 @@
 package io.balsa.compare.history;
 
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.ScoreUnit;
 import io.balsa.compare.history.Figure.Better;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkLatencies;
 import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.JmhScore;
 import io.balsa.compare.verdict.LoadFigure;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Percentile;
@@ -30,17 +32,22 @@ public final class ForkFigures {
     /** Prefix of the names of these figures. */
     static final String PREFIX = "fork.";
 
-    private static final List<Quantity> QUANTITIES = Stream.of(
-                    Arrays.stream(Metric.values()), Stream.of(new AllocatedBytes()), Arrays.stream(Percentile.values()))
-            .<Quantity>flatMap(quantities -> quantities)
-            .toList();
-
     private ForkFigures() {}
 
+    private static List<Quantity> quantities(final ScoreUnit unit) {
+        return Stream.of(
+                        Stream.of(new JmhScore(unit)),
+                        Arrays.stream(Metric.values()),
+                        Stream.of(new AllocatedBytes()),
+                        Arrays.stream(Percentile.values()))
+                .<Quantity>flatMap(quantities -> quantities)
+                .toList();
+    }
+
     /** Returns what a figure measures, such as the time; empty if the figure does not come from forks. */
-    static Optional<Quantity> quantityOf(final String metric) {
+    static Optional<Quantity> quantityOf(final String metric, final String unit) {
         return metric.startsWith(PREFIX)
-                ? QUANTITIES.stream()
+                ? quantities(new ScoreUnit(unit)).stream()
                         .filter(quantity -> metric.endsWith("." + quantity.figure()))
                         .findFirst()
                 : Optional.empty();
@@ -52,8 +59,13 @@ public final class ForkFigures {
         final boolean areStarts = Starts.areIn(forks);
         final int fewest = areStarts ? Starts.FEWEST_PAIRS : SignedRank.fewestPairs(Question.CONFIDENCE);
         for (final ForkPairs pairs : ForkPairs.of(forks, armA, armB)) {
-            for (final Quantity quantity : areStarts ? List.of(LoadFigure.values()) : QUANTITIES) {
-                if (pairs.armA().size() >= fewest && quantity.isIn(pairs.armA()) && quantity.isIn(pairs.armB())) {
+            if (pairs.armA().size() < fewest) {
+                continue;
+            }
+            for (final Quantity quantity : areStarts
+                    ? List.of(LoadFigure.values())
+                    : quantities(pairs.armB().get(0).scoreUnit())) {
+                if (quantity.isIn(pairs.armA()) && quantity.isIn(pairs.armB())) {
                     effects.put(
                             PREFIX + pairs.key() + "." + quantity.figure(),
                             quantity.paired(pairs, Question.CONFIDENCE));
@@ -82,6 +94,9 @@ public final class ForkFigures {
             }
             return;
         }
+        final JmhScore score = JmhScore.of(forks);
+        figures.add(
+                figure(name + "." + score.figure(), score.unit().name(), forks, fork -> Math.exp(score.logOf(fork))));
         for (final Metric metric : Metric.values()) {
             figures.add(figure(name + "." + metric.figure(), unit, forks, fork -> Math.exp(metric.logOf(fork))));
         }
@@ -97,7 +112,13 @@ public final class ForkFigures {
             final List<ForkRecord> forks,
             final ToDoubleFunction<ForkRecord> part) {
         final double[] parts = forks.stream().mapToDouble(part).toArray();
-        return new Figure(metric, unit, Better.LESS, Parts.median(parts), Parts.deviation(parts), parts.length);
+        return new Figure(
+                metric,
+                unit,
+                new ScoreUnit(unit).isRate() ? Better.MORE : Better.LESS,
+                Parts.median(parts),
+                Parts.deviation(parts),
+                parts.length);
     }
 
     private static void addPercentiles(

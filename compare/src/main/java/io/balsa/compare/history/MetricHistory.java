@@ -110,7 +110,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
             }
         }
         final Map<Key, ChainedRow> chained = new LinkedHashMap<>();
-        rows.forEach((key, points) -> ForkFigures.quantityOf(key.metric())
+        rows.forEach((key, points) -> ForkFigures.quantityOf(key.metric(), key.unit())
                 .ifPresent(
                         quantity -> chained.put(key, ChainedRow.of(quantity.ask(Question.DEFAULT), points, ancestry))));
         final Set<Step> certain = certain(chained.values());

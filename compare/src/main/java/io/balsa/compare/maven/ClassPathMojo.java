@@ -25,7 +25,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a module: its packaged jar, its tests and its dependencies. The goal {@code compare} runs this goal automatically. */
+/** Describes how a module runs its benchmarks. The goal {@code compare} runs this goal automatically. */
 @Mojo(name = "classpath", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 public final class ClassPathMojo extends AbstractMojo {
     /** Name of the property that holds the path of the output file. */
@@ -48,28 +48,12 @@ public final class ClassPathMojo extends AbstractMojo {
         if (project == null || file == null) {
             throw new MojoExecutionException("the property " + FILE + " names no file");
         }
-        final Path classes = Path.of(project.getBuild().getOutputDirectory());
-        final Path tests = Path.of(project.getBuild().getTestOutputDirectory());
-        final File packaged = project.getArtifact().getFile();
-        final Path shipped = packaged != null && packaged.getName().endsWith(".jar") ? packaged.toPath() : classes;
-        final List<String> options = new ArrayList<>(List.of("-name " + project.getArtifactId()));
-        if (Stream.of(classes, tests)
-                .allMatch(own -> own.resolve("META-INF/BenchmarkList").toFile().length() == 0)) {
-            options.add("-library true");
-        }
-        project.getBuildPlugins().stream()
-                .flatMap(plugin -> forkSettings(plugin).stream())
-                .forEach(settings -> options.add(BenchmarkModule.option("ignored", settings)));
         try {
-            final List<Path> elements = project.getTestClasspathElements().stream()
-                    .map(Path::of)
-                    .map(element -> element.equals(classes) ? shipped : element)
-                    .filter(Files::exists)
-                    .toList();
+            final String text = describe(project);
             synchronized (ONE_WRITER) {
                 Files.writeString(
                         Path.of(file),
-                        elements.isEmpty() ? "" : new BenchmarkModule(elements, options).text(),
+                        text,
                         StandardCharsets.UTF_8,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
@@ -77,6 +61,58 @@ public final class ClassPathMojo extends AbstractMojo {
         } catch (final DependencyResolutionRequiredException | IOException e) {
             throw new MojoExecutionException("the class path cannot be written: " + e.getMessage(), e);
         }
+    }
+
+    /** Benchmarks among the main sources do not see the tests, whose resources could hide the shipped ones. */
+    private static String describe(final MavenProject module) throws DependencyResolutionRequiredException {
+        final Optional<ExecRun> run = ExecRun.of(module.getBuildPlugins());
+        final List<String> options = new ArrayList<>(run.map(ExecRun::options).orElse(List.of()));
+        options.add(BenchmarkModule.option(
+                BenchmarkModule.FOLDER,
+                module.getBasedir()
+                        .toPath()
+                        .resolve(run.map(ExecRun::folder).orElse(""))
+                        .toString()));
+        module.getBuildPlugins().stream()
+                .filter(plugin -> run.isEmpty() || !plugin.getArtifactId().equals(ExecRun.PLUGIN))
+                .flatMap(plugin -> forkSettings(plugin).stream())
+                .forEach(settings -> options.add(BenchmarkModule.option("ignored", settings)));
+        final boolean inMain = hasBenchmarks(module.getBuild().getOutputDirectory());
+        final boolean inTests = hasBenchmarks(module.getBuild().getTestOutputDirectory());
+        if (!inMain && !inTests) {
+            options.add("-library true");
+        }
+        final List<String> withTests = module.getTestClasspathElements();
+        if ((inTests && !inMain) || run.filter(ExecRun::usesTests).isPresent()) {
+            return text(module, "", withTests, options);
+        }
+        // What a container would provide comes last, so that it hides nothing.
+        final List<String> main = Stream.concat(
+                        module.getRuntimeClasspathElements().stream(), module.getCompileClasspathElements().stream())
+                .distinct()
+                .toList();
+        return text(module, "", main, options) + (inTests ? text(module, ":test", withTests, options) : "");
+    }
+
+    private static boolean hasBenchmarks(final String classes) {
+        return new File(classes, "META-INF/BenchmarkList").length() > 0;
+    }
+
+    private static String text(
+            final MavenProject module, final String suffix, final List<String> classPath, final List<String> options) {
+        final Path classes = Path.of(module.getBuild().getOutputDirectory());
+        final File packaged = module.getArtifact().getFile();
+        final Path shipped = packaged != null && packaged.getName().endsWith(".jar") ? packaged.toPath() : classes;
+        final List<Path> elements = classPath.stream()
+                .map(Path::of)
+                .map(element -> element.equals(classes) ? shipped : element)
+                .filter(Files::exists)
+                .toList();
+        return elements.isEmpty()
+                ? ""
+                : new BenchmarkModule(elements, options)
+                        .with("name", List.of(module.getArtifactId() + suffix))
+                        .text();
     }
 
     /** Names a plugin and its flags, if it chooses a JDK or runs JMH. */

@@ -2,16 +2,68 @@ package io.balsa.compare.platform;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Deletes directories with their content. */
+/** Copies and deletes directories with their content. */
 public final class FileTree {
+    /** A larger file is linked instead of copied. It is probably input, which no program changes. */
+    private static final long MOST_COPIED_BYTES = 32 << 20;
+
     private FileTree() {}
+
+    /** Copies a file, or a directory without its repositories. Files that exist at the target stay as they are. Links are not followed. */
+    public static void fill(final Path from, final Path to) throws IOException {
+        final boolean isMissing = Files.notExists(to, LinkOption.NOFOLLOW_LINKS);
+        if (isFolder(from) && (isMissing || isFolder(to))) {
+            Files.createDirectories(to);
+            for (final Path child : list(from)) {
+                fill(child, to.resolve(child.getFileName()));
+            }
+        } else if (isMissing && (Files.isSymbolicLink(from) || (Files.isRegularFile(from) && Files.isReadable(from)))) {
+            Files.createDirectories(to.getParent());
+            if (Files.isSymbolicLink(from) || Files.size(from) <= MOST_COPIED_BYTES || !tryLink(from, to)) {
+                Files.copy(from, to, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+
+    private static boolean tryLink(final Path from, final Path to) {
+        try {
+            Files.createLink(to, from);
+            return true;
+        } catch (final IOException | UnsupportedOperationException e) {
+            return false; // The files are on different disks.
+        }
+    }
+
+    /** Returns whether a path is a directory, and no link to one. */
+    public static boolean isFolder(final Path path) {
+        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Returns the entries of a directory, without {@code .git}; none if this user may not read it. */
+    public static List<Path> list(final Path folder) throws IOException {
+        try (Stream<Path> paths = Files.list(folder)) {
+            return paths.filter(path -> !path.endsWith(".git")).toList();
+        } catch (final AccessDeniedException e) {
+            return List.of();
+        }
+    }
+
+    /** Returns the bytes of all files in a directory. */
+    public static long size(final Path tree) throws IOException {
+        try (Stream<Path> files = Files.find(tree, Integer.MAX_VALUE, (file, kind) -> kind.isRegularFile())) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
+        }
+    }
 
     /** Deletes a directory and its current content at the end of this process, unless the process is killed. */
     public static void deleteOnExit(final Path tree) throws IOException {

@@ -75,6 +75,15 @@ public final class Progress {
         }
     }
 
+    /** Prints a line that stays, also on a terminal, and corrects the planned duration of the rest. */
+    public void step(final String text, final double secondsLeft) {
+        phase(text, 0, secondsLeft);
+        if (terminal) {
+            out.println();
+        }
+        phase = "";
+    }
+
     /** Updates the displayed time. */
     public void tick() {
         if (terminal) {

@@ -5,8 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.apache.commons.statistics.descriptive.Variance;
-import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * Finds costs that hit only a few iterations, such as collections, flushes and compactions. The median of the iterations ignores them, as it
@@ -32,12 +30,14 @@ final class Bursts {
                 || Math.abs(effect - mean(pairs.logRatios(Metric.WALL_TIME))) < LEAST_SHARE * question.margin()) {
             return Optional.empty();
         }
-        final TDistribution t = TDistribution.of(ratios.length - 1);
-        final double alpha = ERROR_SHARE * question.alpha();
-        final double error = Math.sqrt(Variance.of(ratios).getAsDouble() / ratios.length);
-        final double half = error * t.inverseSurvivalProbability(alpha / 2);
-        final double p = Math.min(1, 2 * t.survivalProbability(Math.abs(effect) / error) / ERROR_SHARE);
-        final Estimate total = new Estimate(effect, effect - half, effect + half, 1 - alpha, p, ratios.length);
+        final Estimate strict = Estimate.ofMean(ratios, 1 - ERROR_SHARE * question.alpha());
+        final Estimate total = new Estimate(
+                effect,
+                strict.low(),
+                strict.high(),
+                strict.confidence(),
+                Math.min(1, strict.p() / ERROR_SHARE),
+                ratios.length);
         final Outcome outcome = question.answer(total);
         final boolean passes = typical == Outcome.EQUIVALENT || typical == Outcome.IMPROVED;
         final boolean isSuspect = effect > 0

@@ -1,6 +1,9 @@
 package io.balsa.compare.verdict;
 
+import java.util.Arrays;
 import java.util.Locale;
+import org.apache.commons.statistics.descriptive.Variance;
+import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * An estimated effect with its confidence interval. The effect is the change from arm A to arm B. The values are natural logarithms of the ratio
@@ -14,6 +17,21 @@ import java.util.Locale;
  * @param n number of pairs of forks; without pairs, number of forks in the smaller arm
  */
 public record Estimate(double effect, double low, double high, double confidence, double p, int n) {
+    /** Returns the mean of at least two values, with Student's interval. */
+    static Estimate ofMean(final double[] values, final double confidence) {
+        final TDistribution t = TDistribution.of(values.length - 1);
+        final double mean = Arrays.stream(values).sum() / values.length;
+        final double error = Math.sqrt(Variance.of(values).getAsDouble() / values.length);
+        final double half = error * t.inverseSurvivalProbability((1 - confidence) / 2);
+        return new Estimate(
+                mean,
+                mean - half,
+                mean + half,
+                confidence,
+                2 * t.survivalProbability(Math.abs(mean) / error),
+                values.length);
+    }
+
     /** Returns the smallest absolute effect in the interval; 0 if the interval contains 0. */
     public double certain() {
         return Math.max(0, Math.max(low, -high));

@@ -83,19 +83,17 @@ public final class Gate {
 
     /** Returns the verdicts in the same order. A slowdown or speed-up is withdrawn if it is not significant after Holm's adjustment. */
     public static List<Verdict> judge(final List<Verdict> family, final Question question) {
+        // Benchmarks that look changed run first. So the others count, even if they have no estimate yet.
         final double[] p = family.stream()
-                .mapMultiToDouble((verdict, sink) -> {
-                    if (verdict.estimate() != null) {
-                        sink.accept(verdict.estimate().p());
-                    }
-                })
+                .mapToDouble(verdict ->
+                        verdict.estimate() == null ? 1 : verdict.estimate().p())
                 .toArray();
         final double[] adjusted = Holm.adjust(p);
         final List<Verdict> judged = new ArrayList<>(family.size());
-        int next = 0;
+
         for (final Verdict verdict : family) {
             final Estimate estimate = verdict.estimate();
-            final double survives = estimate == null ? 1 : adjusted[next++];
+            final double survives = adjusted[judged.size()];
             judged.add(
                     estimate != null && verdict.outcome().isChange() && survives > question.alpha()
                             ? takeBack(verdict, estimate, survives, p.length)

@@ -3,6 +3,7 @@ package io.balsa.compare.verdict;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ public final class Judge {
         final boolean ignoresTrend = metric == Metric.TOTAL_TIME
                 || (decided.outcome() == Outcome.REGRESSED && Stability.isFallingBehind(pairs));
         final Verdict typical = decided.doubted(ignoresTrend ? List.of() : Stability.defects(pairs, question.margin()));
-        final Optional<Estimate> total = Bursts.objection(pairs, metric, typical.outcome(), question);
+        final Optional<Estimate> total = Bursts.objection(pairs, decided.metric(), typical.outcome(), question);
         final Verdict verdict =
                 total.map(found -> byTotal(typical, found, question)).orElse(typical);
         final List<String> remarks = Stability.remarks(pairs.logRatios(metric), armA, armB);
@@ -58,7 +59,7 @@ public final class Judge {
         if (pairs.single() > 0) {
             remarks.add(pairs.single() + " forks without a partner are ignored");
         }
-        return advise(verdict, total.orElse(estimate), question, remarks);
+        return advise(verdict, Objects.requireNonNull(verdict.estimate()), question, remarks);
     }
 
     /**
@@ -152,6 +153,9 @@ public final class Judge {
         if (twin == null || metric != Metric.PROCESSOR_TIME) {
             return verdict;
         }
+        if (rulesOut(twin, outcome, question.margin())) {
+            return decide(key, Metric.WALL_TIME, twin, estimate, question);
+        }
         final Outcome other = question.answer(twin);
         final boolean contradicts = other == Outcome.REGRESSED
                 ? outcome != Outcome.REGRESSED
@@ -163,6 +167,15 @@ public final class Judge {
                             + other + ": " + twin);
         }
         return verdict;
+    }
+
+    /** Returns whether the whole interval of the scores lies outside of what an outcome claims. The scores then decide. */
+    private static boolean rulesOut(final Estimate scores, final Outcome outcome, final double margin) {
+        return switch (outcome) {
+            case REGRESSED -> scores.high() < margin;
+            case IMPROVED -> scores.low() > -margin;
+            default -> scores.low() > margin || scores.high() < -margin;
+        };
     }
 
     /** Adds the remarks to a verdict on pairs of forks. If the interval is too wide, also adds the number of further pairs that are needed. */

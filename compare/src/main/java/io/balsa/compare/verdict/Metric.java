@@ -3,6 +3,7 @@ package io.balsa.compare.verdict;
 import io.balsa.compare.fork.ForkDetails.Fixtures;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Median;
@@ -52,7 +53,7 @@ public enum Metric implements Quantity {
      * machine, too. But old records do not say how long threads waited for a processor. The check therefore uses the least disturbed forks:
      * it takes the upper quartile of the share of time spent computing. Even a busy machine leaves some forks almost undisturbed.
      *
-     * <p>Processor time includes fixtures, and cannot be divided among the methods of a group. Such benchmarks get the wall time. Single shots
+     * <p>Processor time includes fixtures, and cannot be divided among threads or methods. Such benchmarks get the wall time. Single shots
      * get the total time, because their slow first calls are part of what they measure.
      */
     static Metric choose(final List<ForkRecord> armA, final List<ForkRecord> armB) {
@@ -66,11 +67,18 @@ public enum Metric implements Quantity {
         final double[] shares = forks.stream().mapToDouble(Metric::shareOf).toArray();
         if (shares.length == 0
                 || forks.get(0).details().fixtures() != Fixtures.NONE
-                || !forks.get(0).details().methods().isEmpty()) {
+                || !forks.get(0).details().methods().isEmpty()
+                || forks.get(0).threads() > 1
+                || forks.stream().anyMatch(Metric::sleeps)) {
             return false;
         }
         final double share = Quantile.withDefaults().evaluate(shares, 0.75);
         return share >= LEAST_SHARE && share <= LARGEST_SHARE;
+    }
+
+    /** On a busy machine, a thread that has slept also waits long for a processor. Its share would then count as computing. */
+    private static boolean sleeps(final ForkRecord fork) {
+        return fork.iterations().stream().allMatch(one -> Objects.requireNonNullElse(one.sleeps(), 0.0) > 0);
     }
 
     /** Returns the share of the wall time in which a fork ran on a processor or waited for one. */

@@ -18,6 +18,18 @@ public final class Percent {
                 : String.format(Locale.ROOT, "%+.1f%%", Estimate.percent(logRatio));
     }
 
+    /** Returns the change of a score, from that of its time per operation: {@code +25.0%}, {@code rate -20.0%}, {@code 28× slower}. */
+    public static String ofScore(final double logRatio, final boolean isRate) {
+        return isRate && !isLarge(logRatio) ? "rate " + signed(-logRatio) : signed(logRatio);
+    }
+
+    /** Returns the interval of a score's change: {@code +4.1% to +5.2%}. */
+    public static String interval(final Estimate estimate, final boolean isRate) {
+        return isRate
+                ? signed(-estimate.high(), "faster", "slower") + " to " + signed(-estimate.low(), "faster", "slower")
+                : signed(estimate.low()) + " to " + signed(estimate.high());
+    }
+
     /** Returns whether a change is shown as a factor. The limit is just below 2, because logarithms are rounded. */
     public static boolean isLarge(final double logRatio) {
         return Math.abs(logRatio) > Math.log(1.9995);

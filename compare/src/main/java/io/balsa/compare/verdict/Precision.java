@@ -1,8 +1,7 @@
 package io.balsa.compare.verdict;
 
+import io.balsa.compare.fork.ForkEffort;
 import java.util.Arrays;
-import org.apache.commons.statistics.descriptive.Variance;
-import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * Decides whether a benchmark has enough forks.
@@ -13,7 +12,13 @@ import org.apache.commons.statistics.distribution.TDistribution;
  */
 public final class Precision {
     /** Minimum number of pairs for a benchmark that passes. Fewer pairs could miss rare {@link Bursts}. */
-    private static final int FEWEST_PAIRS = 12;
+    public static final int FEWEST_PAIRS = 12;
+
+    /** Fewer pairs are enough if they have as many iterations as those of the usual length. */
+    private static final int FEWEST_ITERATIONS = FEWEST_PAIRS * ForkEffort.USUAL_ITERATIONS;
+
+    /** An early pass is never a false alarm. So it may risk this multiple of the error rate of other early ends. */
+    private static final double RISK_OF_PASS = 10;
 
     private Precision() {}
 
@@ -35,14 +40,21 @@ public final class Precision {
                     && estimate != null
                     && estimate.low() > question.margin()
                     && estimate.p() * verdicts <= question.alpha()
-                    && bound(part.logRatios(verdict.metric()), question, -1) > 0;
+                    && toStop(part.logRatios(verdict.metric()), question, 1).low() > 0;
         });
     }
 
     private static boolean isKnown(final ForkPairs pairs, final Question question) {
         final Metric metric = Metric.choose(pairs.armA(), pairs.armB());
-        return pairs.armA().size() >= FEWEST_PAIRS
+        final int iterations =
+                pairs.armB().stream().mapToInt(fork -> fork.iterations().size()).sum();
+        return (pairs.armA().size() >= FEWEST_PAIRS || iterations >= FEWEST_ITERATIONS)
+                && pairs.canCompare(metric, question.confidence())
                 && isSharp(pairs, metric, question)
+                // If the scores object to the processor time, they must be sharp, too.
+                && (Judge.paired(pairs, question).outcome()
+                                == question.answer(metric.paired(pairs, question.confidence()))
+                        || isSharp(pairs, Metric.WALL_TIME, question))
                 && Bursts.objection(pairs, metric, Outcome.EQUIVALENT, question).stream()
                         .allMatch(total -> question.answer(total).isChange())
                 && Arrays.stream(Percentile.values())
@@ -56,16 +68,16 @@ public final class Precision {
         final double[] ratios = pairs.logRatios(quantity);
         // An interval can be narrow by chance. So it ends a pass only when resumed, after a planned number of pairs.
         return (estimate.high() - estimate.low() <= margin / 2 && (estimate.high() >= margin || question.look() > 1))
-                || Math.max(estimate.high(), bound(ratios, question, 1)) < margin
-                || Math.min(estimate.low(), bound(ratios, question, -1)) > margin;
+                || Math.max(
+                                estimate.high(),
+                                toStop(ratios, question, RISK_OF_PASS).high())
+                        < margin
+                || Math.min(estimate.low(), toStop(ratios, question, 1).low()) > margin;
     }
 
-    /** Returns the lower (-1) or upper (1) end of the interval that allows an early stop. */
-    private static double bound(final double[] ratios, final Question question, final int side) {
-        final int n = ratios.length;
-        final double risk = 1 - question.confidenceToStop(n, SignedRank.fewestPairs(question.confidence()));
-        final double error = Math.sqrt(Variance.of(ratios).getAsDouble() / n);
-        return Arrays.stream(ratios).sum() / n
-                + side * error * TDistribution.of(n - 1).inverseSurvivalProbability(risk / 2);
+    /** Returns the interval that allows an early stop. */
+    private static Estimate toStop(final double[] ratios, final Question question, final double riskFactor) {
+        final double risk = 1 - question.confidenceToStop(ratios.length, SignedRank.fewestPairs(question.confidence()));
+        return Estimate.ofMean(ratios, 1 - riskFactor * risk);
     }
 }

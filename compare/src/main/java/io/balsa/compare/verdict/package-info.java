@@ -16,7 +16,8 @@
  *
  * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. The check
  * of the total time ({@link io.balsa.compare.verdict.Bursts}) adds up to 0.5%. If the
- * code is slower by more than the margin, the probability that the code passes is at most 2.5%. With many benchmarks,
+ * code is slower by more than the margin, the probability that the code passes is at most 2.5%. Early ends add up to 0.5%.
+ * With many benchmarks,
  * {@link io.balsa.compare.verdict.Gate} uses Holm's adjustment so that the limit of 2.5% for identical code still holds. If a comparison is
  * continued, it is judged again. Each judgement is called a look, and has half the error rate of the previous look. The total error rate of
  * all looks is at most 5%.
@@ -34,7 +35,8 @@
  * ({@link io.balsa.compare.verdict.Outliers}).
  *
  * <p><b>The compared values.</b> A {@link io.balsa.compare.verdict.Quantity} is compared. This is processor time if both arms keep the
- * processor busy, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that time single operations, the
+ * processor busy and JMH's scores do not clearly disagree, and otherwise wall time
+ * ({@link io.balsa.compare.verdict.Metric}). For benchmarks that time single operations, the
  * {@link io.balsa.compare.verdict.Percentile percentiles} are compared, too. All quantities use the same test; percentiles have wider
  * margins. A remark names the benchmarks whose threads have begun to sleep
  * ({@link io.balsa.compare.verdict.Sleeps}).

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ContinuationTest {
     private static final ComparisonRecord BEGUN = SampleForks.begun(Kind.BRANCHES, 6);
 
-    private static ComparisonPlan plan(final String... benchmarks) {
+    static ComparisonPlan plan(final String... benchmarks) {
         return new ComparisonPlan(
                 Stream.of(benchmarks)
                         .map(text -> ForkPlan.parse(text, 14, 10, 100))
@@ -116,6 +116,46 @@ class ContinuationTest {
         assertThat(same.completed(judged(forks), forks).verdicts())
                 .extracting(Verdict::outcome)
                 .containsExactly(expected);
+    }
+
+    @Test
+    void shouldPassEarlyOnlyWhenABenchmarkLoadsNoChangedClass() {
+        final Continuation needs = new Continuation(BEGUN, plan("Log.append"));
+        assertThat(needs.open(around(1, 0, 6))).hasSize(1);
+
+        needs.knowing("Log.append"::equals);
+
+        assertThat(needs.open(around(1, 0, 6))).isEmpty();
+        assertThat(needs.open(around(1.06, 0, 6))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, true", "130, false", "70, false"})
+    void shouldEndAtAProvenSlowdownUnlessAnotherBenchmarkLooksChanged(final double time, final boolean ends) {
+        final Continuation needs = new Continuation(BEGUN, plan("Log.append", "Log.a", "Log.b", "Log.c"));
+        final List<ForkRecord> forks = around(1.3, 0, 8);
+        for (final String name : List.of("Log.a", "Log.b", "Log.c")) {
+            forks.add(SampleForks.fork(
+                    0, "A", name, new ForkRecord.Iteration(100, 100, 0, 0, null, null, 0, null), Map.of()));
+            forks.add(SampleForks.fork(
+                    0, "B", name, new ForkRecord.Iteration(time, time, 0, 0, null, null, 0, null), Map.of()));
+        }
+
+        assertThat(needs.open(forks).isEmpty()).isEqualTo(ends);
+        assertThat(needs.isUrgent("Log.a", forks)).isEqualTo(!ends);
+        assertThat(needs.completed(judged(forks), forks).verdicts())
+                .extracting(Verdict::outcome)
+                .containsExactly(Outcome.REGRESSED, Outcome.INCONCLUSIVE, Outcome.INCONCLUSIVE, Outcome.INCONCLUSIVE);
+    }
+
+    @Test
+    void shouldTellTheEstimateTheIntervalAndTheStateSoFar() {
+        final Continuation needs = new Continuation(BEGUN, plan("Log.append"));
+
+        assertThat(needs.state("Log.append", around(1.3, 0, 1)))
+                .isEqualTo("100.0 to 128.6 ns/op, +28.6%, 1 pair: looks changed");
+        assertThat(needs.state("Log.append", around(1, 0, 3))).endsWith("-1.1% (-1.7% to -0.5%), 3 pairs: open");
+        assertThat(needs.state("Log.append", around(1.3, 0, 6))).endsWith("6 pairs: REGRESSED");
     }
 
     private static ComparisonRecord judged(final List<ForkRecord> forks) {

@@ -72,7 +72,7 @@ class HiddenCostsTest {
                     Map.of(),
                     null,
                     null,
-                    new ForkDetails(operations, methods, Map.of(), fixtures, false, List.of())));
+                    new ForkDetails(operations, methods, Map.of(), fixtures, false, List.of(), Map.of())));
         }
         return forks;
     }

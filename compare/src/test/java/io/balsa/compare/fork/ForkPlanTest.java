@@ -3,9 +3,12 @@ package io.balsa.compare.fork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the format in which benchmarks are named. */
@@ -34,5 +37,32 @@ class ForkPlanTest {
         assertThatThrownBy(() -> ForkPlan.parse(text, 4, 5, 100))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("expected=");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 8, 10", "10, 42, 20", "10, 72, 30", "3, 72, 3", "12, 72, 12"})
+    void shouldMeasureLongerAfterALongWarmUpUnlessTheUserHasChosen(
+            final int iterations, final int warmups, final int expected) {
+        final ForkRecord earlier = new ForkRecord(
+                1,
+                0,
+                0,
+                "A",
+                "Log.append",
+                Map.of(),
+                "ns/op",
+                100,
+                "",
+                1,
+                Collections.nCopies(warmups, 1.0),
+                List.of(),
+                Map.of(),
+                null,
+                null);
+
+        assertThat(ForkPlan.parse("Log.append", 6, iterations, 100)
+                        .after(List.of(earlier))
+                        .iterations())
+                .isEqualTo(expected);
     }
 }

@@ -3,42 +3,37 @@ package io.balsa.compare.fork;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests with result files in the format of JMH 1.37. */
 class ForkResultTest {
-    private static final String LOG = """
-        # Warmup Iteration   1: 832.312 ns/op
-        # Warmup Iteration   2: 94.897 ns/op
-        Iteration   1: 52.5 ns/op
-        """;
 
     @TempDir
     Path folder;
 
-    private ForkResult read(final String json, final String log) throws IOException {
-        final Path result = folder.resolve("fork.json");
-        final Path text = folder.resolve("fork.log");
-        Files.writeString(result, json);
-        Files.writeString(text, log);
-        return ForkResult.read(result, text);
+    private ForkResult read(final String json, final String warmup) throws IOException {
+        final Path result = Files.writeString(folder.resolve("fork.json"), json);
+        Files.writeString(ForkNotes.beside(result), "threads=4\nwarmup=" + warmup);
+        return ForkResult.read(result, Map.of("working folder", "jmh"), 0, List.of());
     }
 
     @Test
     void shouldKeepEachIterationWhenTheMeanIsMeasured() throws IOException {
         final ForkResult result = read("""
-            [{"primaryMetric": {"rawData": [[52.5, 53.5]]},
+            [{"primaryMetric": {"scoreUnit": "ns/op", "rawData": [[52.5, 53.5]]},
               "secondaryMetrics": {
                 "versus.cpu": {"rawData": [[50.0, 51.0]]},
                 "versus.cpuPressure": {"rawData": [[0.25, 0.5]]},
                 "versus.allocated": {"rawData": [[0.001, 16.0]]},
                 "versus.collections": {"rawData": [[0.0, 3.0]]}}}]
-            """, LOG);
+            """, "832.312 94.897");
 
         assertThat(result.failure()).isNull();
         assertThat(result.warmup()).containsExactly(832.312, 94.897);
@@ -52,14 +47,11 @@ class ForkResultTest {
     @Test
     void shouldKeepMeansAndPercentilesWhenOperationsAreSampled() throws IOException {
         final ForkResult result = read("""
-            [{"primaryMetric": {"rawDataHistogram": [[[[1000, 98], [200000, 2]], [[1000, 100]]]]},
+            [{"primaryMetric": {"scoreUnit": "us/op", "rawDataHistogram": [[[[1, 98], [200, 2]], [[1, 100]]]]},
               "secondaryMetrics": {}}]
-            """, """
-            # Warmup Iteration   1: 144079.017 ±(99.9%) 72501.212 ns/op
-            # Warmup Iteration   2: 121794.989 ns/op
-            """);
+            """, "144079 121795");
 
-        assertThat(result.warmup()).containsExactly(144_079.017, 121_794.989);
+        assertThat(result.warmup()).containsExactly(144_079.0, 121_795.0);
         assertThat(result.iterations()).extracting(ForkRecord.Iteration::time).containsExactly(4980.0, 1000.0);
         assertThat(result.percentiles()).containsOnlyKeys("p50", "p99", "p99.9", "max");
         assertThat(result.percentiles().get("p50")).isBetween(999.0, 1001.0);
@@ -67,13 +59,15 @@ class ForkResultTest {
         assertThat(result.histogram()).isNotNull();
     }
 
-    @Test
-    void shouldReadTheWarmUpWhenTheLogIsNotUtf8() throws IOException {
-        final Path json = Files.writeString(folder.resolve("json"), "[{\"primaryMetric\": {\"rawData\": [[1.0]]}}]");
-        final Path log = Files.writeString(
-                folder.resolve("log"), "# Warmup Iteration   1: 2.5 ±(99.9%) 0.1 ns/op\n", StandardCharsets.ISO_8859_1);
+    @ParameterizedTest
+    @CsvSource({"ops/s, 500", "ops/min, 30000", "ops/us, 0.0005", "ms/op, 2", "s/op, 0.002"})
+    void shouldRecordAScoreOfAnyUnitAsTimePerOperation(final String unit, final double score) throws IOException {
+        final ForkResult result =
+                read("[{\"primaryMetric\": {\"scoreUnit\": \"" + unit + "\", \"rawData\": [[" + score + "]]}}]", "");
 
-        assertThat(ForkResult.read(json, log).warmup()).containsExactly(2.5);
+        assertThat(result.iterations()).extracting(ForkRecord.Iteration::time).containsExactly(2e6);
+        assertThat(new ScoreUnit(unit).fromNs(2e6)).isEqualTo(score);
+        assertThat(result.details().settings()).isEqualTo(Map.of("threads", "4", "working folder", "jmh"));
     }
 
     @Test

@@ -37,8 +37,8 @@ class GateTest {
         assertThat(judged.get(1).morePairs()).isEqualTo(20);
         assertThat(judged.get(1).reasons())
                 .containsExactly(
-                        "REGRESSED if judged alone, but among 4 benchmarks this"
-                                + " result can occur by chance: p after Holm's" + " adjustment 0.090",
+                        "REGRESSED if judged alone, but among 5 benchmarks this"
+                                + " result can occur by chance: p after Holm's" + " adjustment 0.120",
                         "as is");
     }
 

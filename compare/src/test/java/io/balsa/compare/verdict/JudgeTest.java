@@ -148,9 +148,20 @@ class JudgeTest {
     }
 
     @Test
-    void shouldNotPassWhenOnlyWallTimeGotWorse() {
+    void shouldFailWhenOnlyWallTimeGotClearlyWorse() {
         final List<ForkRecord> forks = changed(
                 forks(40, 1, SyntheticForks.CALM, 1), fork -> fork.arm().equals("B") ? slower(fork, 1.08) : fork);
+
+        assertThat(paired(forks))
+                .extracting(Verdict::metric, Verdict::outcome)
+                .containsExactly(Metric.WALL_TIME, Outcome.REGRESSED);
+    }
+
+    @Test
+    void shouldNotPassWhenOnlyWallTimeGotWorse() {
+        final List<ForkRecord> forks = changed(
+                forks(40, 1, SyntheticForks.CALM, 1),
+                fork -> fork.arm().equals("B") ? slower(fork, fork.block() % 2 == 0 ? 1.01 : 1.1) : fork);
 
         final Verdict verdict = paired(forks);
 

@@ -4,6 +4,7 @@ import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.SampleEnvironment;
+import io.balsa.compare.fork.ForkDetails;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Question;
 import java.util.ArrayList;
@@ -67,5 +68,31 @@ public final class SampleForks {
                 List.of(),
                 List.of(),
                 false);
+    }
+
+    /** Returns a fork that has recorded its settings. */
+    public static ForkRecord fork(
+            final int block,
+            final String arm,
+            final String benchmark,
+            final ForkRecord.Iteration iteration,
+            final Map<String, String> settings) {
+        return new ForkRecord(
+                ForkRecord.SCHEMA_VERSION,
+                block,
+                block,
+                arm,
+                benchmark,
+                Map.of(),
+                "ns/op",
+                100,
+                "2026-11-25T12:00:00Z",
+                1,
+                List.of(),
+                List.of(iteration),
+                Map.of(),
+                null,
+                null,
+                new ForkDetails(List.of(), Map.of(), Map.of(), ForkDetails.Fixtures.NONE, false, List.of(), settings));
     }
 }

@@ -7,9 +7,9 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.verdict.ForkLatencies;
 import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.JmhScore;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Percentile;
-import io.balsa.compare.verdict.Quantity;
 import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.Verdict;
 import java.util.Arrays;
@@ -115,31 +115,37 @@ record Benchmark(
                 .evaluate(Arrays.stream(metric.logsOf(forks)).map(Math::exp).toArray());
     }
 
-    /**
-     * Returns one arm's value for a verdict: a time or a percentile, in the unit in which the times were recorded. The result is empty if
-     * the value is unknown.
-     */
+    /** Returns JMH's score, in the unit of the new build. There must be a fork. */
+    JmhScore score() {
+        return JmhScore.of(armB.isEmpty() ? forks : armB);
+    }
+
+    boolean isRate() {
+        return !forks.isEmpty() && score().unit().isRate();
+    }
+
+    /** Returns one arm's value for a verdict, in the unit of the {@link #score}: that score, or a percentile. Empty if it is unknown. */
     OptionalDouble level(final Verdict verdict, final List<ForkRecord> arm) {
         if (arm.isEmpty()) {
             return OptionalDouble.empty();
         }
         if (verdict.key().equals(key)) {
-            return OptionalDouble.of(median(arm, verdict.metric()));
+            return OptionalDouble.of(score().mean(arm));
         }
         for (final String method : ForkPairs.methods(armA, armB)) {
             final List<ForkRecord> own = ForkPairs.method(arm, method);
             if ((verdict.key() + " ").startsWith(own.get(0).key() + " ")) {
-                final Quantity quantity = Stream.<Quantity>of(Percentile.values())
+                return OptionalDouble.of(Stream.of(Percentile.values())
                         .filter(one -> verdict.key().equals(own.get(0).key() + " " + one))
                         .findFirst()
-                        .orElse(verdict.metric());
-                return OptionalDouble.of(Math.exp(quantity.level(own)));
+                        .map(one -> score().unit().fromNs(Math.exp(one.level(own))))
+                        .orElse(score().mean(own)));
             }
         }
         final Matcher percentile = PERCENTILE.matcher(verdict.key());
         return percentile.find() && hasLatencies(arm)
-                ? OptionalDouble.of(
-                        (double) latencies(arm).getValueAtPercentile(Double.parseDouble(percentile.group(1))))
+                ? OptionalDouble.of(score().unit()
+                        .fromNs((double) latencies(arm).getValueAtPercentile(Double.parseDouble(percentile.group(1)))))
                 : OptionalDouble.empty();
     }
 

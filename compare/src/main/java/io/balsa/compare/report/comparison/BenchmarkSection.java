@@ -107,15 +107,23 @@ final class BenchmarkSection {
     }
 
     private Table numbers() {
-        final Table table = new Table("", "<per operation", armA, armB, "change", "<interval");
+        final Table table = new Table("", "<figure", armA, armB, "change", "<interval");
         final Verdict verdict = benchmark.verdict();
+        if (verdict != null) {
+            table.row(
+                    "JMH's score",
+                    ComparisonTables.level(benchmark, verdict, benchmark.armA()),
+                    ComparisonTables.level(benchmark, verdict, benchmark.armB()),
+                    Words.effect(verdict.estimate(), benchmark.isRate()),
+                    Words.interval(verdict.estimate(), benchmark.isRate()));
+        }
         for (final Metric metric : Metric.values()) {
             table.row(
                     metric.toString(),
                     time(benchmark.armA(), metric),
                     time(benchmark.armB(), metric),
-                    Words.effect(estimate(verdict, metric)),
-                    Words.interval(estimate(verdict, metric)));
+                    Words.effect(estimate(verdict, metric), false),
+                    Words.interval(estimate(verdict, metric), false));
         }
         final AllocationChange allocation = benchmark.allocation();
         if (allocation != null) {
@@ -162,13 +170,13 @@ final class BenchmarkSection {
                 percentile.toString(),
                 latency(benchmark.armA(), percentile),
                 latency(benchmark.armB(), percentile),
-                Words.effect(ratio),
-                Words.interval(ratio));
+                Words.effect(ratio, false),
+                Words.interval(ratio, false));
     }
 
-    private static String latency(final List<ForkRecord> forks, final Percentile percentile) {
+    private String latency(final List<ForkRecord> forks, final Percentile percentile) {
         final double ns = (double) Benchmark.latencies(forks).getValueAtPercentile(percentile.percent());
-        return TimeUnit.of("ns", ns).text(ns);
+        return benchmark.score().text(benchmark.score().unit().fromNs(ns));
     }
 
     private void appendPlots(final StringBuilder html) {

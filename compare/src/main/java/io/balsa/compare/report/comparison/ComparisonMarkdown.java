@@ -130,8 +130,8 @@ public final class ComparisonMarkdown {
                 code(verdict.key()),
                 ComparisonTables.level(benchmark, verdict, benchmark.armA()),
                 ComparisonTables.level(benchmark, verdict, benchmark.armB()),
-                Words.effect(verdict.estimate()),
-                Words.interval(verdict.estimate()),
+                Words.effect(verdict.estimate(), benchmark.isRate()),
+                Words.interval(verdict.estimate(), benchmark.isRate()),
                 Percent.unsigned(verdict.band().change()),
                 Words.sign(verdict.outcome()) + " " + verdict.outcome());
     }

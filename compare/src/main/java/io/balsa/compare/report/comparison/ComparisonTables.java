@@ -5,6 +5,7 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.report.EnvironmentFacts;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
+import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.Verdict;
@@ -28,7 +29,8 @@ final class ComparisonTables {
     /** Returns a table with one row per verdict. */
     Table verdicts() {
         final Table table = new Table(
-                ("Verdicts: change of the time per operation, " + armB + " against " + armA + " " + comparison.setup())
+                ("Verdicts: change of the " + (comparison.hasClusters() ? "time per operation, " : "score, ") + armB
+                                + " against " + armA + " " + comparison.setup())
                         .strip(),
                 "<benchmark",
                 "<verdict",
@@ -39,7 +41,7 @@ final class ComparisonTables {
                 "margin",
                 "p",
                 "n",
-                "<clock");
+                "<judged by");
         for (final Benchmark benchmark : comparison.benchmarks()) {
             for (final Verdict verdict : benchmark.verdicts()) {
                 addVerdict(table, benchmark, verdict);
@@ -63,15 +65,15 @@ final class ComparisonTables {
                 verdict.outcome().toString(),
                 level(benchmark, verdict, benchmark.armA()),
                 level(benchmark, verdict, benchmark.armB()),
-                Words.effect(verdict.estimate()),
-                Words.interval(verdict.estimate()),
+                Words.effect(verdict.estimate(), benchmark.isRate()),
+                Words.interval(verdict.estimate(), benchmark.isRate()),
                 Percent.unsigned(verdict.band().change()),
                 Words.p(verdict.estimate().p()),
                 Integer.toString(verdict.estimate().n()),
                 verdict.metric().toString());
     }
 
-    /** Returns the time that was measured for one arm (one side of the comparison), as text with a unit. */
+    /** Returns the value that was measured for one arm (one side of the comparison), as text with a unit. */
     static String level(final Benchmark benchmark, final Verdict verdict, final List<ForkRecord> arm) {
         if (Starts.areIn(arm)) {
             return LoadSection.level(verdict, arm);
@@ -80,7 +82,7 @@ final class ComparisonTables {
         if (level.isEmpty() || !Double.isFinite(level.getAsDouble())) {
             return Words.NONE;
         }
-        return TimeUnit.of(benchmark.forks().get(0).unit(), level.getAsDouble()).text(level.getAsDouble());
+        return benchmark.score().text(level.getAsDouble());
     }
 
     /** Returns a table of the benchmarks' own counters. They get no verdict, because only their author knows whether more is better. */
@@ -110,7 +112,8 @@ final class ComparisonTables {
         for (final AllocationChange change : comparison.record().allocations()) {
             table.row(
                     change.key(),
-                    change.bytesA() < 1
+                    // An unproven difference may be JMH's own bytes, whose factor is that of the time.
+                    change.bytesA() < 1 || change.outcome() == Outcome.INCONCLUSIVE
                             ? String.format(Locale.ROOT, "%+.1f B", change.bytesB() - change.bytesA())
                             : Words.amount(Math.log(change.bytesB() / change.bytesA())),
                     change.outcome().toString(),

@@ -22,12 +22,13 @@ final class DensityPlot {
     private DensityPlot() {}
 
     /** Returns the figure. All forks must have succeeded. */
-    static String of(final List<ForkRecord> forks, final Metric metric) {
+    static String of(final List<ForkRecord> forks) {
+        final Metric metric = Metric.WALL_TIME;
         final Level level = Level.of(metric, forks);
-        final TimeUnit unit = TimeUnit.of(forks.get(0).unit(), level.time());
+        final TimeUnit unit = TimeUnit.of(forks.get(0).unit(), level.value());
         final List<double[]> times = forks.stream()
                 .map(fork -> fork.iterations().stream()
-                        .mapToDouble(one -> unit.of(metric == Metric.PROCESSOR_TIME ? one.cpu() : one.time()))
+                        .mapToDouble(one -> unit.of(one.time()))
                         .toArray())
                 .toList();
         final double[] all = times.stream().flatMapToDouble(Arrays::stream).toArray();
@@ -39,7 +40,7 @@ final class DensityPlot {
         if (forks.size() > 1) {
             svg.area("known a", x.at(unit.of(level.low())), x.at(unit.of(level.high())), 0, height);
         }
-        svg.line("estimate a", x.at(unit.of(level.time())), 0, x.at(unit.of(level.time())), height);
+        svg.line("estimate a", x.at(unit.of(level.value())), 0, x.at(unit.of(level.value())), height);
         curve(svg, Arrays.stream(all).map(x::at).toArray());
         for (int fork = 0; fork < times.size(); fork++) {
             final int y = CURVE + LANE * (fork + 1);

@@ -57,18 +57,20 @@ final class ForestPlot {
                         "<table class=\"forest\">\n<thead><tr><th class=\"left\">benchmark")
                 .append("</th><th class=\"left\">verdict</th><th class=\"draw\">")
                 .append(axis())
-                .append("</th><th>effect</th><th class=\"left\">interval</th><th>margin</th></tr></thead>\n<tbody>\n");
+                .append("</th><th>effect</th><th class=\"left\">interval</th><th>margin</th>")
+                .append("<th>old</th><th>new</th></tr></thead>\n<tbody>\n");
         int number = 0;
         for (final Benchmark benchmark : comparison.benchmarks()) {
             for (final Verdict verdict : benchmark.verdicts()) {
-                appendRow(html, verdict, number);
+                appendRow(html, benchmark, verdict, number);
             }
             number++;
         }
         return html.append("</tbody></table>\n").toString();
     }
 
-    private void appendRow(final StringBuilder html, final Verdict verdict, final int number) {
+    private void appendRow(
+            final StringBuilder html, final Benchmark benchmark, final Verdict verdict, final int number) {
         html.append("<tr><td class=\"left name\"><a href=\"#b")
                 .append(number)
                 .append("\">")
@@ -76,13 +78,17 @@ final class ForestPlot {
                 .append("</a></td><td class=\"left\">")
                 .append(Words.label(verdict.outcome()))
                 .append("</td><td class=\"draw\">")
-                .append(row(verdict))
+                .append(row(verdict, benchmark.isRate()))
                 .append("</td><td>")
-                .append(Words.effect(verdict.estimate()))
+                .append(Words.effect(verdict.estimate(), benchmark.isRate()))
                 .append("</td><td class=\"left\">")
-                .append(Words.interval(verdict.estimate()))
+                .append(Words.interval(verdict.estimate(), benchmark.isRate()))
                 .append("</td><td>")
                 .append(Words.html(Percent.unsigned(verdict.band().change())))
+                .append("</td><td>")
+                .append(Words.html(ComparisonTables.level(benchmark, verdict, benchmark.armA())))
+                .append("</td><td>")
+                .append(Words.html(ComparisonTables.level(benchmark, verdict, benchmark.armB())))
                 .append("</td></tr>\n");
     }
 
@@ -96,9 +102,10 @@ final class ForestPlot {
         return svg;
     }
 
-    private Svg row(final Verdict verdict) {
+    private Svg row(final Verdict verdict, final boolean isRate) {
         final Estimate estimate = verdict.estimate();
-        final Svg svg = new Svg(ROW, verdict.key() + ": " + Words.effect(estimate) + ", " + Words.interval(estimate));
+        final Svg svg = new Svg(
+                ROW, verdict.key() + ": " + Words.effect(estimate, isRate) + ", " + Words.interval(estimate, isRate));
         final double band = verdict.band().change();
         svg.area("band", scale.at(-band), scale.at(band), 0, ROW);
         for (final double tick : scale.ticks()) {
@@ -117,7 +124,7 @@ final class ForestPlot {
                 look,
                 scale.at(estimate.effect()),
                 middle,
-                verdict.outcome() + ": " + Words.full(estimate));
+                verdict.outcome() + ": " + Words.full(estimate, isRate));
     }
 
     private void end(final Svg svg, final String look, final double logRatio, final double middle, final String side) {

@@ -2,6 +2,7 @@ package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRecord.Iteration;
+import io.balsa.compare.fork.ScoreUnit;
 import io.balsa.compare.report.Chart;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.HtmlTables;
@@ -9,10 +10,9 @@ import io.balsa.compare.report.Page;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
 import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.JmhScore;
 import io.balsa.compare.verdict.Level;
-import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Percentile;
-import io.balsa.compare.verdict.Quantity;
 import io.balsa.compare.verdict.Question;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,7 +28,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
 
-/** Shows the forks of one build, as text and as a page: the time of each benchmark with its interval, and its distribution. */
+/** Shows the forks of one build, as text and as a page: the score of each benchmark with its interval, and its distribution. */
 public final class SoloReport {
     /** The machine counts as busy if threads lacked a processor for more than this share of the time. */
     private static final double MOST_WAITING = 0.1;
@@ -49,13 +49,12 @@ public final class SoloReport {
     public SoloReport(final String label, final List<String> keys, final List<ForkRecord> forks) {
         this.label = label;
         times = new Table(
-                "Time per operation of " + label,
+                "Scores of " + label,
                 "<benchmark",
-                "time",
+                "score",
                 "<" + Words.confidence(Question.CONFIDENCE),
                 "bytes/op",
-                "forks",
-                "<clock");
+                "forks");
         for (final String key : keys) {
             final List<ForkRecord> own =
                     forks.stream().filter(fork -> fork.key().equals(key)).toList();
@@ -84,7 +83,7 @@ public final class SoloReport {
                 "notice",
                         warnings.isEmpty()
                                 ? ""
-                                : Page.notice("busy", "The machine was busy for times with (?)", warnings),
+                                : Page.notice("busy", "The machine was busy for scores with (?)", warnings),
                 "times", HtmlTables.render(times),
                 "benchmarks", sections.toString());
         final Path page = Files.writeString(
@@ -93,14 +92,15 @@ public final class SoloReport {
         out.print("\n" + TextTables.render(times));
         if (!warnings.isEmpty()) {
             out.println(
-                    "WARNING: the machine was busy, so times with (?) may be too high; stop other programs, or use fewer threads");
+                    "WARNING: the machine was busy, so scores with (?) may be too slow; stop other programs, or use fewer threads");
         }
         out.println("report: " + page.toAbsolutePath().normalize());
         return standing;
     }
 
     private void add(final String key, final List<ForkRecord> forks) {
-        final double waiting = all(forks, SoloReport::waiting).average().orElseThrow();
+        final double waiting =
+                all(forks, one -> waiting(one, forks.get(0))).average().orElseThrow();
         final OptionalDouble steal = forks.stream()
                 .flatMap(fork -> fork.iterations().stream())
                 .flatMap(iteration -> Stream.ofNullable(iteration.steal()))
@@ -112,15 +112,14 @@ public final class SoloReport {
                     + " of the time, and the host of this machine took "
                     + (steal.isEmpty() ? "an unknown part" : Format.share(steal.getAsDouble())) + ".");
         }
-        final Metric metric = Level.metric(forks);
+
         addRows(
                 key + (isBusy ? " (?)" : ""),
-                metric,
                 forks,
                 Format.digits(Median.withDefaults()
                         .evaluate(all(forks, Iteration::allocatedBytes).toArray())));
         for (final String method : ForkPairs.methods(forks, forks)) {
-            addRows(key + " " + method, metric, ForkPairs.method(forks, method), "");
+            addRows(key + " " + method, ForkPairs.method(forks, method), "");
         }
         final String group = "b" + charts.size();
         charts.addAll(new ForkCharts(
@@ -132,32 +131,32 @@ public final class SoloReport {
                 .alone(label));
         sections.append("<section class=\"benchmark\">\n<h2>" + Words.html(key)
                         + "</h2>\n<div class=\"charts pair\">\n")
-                .append(DensityPlot.of(forks, metric))
+                .append(DensityPlot.of(forks))
                 .append("<div class=\"charts one\" data-group=\"" + group + "-warmup\"></div></div>\n")
                 .append("<div class=\"charts one\" data-group=\"" + group + "-latency\"></div>\n</section>\n");
     }
 
-    private void addRows(final String name, final Metric metric, final List<ForkRecord> forks, final String bytes) {
-        addRow(name, metric, forks, bytes, metric);
+    private void addRows(final String name, final List<ForkRecord> forks, final String bytes) {
+        final JmhScore score = JmhScore.of(forks);
+        addRow(name, Level.of(score, forks), forks, bytes);
         for (final Percentile percentile : Percentile.values()) {
             if (percentile.isIn(forks)) {
-                addRow(name + " " + percentile, percentile, forks, "", Metric.WALL_TIME);
+                final Level ns = Level.of(percentile, forks);
+                final ScoreUnit unit = score.unit();
+                addRow(
+                        name + " " + percentile,
+                        new Level(unit.fromNs(ns.value()), unit.fromNs(ns.low()), unit.fromNs(ns.high())),
+                        forks,
+                        "");
             }
         }
     }
 
-    private void addRow(
-            final String name,
-            final Quantity quantity,
-            final List<ForkRecord> forks,
-            final String bytes,
-            final Metric clock) {
-        final Level level = Level.of(quantity, forks);
-        final TimeUnit unit = TimeUnit.of(forks.get(0).unit(), level.time());
+    private void addRow(final String name, final Level level, final List<ForkRecord> forks, final String bytes) {
         final String interval = Double.isNaN(level.low())
                 ? "too few forks"
-                : Format.digits(unit.of(level.low())) + " to " + Format.digits(unit.of(level.high()));
-        times.row(name, unit.text(level.time()), interval, bytes, Integer.toString(forks.size()), clock.toString());
+                : JmhScore.digits(level.low()) + " to " + JmhScore.digits(level.high());
+        times.row(name, JmhScore.of(forks).text(level.value()), interval, bytes, Integer.toString(forks.size()));
     }
 
     private static DoubleStream all(final List<ForkRecord> forks, final ToDoubleFunction<Iteration> figure) {
@@ -165,8 +164,9 @@ public final class SoloReport {
     }
 
     /** Returns the share of an iteration in which the benchmark's threads, or any others of the machine, waited for a processor. */
-    private static double waiting(final Iteration iteration) {
-        final double own = Objects.requireNonNullElse(iteration.queued(), 0.0) / iteration.time();
+    private static double waiting(final Iteration iteration, final ForkRecord fork) {
+        final double threadNs = iteration.time() * (fork.scoreUnit().isRate() ? fork.threads() : 1);
+        final double own = Objects.requireNonNullElse(iteration.queued(), 0.0) / threadNs;
         return Math.max(Math.min(1, own), Objects.requireNonNullElse(iteration.cpuPressure(), 0.0));
     }
 }

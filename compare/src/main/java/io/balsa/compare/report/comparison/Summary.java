@@ -36,7 +36,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
                 standing,
                 answer(record, standing),
                 counts(record) + edits(record),
-                comparison.brief(worst(record, standing)),
+                comparison.brief(worst(comparison, standing)),
                 next(comparison, standing));
     }
 
@@ -45,7 +45,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
         final boolean isFaster = having(record, Outcome.IMPROVED).findAny().isPresent();
         return switch (standing) {
             case REGRESSED -> isSlower ? "Slower" : "Allocates more";
-            case INVALID -> "Not comparable";
+            case INVALID -> record.cutShort() ? "Interrupted" : "Not comparable";
             case CANNOT_TELL -> "Cannot tell yet";
             case PASS ->
                 isFaster
@@ -83,12 +83,13 @@ public record Summary(Standing standing, String answer, String counts, String wo
                 .collect(Collectors.joining());
     }
 
-    private static String worst(final ComparisonRecord record, final Standing standing) {
+    private static String worst(final SavedComparison comparison, final Standing standing) {
+        final ComparisonRecord record = comparison.record();
         return switch (standing) {
             case REGRESSED ->
                 having(record, Outcome.REGRESSED)
                         .max(Comparator.comparingDouble(Summary::effect))
-                        .map(verdict -> "worst: " + name(verdict))
+                        .map(verdict -> "worst: " + name(comparison, verdict))
                         .or(() -> mostAllocating(record)
                                 .map(change -> "worst: " + change.key() + " allocates more: " + Words.bytes(change)))
                         .orElse("");
@@ -97,24 +98,28 @@ public record Summary(Standing standing, String answer, String counts, String wo
             case CANNOT_TELL ->
                 Stream.concat(having(record, Outcome.UNSTABLE), having(record, Outcome.INCONCLUSIVE))
                         .max(Comparator.comparingDouble(Summary::upTo))
-                        .map(verdict -> "least certain: " + name(verdict) + ", " + verdict.outcome())
+                        .map(verdict -> "least certain: " + name(comparison, verdict) + ", " + verdict.outcome())
                         .orElse("");
             case PASS ->
                 record.verdicts().stream()
                         .max(Comparator.comparingDouble(Summary::effect))
-                        .map(verdict -> "slowest: " + name(verdict))
+                        .map(verdict -> "slowest: " + name(comparison, verdict))
                         .orElse("");
         };
     }
 
-    private static String name(final Verdict verdict) {
-        return verdict.estimate() == null ? verdict.key() : verdict.key() + ": " + Words.full(verdict.estimate());
+    private static String name(final SavedComparison comparison, final Verdict verdict) {
+        final boolean isRate =
+                comparison.benchmarks().stream().anyMatch(one -> one.verdicts().contains(verdict) && one.isRate());
+        return verdict.estimate() == null
+                ? verdict.key()
+                : verdict.key() + ": " + Words.full(verdict.estimate(), isRate);
     }
 
     private static List<String> next(final SavedComparison comparison, final Standing standing) {
         final ComparisonRecord record = comparison.record();
         final List<String> next = new ArrayList<>();
-        if (!record.problems().isEmpty()) {
+        if (record.problems().size() > (record.cutShort() ? 1 : 0)) {
             next.add("Solve the problems above and compare again. Until then, the verdicts use incomplete data.");
         }
         if (comparison.hasClusters()) {
@@ -132,10 +137,15 @@ public record Summary(Standing standing, String answer, String counts, String wo
         final long more = having(record, Outcome.INCONCLUSIVE)
                 .filter(verdict -> verdict.morePairs() != null)
                 .count();
+        final boolean byMaven = record.settings().containsKey(ComparisonRecord.BY_MAVEN);
+        if (more == 0 && record.cutShort()) {
+            next.add(
+                    record.kind() == ComparisonRecord.Kind.BRANCHES
+                            ? "Continue with " + (byMaven ? "-Dresume." : "--resume.")
+                            : "Compare again.");
+        }
         if (more > 0) {
-            final String resume = record.settings().containsKey(ComparisonRecord.BY_MAVEN)
-                    ? "-Dresume -Dminutes="
-                    : "--resume --minutes ";
+            final String resume = byMaven ? "-Dresume -Dminutes=" : "--resume --minutes ";
             next.add((record.kind() == ComparisonRecord.Kind.BRANCHES
                             ? "Continue with " + resume
                             : "Run longer, with --minutes ")

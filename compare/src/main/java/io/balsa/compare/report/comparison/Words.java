@@ -21,14 +21,14 @@ public final class Words {
         return Percent.signed(logRatio, "more", "less");
     }
 
-    /** Returns the effect: {@code +4.7%}. */
-    static String effect(final @Nullable Estimate estimate) {
-        return estimate == null ? NONE : Percent.signed(estimate.effect());
+    /** Returns the change of a score: {@code +4.7%}. */
+    static String effect(final @Nullable Estimate estimate, final boolean isRate) {
+        return estimate == null ? NONE : Percent.ofScore(estimate.effect(), isRate);
     }
 
     /** Returns the interval: {@code +4.1% to +5.2%}. */
-    static String interval(final @Nullable Estimate estimate) {
-        return estimate == null ? NONE : Percent.signed(estimate.low()) + " to " + Percent.signed(estimate.high());
+    static String interval(final @Nullable Estimate estimate, final boolean isRate) {
+        return estimate == null ? NONE : Percent.interval(estimate, isRate);
     }
 
     /** Returns the confidence of an interval: {@code 95% interval}. */
@@ -37,8 +37,8 @@ public final class Words {
     }
 
     /** Returns the effect and its interval. */
-    static String full(final Estimate estimate) {
-        return effect(estimate) + ", interval " + interval(estimate);
+    static String full(final Estimate estimate, final boolean isRate) {
+        return effect(estimate, isRate) + ", interval " + interval(estimate, isRate);
     }
 
     /** Formats a change for an axis label: {@code +5%}, {@code ×10}, {@code ÷10}. */

@@ -8,6 +8,7 @@ import io.balsa.compare.history.Point;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
+import io.balsa.compare.verdict.JmhScore;
 import io.balsa.compare.verdict.Percent;
 import java.util.List;
 import java.util.Set;
@@ -40,8 +41,8 @@ public final class HistoryTables {
             table.row(
                     commit(point.record()),
                     day(point.record().committedAt()),
-                    Format.digits(point.figure().value()),
-                    spread == null ? NONE : "±" + Format.digits(spread),
+                    digits(point.figure().value()),
+                    spread == null ? NONE : "±" + digits(spread),
                     Integer.toString(point.figure().n()),
                     i == 0 || !point.isJoined() ? NONE : change(history.points().get(i - 1), point),
                     change == null ? "" : level(history, change),
@@ -62,8 +63,8 @@ public final class HistoryTables {
                         level(history, change),
                         since(since, change),
                         day(change.isOfCommit() ? since.committedAt() : since.measuredAt()),
-                        Format.digits(change.before()),
-                        Format.digits(change.after()),
+                        digits(change.before()),
+                        digits(change.after()),
                         change.isOfCommit() && change.rangeStart() == null ? since.subject() : "");
             }
         }
@@ -128,21 +129,18 @@ public final class HistoryTables {
     static String effect(final MetricHistory history, final Change change) {
         final double ratio = change.logRatio();
         return Math.abs(ratio) < MOST
-                ? cost(history.key().better(), ratio)
-                : (change.isWorse(history.key().better()) ? "+" : "-")
+                ? Percent.signed(ratio, "more", "less")
+                : (change.after() > change.before() ? "+" : "-")
                         + Format.digits(Math.abs(change.after() - change.before()));
     }
 
     private static String change(final Point before, final Point point) {
         final double ratio = Math.log(point.figure().value() / before.figure().value());
-        return Double.isFinite(ratio) ? cost(point.figure().better(), ratio) : NONE;
+        return Double.isFinite(ratio) ? Percent.signed(ratio, "more", "less") : NONE;
     }
 
-    /** Formats a change. The percentage of a rate is that of its time per operation, so that plus always means worse. */
-    private static String cost(final Better better, final double logRatio) {
-        return better == Better.LESS
-                ? Percent.signed(logRatio, "more", "less")
-                : Percent.signed(-logRatio, "less", "more");
+    private static String digits(final double value) {
+        return value > 0 && value < 1 ? JmhScore.digits(value) : Format.digits(value);
     }
 
     private static String day(final String time) {

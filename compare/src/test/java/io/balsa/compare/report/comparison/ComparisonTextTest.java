@@ -126,7 +126,7 @@ class ComparisonTextTest {
                                 + "\\| \\+\\d+\\.\\d% to \\+\\d+\\.\\d% \\| 5% \\| ▲ REGRESSED \\|"))
                 .anySatisfy(row -> assertThat(row)
                         .startsWith("| `" + SampleComparison.SAMPLED + " p99` | ")
-                        .contains("µs/op"));
+                        .contains("120,319 ns/op"));
     }
 
     @Test
@@ -177,7 +177,7 @@ class ComparisonTextTest {
         final String text = ComparisonConsole.render(SavedComparison.read(directory));
 
         assertThat(text)
-                .contains("Verdicts: change of the time per operation, B against A\n")
+                .contains("Verdicts: change of the score, B against A\n")
                 .contains("PROBLEM: " + SampleComparison.PROBLEM)
                 .contains("REMARK: " + SampleComparison.REMARK)
                 .contains("UNSTABLE: " + SampleComparison.UNSTABLE);

@@ -101,6 +101,6 @@ class LoadSectionTest {
                 Map.of(),
                 null,
                 null,
-                new ForkDetails(List.of(), Map.of(), stages, ForkDetails.Fixtures.NONE, false, List.of()));
+                new ForkDetails(List.of(), Map.of(), stages, ForkDetails.Fixtures.NONE, false, List.of(), Map.of()));
     }
 }

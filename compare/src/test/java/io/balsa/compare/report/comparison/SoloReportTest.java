@@ -31,18 +31,18 @@ class SoloReportTest {
 
         // The logarithms have a standard deviation of ln(10 / 9), and t is 4.303 for three forks.
         assertThat(console)
-                .containsPattern("100.0+ ns/op +76.97 to 129.9 +24.00 +3 +processor time")
+                .containsPattern("100.4 ns/op +77.26 to 130.4 +24.00 +3")
                 .doesNotContain("busy");
         assertThat(page)
-                .contains("76.97 to 129.9", "Distribution of the iterations", ">fork 3<", "name=&lt;b&gt;")
+                .contains("77.26 to 130.4", "Distribution of the iterations", ">fork 3<", "name=&lt;b&gt;")
                 .doesNotContain(KEY, "<details", "=\"NaN");
     }
 
     @Test
-    void shouldWarnAndLeaveOutTheWaitsWhenTheMachineWasBusy() throws IOException {
+    void shouldWarnAndShowTheScoreOfJmhWhenTheMachineWasBusy() throws IOException {
         tell(List.of(KEY), fork(0, 7, 150), fork(1, 7, 150));
 
-        assertThat(console).contains(KEY + " (?)  7.000 ns/op", "WARNING: the machine was busy");
+        assertThat(console).contains(KEY + " (?)  157.0 ns/op", "WARNING: the machine was busy");
         assertThat(page).contains("<details class=\"notice busy\"><summary>", "during 96% of the time");
     }
 
@@ -64,7 +64,7 @@ class SoloReportTest {
 
         tell(List.of(SampleComparison.SAMPLED), forks);
 
-        assertThat(console).containsPattern(" p99.9 +[\\d.]+ µs/op +[\\d.]+ to ");
+        assertThat(console).containsPattern(" p99.9 +[\\d,]+ ns/op +[\\d,]+ to ");
         assertThat(page).contains("Latency by percentile");
     }
 

@@ -50,7 +50,7 @@ class HistoryTablesTest {
         assertThat(HistoryTables.level(history, new Change(3, 100, 80, false)))
                 .isEqualTo("-20.0%, better, caused by the code or the machine; compare the commits to see which");
         assertThat(HistoryTables.level(of(SampleHistory.THROUGHPUT), new Change(3, 100, 80, false)))
-                .startsWith("+25.0%, worse");
+                .startsWith("-20.0%, worse");
     }
 
     @Test
