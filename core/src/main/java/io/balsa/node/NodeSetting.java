@@ -27,6 +27,11 @@ public enum NodeSetting {
      * A witness does not use its state machine, and redirects clients to the other nodes.
      */
     WITNESS("witness", 0, 0, 1, "1 for a node that votes but stores no data"),
+    /**
+     * 1: a node with an empty {@code data.dir} waits for the data of the other members, and never helps to start a new cluster. Set it after
+     * the first start of the cluster. It has no effect on a host.
+     */
+    CLUSTER_EXISTS("cluster.exists", 0, 0, 1, "1 if a node without data must never start a new cluster"),
     /** Log segments are created with this length. */
     SEGMENT_BYTES("segment.bytes", 64 << 20, 64 << 10, 1 << 30, "bytes per log segment"),
     /**

@@ -44,6 +44,23 @@ class FirstElectionTest {
     }
 
     @Test
+    void shouldNeitherStartNorVoteForANewClusterWhenTheClusterExists() {
+        final NodeConfig existing = NodeConfig.builder()
+                .properties(config.toProperties())
+                .set(NodeSetting.CLUSTER_EXISTS, 1)
+                .build();
+        final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
+        nodeIds = new int[] {1};
+
+        tick(raft, laterMembers(existing, raft, nodeId -> false, nodeId -> false), 100 * waitTicks);
+        assertThat(raft.term()).isZero();
+
+        raft.onVoteRequest(2, 2, false, false, 0, 0, 0);
+        raft.onVoteRequest(3, 2, false, false, 0, 1, 1);
+        assertThat(raft.status().votedFor()).isEqualTo(3);
+    }
+
+    @Test
     void shouldNotWaitLongerWhenTheOthersAreConnected() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
         final LaterMembers election = laterMembers(config, raft, nodeId -> true, nodeId -> false);

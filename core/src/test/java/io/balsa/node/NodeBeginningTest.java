@@ -38,6 +38,9 @@ class NodeBeginningTest {
     @RegisterExtension
     private final CapturedLog events = new CapturedLog("io.balsa.network");
 
+    @RegisterExtension
+    private final CapturedLog nodeEvents = new CapturedLog("io.balsa.node");
+
     /** Peer protocol version in the settings of the next started node. */
     private int version = ProtocolVersions.NONE;
 
@@ -341,6 +344,7 @@ class NodeBeginningTest {
             change(cluster, Operation.ADD_VOTER, 2);
             change(cluster, Operation.ADD_VOTER, 3);
             writeAll(cluster, FEW);
+            run(cluster, () -> nodeEvents.linesWith("add cluster.exists=1").size() == 1);
             List.of(1, 2, 3).forEach(cluster::stop);
             empty(1);
 

@@ -3,6 +3,7 @@ package io.balsa.node.replica;
 import io.balsa.consensus.Raft;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.events.NodeEvents;
 import io.balsa.node.replica.turn.Part;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
@@ -10,7 +11,8 @@ import java.util.function.Supplier;
 
 /**
  * Tells the core about the members that were added after the cluster was created; see {@link Raft#delayFirstElection}. The node knows them
- * because they are in its settings, or because they introduce themselves.
+ * because they are in its settings, or because they introduce themselves. If none of them runs, only {@link NodeSetting#CLUSTER_EXISTS}
+ * tells a lost disk from the first start.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -27,6 +29,7 @@ public final class LaterMembers implements Part {
     private final Supplier<int[]> nodeIds;
     private final IntPredicate isConnected;
     private int[] seenIds = {};
+    private boolean mayWarn;
 
     /**
      * @param nodeIds returns the ids of this node and its peers, sorted
@@ -40,11 +43,17 @@ public final class LaterMembers implements Part {
         waitTicks =
                 Math.max(MAX_WAIT_MS / config.getInt(NodeSetting.TICK_MS), config.getInt(NodeSetting.ELECTION_TICKS));
         firstIds = config.firstMembers();
+        if (config.isOn(NodeSetting.CLUSTER_EXISTS)) {
+            raft.onCommittedElsewhere(1);
+        } else {
+            mayWarn = Arrays.binarySearch(firstIds, config.nodeId()) >= 0;
+        }
     }
 
     @Override
     public void tick(final long nowNs) {
         if (raft.lastIndex() > 0) {
+            warnIfOutgrown();
             return;
         }
         final int[] before = seenIds;
@@ -60,6 +69,15 @@ public final class LaterMembers implements Part {
         }
         if (areAllConnected) {
             raft.onLaterMembersHeard();
+        }
+    }
+
+    /** Warns once if a majority of the first members has become a minority of the voters. */
+    private void warnIfOutgrown() {
+        final int founderCount = firstIds.length / 2 + 1;
+        if (mayWarn && 2 * founderCount < Long.bitCount(raft.membership().incomingMask())) {
+            mayWarn = false;
+            NodeEvents.outgrown(raft.status().config().nodeId(), founderCount);
         }
     }
 }

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * and get old disks back. The cluster may stop working; {@link OriginChecker} defines what must still hold. The clients continue all the time,
  * and each command that is acknowledged must have been applied, once.
  *
- * <p>The run avoids cases that no node can detect: a disk does not come back after its log has continued without it.
+ * <p>A disk does not come back after its log has continued without it. {@code LastCopyStory} has that fault.
  *
  * <p>Threading: one thread.
  */

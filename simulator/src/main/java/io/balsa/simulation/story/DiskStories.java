@@ -164,7 +164,7 @@ final class DiskStories {
     /**
      * A majority gets old copies of its disks, one node after another. No leader may then lack an acknowledged entry.
      *
-     * <p>The story stays just inside two limits that {@code docs/internals/lost-entries.md} names. The nodes have had
+     * <p>The story stays just inside two limits, beyond which {@link LastCopyStory} continues. The nodes have had
      * time to report their newer entries. And fewer than a majority of the nodes start with a copy and hear from no
      * member with the newer log for an election timeout.
      */

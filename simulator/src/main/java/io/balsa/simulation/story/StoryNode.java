@@ -62,6 +62,8 @@ final class StoryNode {
     private @Nullable SteppedNode node;
     private @Nullable Throwable failure;
     private long seenIndex;
+    private boolean mayConflict;
+    private boolean isUnchecked;
 
     StoryNode(final int nodeId, final Function<SimDisk, Environment> environments, final OriginChecker checker) {
         this.nodeId = nodeId;
@@ -111,7 +113,22 @@ final class StoryNode {
         machines = newMachines;
     }
 
+    /**
+     * Sets whether the node may stop because its leader has another history.
+     *
+     * @param hasOtherHistory whether its own log is not the one that the checker knows
+     */
+    void expectConflicts(final boolean areExpected, final boolean hasOtherHistory) {
+        mayConflict = areExpected;
+        isUnchecked = hasOtherHistory;
+    }
+
+    boolean isContradicted() {
+        return failure != null && running().replica().raft().history().isContradicted();
+    }
+
     void start() {
+        failure = null;
         seenIndex = 0;
         final StateMachine machine = machines.get();
         node = SteppedNode.launch(environments.apply(disk), config(), machine, (id, reason) -> failure = reason);
@@ -157,7 +174,7 @@ final class StoryNode {
     /** Does the work of all threads that run. */
     void step() {
         final SteppedNode running = node;
-        if (running == null || paused.contains(Part.DUTY_CYCLE)) {
+        if (running == null || isContradicted() || paused.contains(Part.DUTY_CYCLE)) {
             return;
         }
         final long syncsBefore = disk.syncCount();
@@ -165,9 +182,12 @@ final class StoryNode {
         while (running.doConsensusWork() > 0 && cycles < MOST_CYCLES) {
             cycles++;
         }
+        if (mayConflict && isContradicted()) {
+            return;
+        }
         if (failure == null) {
             SyncThread.requireNoSync(nodeId, disk, syncsBefore);
-            seenIndex = checker.look(nodeId, running, seenIndex);
+            seenIndex = isUnchecked ? 0 : checker.look(nodeId, running, seenIndex);
         }
         if (!paused.contains(Part.SYNCS)) {
             running.doSyncWork();
