@@ -332,7 +332,7 @@ public final class KvStateMachine implements TimedStateMachine {
 
     /**
      * Sets how far a watch on this node may lag, in bytes of changes. A compacted change stays in memory until this many bytes of later
-     * changes follow it. So a watch with a smaller lag continues after a compaction. A leader whose store is full discards compacted
+     * changes follow it. So a watch with a smaller lag continues after a compaction. A node whose store is full discards compacted
      * changes without this delay. The default is 0. Any thread may call this.
      */
     public void allowWatchLag(final long bytes) {

@@ -57,6 +57,17 @@ class ManyGroupsTest extends CountingHosts {
     }
 
     @Test
+    void shouldNotTakeReplicasThatAreNoMembersForServingOnes() throws IOException {
+        final int port = Ports.free();
+        start(1, config -> config.set(NodeSetting.MONITORING_PORT, port));
+
+        Spin.join(hosts.host(1).join(1, 1, 2));
+        Spin.join(hosts.host(1).join(2, 2, 3));
+
+        assertThat(get(port, "/readyz")).contains(" 503 ", "most groups cannot serve", "groups=1, without leader=1");
+    }
+
+    @Test
     void shouldKeepMetricsPagesAndEventsShort() throws IOException {
         final int port = Ports.free();
         start(1, config -> config.set(NodeSetting.MONITORING_PORT, port).set(NodeSetting.HOST_LOOPS, 2));

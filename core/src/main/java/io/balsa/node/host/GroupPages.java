@@ -71,7 +71,7 @@ record GroupPages(Host host, Groups groups, List<Metric> metrics) {
                 return NodePages.blockedPage(watch, blockedNs);
             }
         }
-        final long count = groups.all().count();
+        final long count = groups.all().filter(group -> !group.isOutsider()).count();
         final long failed =
                 groups.all().filter(group -> group.failure() != null).count();
         final long leaderless = groups.all().filter(HostedGroup::lacksLeader).count();

@@ -75,13 +75,20 @@ public final class HostedGroup {
         return running == null || published.membership().contains(running.nodeId()) ? published.impairment() : null;
     }
 
-    /** A group that is not open yet counts. A replica that is no member does not: it waits to be added or removed. */
+    /** Returns whether the replica runs, but is no member: it waits to be added or removed. So it proves nothing about its group. */
+    boolean isOutsider() {
+        final Replica running = replica();
+        return failure() == null
+                && running != null
+                && !running.status().membership().contains(running.nodeId());
+    }
+
+    /** A group that is not open yet counts, and an {@linkplain #isOutsider outsider} does not. */
     boolean lacksLeader() {
         final Replica running = replica();
         return failure() == null
-                && (running == null
-                        || (running.status().get(Figure.LEADER_ID) == 0
-                                && running.status().membership().contains(running.nodeId())));
+                && !isOutsider()
+                && (running == null || running.status().get(Figure.LEADER_ID) == 0);
     }
 
     /** Returns whether this replica has stopped, and no other one runs that could report the lack of a leader. */

@@ -137,7 +137,12 @@ class RangesCommandTest {
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldFailTheCheckWhenRocksDbCannotBeLoaded() throws IOException {
         final JavaProgram check = JavaProgram.of(
-                RangesCommand.class, "serve", "--check", "--config=../dist/src/conf/ranges.properties", "--node-id=1", "--data-dir=" + folder);
+                RangesCommand.class,
+                "serve",
+                "--check",
+                "--config=../dist/src/conf/ranges.properties",
+                "--node-id=1",
+                "--data-dir=" + folder);
         final Path output = folder.resolve("output");
 
         try (Child child = Child.start(check.lightCommand("-Djava.io.tmpdir=" + folder.resolve("missing")), output)) {
