@@ -10,6 +10,7 @@ import io.balsa.kv.KvServer;
 import io.balsa.rig.Background;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
+import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
 import io.etcd.jetcd.api.Event;
 import io.grpc.ManagedChannel;
@@ -152,6 +153,15 @@ public final class EtcdSubject implements Subject {
     public GreedyClient greedyClient(final int number) {
         return new GreedyChannel(
                 channelTo(site.servers().get(number % site.servers().size())));
+    }
+
+    @Override
+    public void wasteSpace() {
+        final GreedyClient client = new GreedyChannel(channels.get(0));
+        final SimRandom random = site.random("waste", 0);
+        for (int i = 0; i < client.mostOpenCalls(); i++) {
+            final CompletableFuture<?> unused = client.send(GreedyClient.Demand.LONG_WRITES, random);
+        }
     }
 
     @Override

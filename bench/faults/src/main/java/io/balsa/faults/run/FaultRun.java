@@ -26,6 +26,7 @@ public final class FaultRun {
     private final Subject subject;
     private final FaultSchedule faults;
     private final Calms calms;
+    private final Outages outages;
     private final Consumer<String> out;
 
     /** @param out receives the progress and the summary */
@@ -35,6 +36,7 @@ public final class FaultRun {
         this.out = out;
         faults = new FaultSchedule(site, subject);
         calms = new Calms(site, subject);
+        outages = new Outages(site, subject);
     }
 
     /**
@@ -54,8 +56,11 @@ public final class FaultRun {
                 loseLeader();
                 disturb(time);
             }
+            passOutages();
             show("the faults end");
             subject.finish();
+            outages.awaitGreen();
+            show("all signals are green");
             site.servers().forEach(Server::stop);
             requireNoDeathByMemory();
         } catch (final ChildFailure e) {
@@ -151,6 +156,17 @@ public final class FaultRun {
             share = shareOf(time, startNs);
         }
         calms.close();
+    }
+
+    private void passOutages() throws IOException {
+        for (final Fault outage : outages.all()) {
+            show(outage.name());
+            subject.beforeFault(outage, 1);
+            final boolean hasStopped = outage.action().strike(site.servers().get(0), 0);
+            show(hasStopped ? "no write succeeded, and all signals were red" : "the writes went on");
+            subject.afterFault(outage);
+            awaitProgress();
+        }
     }
 
     private static double shareOf(final Duration time, final long startNs) {

@@ -33,6 +33,7 @@ public final class Server implements AutoCloseable {
 
     private final Site site;
     private final Member member;
+    private final int monitoringPort = Ports.free();
     private final SimRandom random;
     private final Path folder;
     private final Path data;
@@ -61,6 +62,7 @@ public final class Server implements AutoCloseable {
         identity.setProperty("cluster.id", Long.toString(Site.CLUSTER_ID));
         identity.setProperty("node.id", Integer.toString(id));
         identity.setProperty("data.dir", NodeConfig.settingOf(data));
+        identity.setProperty("monitoring.port", Integer.toString(monitoringPort));
         identity.setProperty("network.trusted", "1");
     }
 
@@ -161,6 +163,10 @@ public final class Server implements AutoCloseable {
     public void onRecovered() throws IOException {
         checkLog();
         wasWiped = false;
+    }
+
+    int monitoringPort() {
+        return monitoringPort;
     }
 
     boolean isPrivileged() {

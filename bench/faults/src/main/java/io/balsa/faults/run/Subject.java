@@ -38,6 +38,9 @@ public interface Subject extends AutoCloseable {
     /** Opens one of the clients of a run with hard conditions. Their numbers begin at 0. */
     GreedyClient greedyClient(int number);
 
+    /** Starts long writes that no checker looks at, so that the servers use up the space that they have taken in advance. */
+    default void wasteSpace() {}
+
     /** Returns the faults that only this system has. */
     default List<Fault> ownFaults() {
         return List.of();
