@@ -296,8 +296,8 @@ class NodeAddressTest {
         settingsOf(3).advertise("").dataDirectory(directory.resolve("node-3"));
         start(3);
 
-        Spin.until(
-                () -> !log.linesWith("if another machine has replaced this one").isEmpty());
+        Spin.until(() -> node(3).failure() != null);
+        assertThat(node(3).failure()).hasMessageContaining("if another machine has replaced this one");
         assertThat(node(1).status().members()).contains(successor);
     }
 

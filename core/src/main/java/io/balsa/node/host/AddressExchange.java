@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.apply.WrongRoleException;
 import io.balsa.client.ClientPort;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.Announcement;
@@ -243,6 +244,13 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         }
         final Announcement rival = book.answerRival();
         if (rival != null) {
+            if (book.own() == null && !MemberSettings.isWildcard(config.self())) {
+                // Another data directory has announced that address. Two nodes with one id could vote twice in a term.
+                throw new WrongRoleException("this node id has moved to another address: nodeId=" + config.nodeId()
+                        + ", own=" + config.self().address() + ", known=" + rival.address()
+                        + "; if another machine has replaced this one, do not start this node again."
+                        + " Otherwise put the address of this node in the setting advertise");
+            }
             ticksSinceRival = 0;
             if (reportedRival == null || !reportedRival.address().equals(rival.address())) {
                 NodeEvents.otherAddressAnnounced(config.self(), rival.address(), book.own() != null);
