@@ -117,6 +117,11 @@
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
     </sbe:message>
 
+    <sbe:message name="LeaseLimit" id="46" sinceVersion="11" blockLength="16" description="Sent once on a connection, before any answer to a leader">
+        <field name="groupId" id="1" type="int32" description="Always 0; the message holds for all groups"/>
+        <field name="leaseNs" id="2" type="int64" offset="8" description="Longest lease that the election timeout of the sender protects"/>
+    </sbe:message>
+
     <sbe:message name="LogOrigin" id="6" sinceVersion="3" blockLength="32"
                  description="Origin of the sender's log; valid for all messages that follow, until the next LogOrigin. Outside a link: origin of a restored group that other hosts run">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>

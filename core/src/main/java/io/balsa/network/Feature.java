@@ -59,6 +59,10 @@ public enum Feature {
     MARKED_LEASES(10, Absent.IGNORED),
     /** A leader says where its last terms began. The snapshot of an older one may hide that it has another history. */
     TERM_HISTORY(11, Absent.IGNORED),
+    /** A witness that has lost its disk and its setting learns what it is. An older one only gets no entries. */
+    WITNESS_NOTICES(11, Absent.IGNORED),
+    /** A node reports the longest lease that it respects. An older one must have the election timeout of its leader. */
+    LEASE_LIMITS(11, Absent.IGNORED),
     /** A follower that is behind reports how fast it applies commands. An older one never slows its leader down. */
     PACE_REPORTS(11, Absent.IGNORED);
 

@@ -10,6 +10,7 @@ import io.balsa.codec.sbe.peer.ExceptionCountDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.InvitationDecoder;
 import io.balsa.codec.sbe.peer.LaggingDecoder;
+import io.balsa.codec.sbe.peer.LeaseLimitDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
@@ -117,7 +118,8 @@ public final class PeerMessage {
             case AppliedDecoder.TEMPLATE_ID -> Feature.APPLY_REPORTS.sinceVersion();
             case TermHistoryDecoder.TEMPLATE_ID -> Feature.TERM_HISTORY.sinceVersion();
             case PaceDecoder.TEMPLATE_ID -> Feature.PACE_REPORTS.sinceVersion();
-            case WitnessNoticeDecoder.TEMPLATE_ID -> Feature.PACE_REPORTS.sinceVersion();
+            case WitnessNoticeDecoder.TEMPLATE_ID -> Feature.WITNESS_NOTICES.sinceVersion();
+            case LeaseLimitDecoder.TEMPLATE_ID -> Feature.LEASE_LIMITS.sinceVersion();
             case ZoneDecoder.TEMPLATE_ID -> Feature.ZONES.sinceVersion();
             default -> ProtocolVersions.FIRST;
         };

@@ -244,9 +244,14 @@ final class SteppedCluster implements AutoCloseable {
 
     /** Sends a query that accepts a state of any age to a node, and returns the status of the answer. */
     ResponseStatus queryLocally(final int nodeId) {
+        return query(nodeId, ReadMode.ANY_AGE);
+    }
+
+    /** @param maxAgeNs negative to accept a lease */
+    ResponseStatus query(final int nodeId, final long maxAgeNs) {
         final Port port = Objects.requireNonNull(ports[nodeId - 1]);
         final UnsafeBuffer maxAge = new UnsafeBuffer(new byte[Long.BYTES]);
-        maxAge.putLong(0, ReadMode.ANY_AGE);
+        maxAge.putLong(0, maxAgeNs);
         port.changeStatus = null;
         assertThat(port.ingress.offerRelaxedQuery(1, CHANGE_ID, maxAge, 0, Long.BYTES))
                 .isTrue();

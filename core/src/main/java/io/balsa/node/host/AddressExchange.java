@@ -15,6 +15,7 @@ import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.members.Addresses;
 import io.balsa.node.replica.peers.AnnouncementHandler;
 import io.balsa.node.replica.peers.AnnouncementPublisher;
+import io.balsa.node.replica.peers.LeaseLimits;
 import io.balsa.node.settings.MemberSettings;
 import io.balsa.node.settings.PartSettings;
 import java.util.ArrayList;
@@ -79,6 +80,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     private final Roster.Counts groups;
     private final boolean hasGroups;
     private final AddressBook book;
+    private final LeaseLimits leaseLimits;
     private final int guestTicks;
     private final int rivalTicks;
     private final List<Peer> peers = new ArrayList<>();
@@ -103,6 +105,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         this.file = file;
         this.hasGroups = hasGroups;
         groups = new Roster.Counts(config.nodeId(), hasGroups);
+        leaseLimits = new LeaseLimits(PartSettings.leaseNs(config), config.getInt(NodeSetting.ELECTION_TICKS));
         guestTicks = GUEST_MS / config.getInt(NodeSetting.TICK_MS);
         rivalTicks = RIVAL_MS / config.getInt(NodeSetting.TICK_MS);
         ticksSinceRival = rivalTicks;
@@ -197,6 +200,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     void tick() {
         final Ports open = Objects.requireNonNull(ports);
         answerRival();
+        leaseLimits.tick();
         while (!newLabels.isEmpty()) {
             book.merge(newLabels.remove());
         }
@@ -339,7 +343,18 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     }
 
     @Override
+    public LeaseLimits leaseLimits() {
+        return leaseLimits;
+    }
+
+    @Override
+    public void onLeaseLimit(final int peerId, final long leaseNs) {
+        leaseLimits.onReport(peerId, leaseNs);
+    }
+
+    @Override
     public void onPeerConnected(final int peerId) {
+        Objects.requireNonNull(ports).publisher().sendLeaseLimit(peerId, PartSettings.leaseNs(config));
         final Peer peer = peer(peerId);
         if (peer != null) {
             peer.toldChange = UNTOLD;

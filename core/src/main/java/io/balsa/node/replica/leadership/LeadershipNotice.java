@@ -11,6 +11,7 @@ import io.balsa.node.LeadershipListener;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.peers.Features;
+import io.balsa.node.replica.peers.LeaseLimits;
 import io.balsa.node.replica.turn.Part;
 import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.settings.PartSettings;
@@ -40,6 +41,7 @@ public final class LeadershipNotice implements Part {
     private final Raft raft;
     private final ApplyAgent apply;
     private final Features features;
+    private final LeaseLimits limits;
     private final Schedule schedule;
     /** Longest time between two calls of {@link #beforeDrain} while a lease is about to end. */
     private final long gapNs;
@@ -52,6 +54,7 @@ public final class LeadershipNotice implements Part {
             final Raft raft,
             final ApplyAgent apply,
             final Features features,
+            final LeaseLimits limits,
             final long gapNs,
             final Schedule schedule) {
         this.schedule = schedule;
@@ -59,6 +62,7 @@ public final class LeadershipNotice implements Part {
         this.raft = raft;
         this.apply = apply;
         this.features = features;
+        this.limits = limits;
         this.gapNs = gapNs;
         raft.wantLease(false);
     }
@@ -95,7 +99,7 @@ public final class LeadershipNotice implements Part {
     }
 
     private void update(final long nowNs) {
-        final boolean isLeading = raft.tryLease(nowNs + gapNs) && apply.appliedTerm() == raft.term();
+        final boolean isLeading = raft.tryLease(nowNs + marginNs()) && apply.appliedTerm() == raft.term();
         tell(isLeading ? raft.term() : NOT_LEADING);
         if (raft.status().hasForfeitedLease()) {
             // After a failed leadership transfer, this leader cannot get a lease for the rest of its term. So step
@@ -122,7 +126,11 @@ public final class LeadershipNotice implements Part {
                 return false;
             }
         }
-        return !raft.isLeader() || raft.status().holdsLease(timeNs + gapNs);
+        return !raft.isLeader() || raft.status().holdsLease(timeNs + marginNs());
+    }
+
+    private long marginNs() {
+        return gapNs + limits.shortfallNs(raft.membership());
     }
 
     @Override

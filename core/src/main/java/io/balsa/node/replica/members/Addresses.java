@@ -2,6 +2,7 @@ package io.balsa.node.replica.members;
 
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.Member;
+import io.balsa.node.replica.peers.LeaseLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ public interface Addresses {
 
     /** Reports the members of a replica. Null stands for a replica that does not run. Any thread may call this. */
     void onMembership(@Nullable Membership before, @Nullable Membership now);
+
+    /** Returns the limits that the peers have announced for leases. Any thread may call this. */
+    LeaseLimits leaseLimits();
 
     /** Returns whether many groups share the node ids. The methods below are not for their replicas. */
     boolean hasGroups();

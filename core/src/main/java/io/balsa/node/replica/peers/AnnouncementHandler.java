@@ -3,7 +3,7 @@ package io.balsa.node.replica.peers;
 import io.balsa.network.Announcement;
 
 /**
- * Receives the addresses that nodes announce.
+ * Receives what nodes announce for all their groups: addresses, and limits for leases.
  *
  * <p>Threading: the transport's thread.
  */
@@ -28,6 +28,9 @@ public interface AnnouncementHandler {
 
     /** Called when a connection to a peer is ready. */
     void onPeerConnected(int peerId);
+
+    /** Receives the longest lease that a peer respects. */
+    default void onLeaseLimit(final int peerId, final long leaseNs) {}
 
     /**
      * Called when a peer sends the address of a node, which may be any node of the cluster.

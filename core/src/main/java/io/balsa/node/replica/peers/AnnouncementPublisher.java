@@ -1,6 +1,7 @@
 package io.balsa.node.replica.peers;
 
 import io.balsa.codec.sbe.peer.AnnouncementEncoder;
+import io.balsa.codec.sbe.peer.LeaseLimitEncoder;
 import io.balsa.network.Announcement;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.Transport;
@@ -22,6 +23,14 @@ public final class AnnouncementPublisher {
         this.groupId = groupId;
 
         sender = codecs.sender;
+    }
+
+    /** Reports the longest lease that this node respects. The queue of a new connection has room for it. */
+    public void sendLeaseLimit(final int peerId, final long leaseNs) {
+        new LeaseLimitEncoder()
+                .wrap(sender.begin(groupId, LeaseLimitEncoder.TEMPLATE_ID, LeaseLimitEncoder.BLOCK_LENGTH), PeerMessage.BLOCK_OFFSET)
+                .leaseNs(leaseNs);
+        sender.send(transport, peerId);
     }
 
     /** Returns false if the peer is not connected, its queue is full, or its protocol version has no announcements. */

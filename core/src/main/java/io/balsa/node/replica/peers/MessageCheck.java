@@ -14,6 +14,7 @@ import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.InvitationDecoder;
 import io.balsa.codec.sbe.peer.LaggingDecoder;
+import io.balsa.codec.sbe.peer.LeaseLimitDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
@@ -134,6 +135,7 @@ final class MessageCheck {
             case AppliedDecoder.TEMPLATE_ID -> AppliedDecoder.BLOCK_LENGTH;
             case TermHistoryDecoder.TEMPLATE_ID -> TermHistoryDecoder.BLOCK_LENGTH;
             case WitnessNoticeDecoder.TEMPLATE_ID -> WitnessNoticeDecoder.BLOCK_LENGTH;
+            case LeaseLimitDecoder.TEMPLATE_ID -> LeaseLimitDecoder.BLOCK_LENGTH;
             case PaceDecoder.TEMPLATE_ID -> PaceDecoder.BLOCK_LENGTH;
             case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
             case ExceptionCountDecoder.TEMPLATE_ID -> ExceptionCountDecoder.BLOCK_LENGTH;

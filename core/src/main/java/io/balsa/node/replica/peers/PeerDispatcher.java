@@ -12,6 +12,7 @@ import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
 import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.LaggingDecoder;
+import io.balsa.codec.sbe.peer.LeaseLimitDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.PaceDecoder;
@@ -235,6 +236,9 @@ public final class PeerDispatcher implements FrameHandler {
         }
         if (PeerMessage.groupId(buffer, offset, length) != groupId) {
             return "unknown group";
+        }
+        if (templateId == LeaseLimitDecoder.TEMPLATE_ID) {
+            return LeaseLimits.onMessage(announcements, from, buffer, block);
         }
         if (templateId == LogOriginDecoder.TEMPLATE_ID) {
             return onLogOrigin(from, buffer, block);

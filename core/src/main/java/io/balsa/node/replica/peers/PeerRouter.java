@@ -6,6 +6,7 @@ import io.balsa.codec.sbe.peer.HostBeatDecoder;
 import io.balsa.codec.sbe.peer.HostBeatEncoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
 import io.balsa.codec.sbe.peer.InvitationDecoder;
+import io.balsa.codec.sbe.peer.LeaseLimitDecoder;
 import io.balsa.codec.sbe.peer.LinkDecoder;
 import io.balsa.codec.sbe.peer.LinkEncoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
@@ -296,6 +297,7 @@ public final class PeerRouter implements FrameHandler, Transport {
         try {
             final boolean isLinked = templateId != LinkDecoder.TEMPLATE_ID
                     && templateId != AnnouncementDecoder.TEMPLATE_ID
+                    && templateId != LeaseLimitDecoder.TEMPLATE_ID
                     && !GroupNotices.isNotice(templateId)
                     && tryHear(replica, from, templateId);
             if (isLinked && templateId == VoteRequestDecoder.TEMPLATE_ID && awaitsReport(replica)) {
@@ -378,6 +380,7 @@ public final class PeerRouter implements FrameHandler, Transport {
                 case InvitationDecoder.TEMPLATE_ID -> fault = notices.onInvitation(buffer, block);
                 case DissolvedDecoder.TEMPLATE_ID -> notices.onDissolved(buffer, block);
                 case PlacementCallDecoder.TEMPLATE_ID -> fault = placement.onMessage(from, buffer, offset, length);
+                case LeaseLimitDecoder.TEMPLATE_ID -> fault = LeaseLimits.onMessage(addresses, from, buffer, block);
                 case AnnouncementDecoder.TEMPLATE_ID ->
                     fault = PeerDispatcher.onAnnouncement(codecs, addresses, buffer, block);
                 default -> {

@@ -6,6 +6,7 @@ import io.balsa.client.ReadMode;
 import io.balsa.consensus.Raft;
 import io.balsa.network.Feature;
 import io.balsa.network.Transport;
+import io.balsa.node.replica.peers.LeaseLimits;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -26,6 +27,7 @@ public final class StateProof {
     private final Raft raft;
     private final Transport transport;
     private final ApplyAgent apply;
+    private final LeaseLimits limits;
 
     /** Whether {@code provenAtNs} has been set since this node started. */
     private boolean isProven;
@@ -40,7 +42,8 @@ public final class StateProof {
     /** True if the current leader has confirmed no reads for a long time. */
     private boolean isOverdue;
 
-    public StateProof(final NanoClock clock, final Raft raft, final Transport transport, final ApplyAgent apply) {
+    public StateProof(final NanoClock clock, final Raft raft, final Transport transport, final ApplyAgent apply, final LeaseLimits limits) {
+        this.limits = limits;
         this.clock = clock;
         this.raft = raft;
         this.transport = transport;
@@ -96,7 +99,7 @@ public final class StateProof {
      * each heartbeat renews the lease, so queries need no messages of their own.
      */
     private boolean isLeaseEnough(final long nowNs) {
-        return raft.tryLease(nowNs) && apply.appliedIndex() >= raft.commitIndex();
+        return raft.tryLease(nowNs + limits.shortfallNs(raft.membership())) && apply.appliedIndex() >= raft.commitIndex();
     }
 
     private boolean isWithin(final long maxAgeNs, final long nowNs) {

@@ -18,6 +18,7 @@ import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
+import io.balsa.node.replica.peers.LeaseLimits;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,7 +44,7 @@ class StateProofTest {
             log.append(1, 1, EntryType.NO_OP, EMPTY, 0, 0);
             log.force();
             final ApplyAgent apply = applierOf(log);
-            final StateProof proof = new StateProof(() -> 0, follower, connected, apply);
+            final StateProof proof = new StateProof(() -> 0, follower, connected, apply, new LeaseLimits(0, 1));
             follower.onHeartbeat(2, 1, 0, 0);
             assertThat(proof.covers(apply.state(), MAX_AGE_NS, EMPTY, 0, 0)).isFalse();
 
