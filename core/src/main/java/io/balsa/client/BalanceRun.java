@@ -77,13 +77,8 @@ final class BalanceRun {
                 continue;
             }
             final Targets.Failures failures = targets.onSurvey(survey.groups().keySet());
-            final BalancePlan plan = new BalancePlan(
-                    survey,
-                    leaving,
-                    spreads,
-                    weights,
-                    Tolerance.NARROW,
-                    new Faults(survey, failures));
+            final BalancePlan plan =
+                    new BalancePlan(survey, leaving, spreads, weights, Tolerance.NARROW, new Faults(survey, failures));
             final List<List<BalanceStep>> groups = plan.steps();
             final int work = groups.stream().mapToInt(List::size).sum()
                     + PROBLEM_STEPS * plan.problems().size();

@@ -118,7 +118,11 @@ final class SocketLine implements NodeLine {
         if (found != null) {
             stage = Stage.CONNECTING;
             stageEndsNs = nowNs + search.connectTimeoutNs(config.connectTimeoutNs());
-            connection.open(found.size() == 1 ? found.get(0) : turns.computeIfAbsent(address, any -> new AddressTurns()).next(found));
+            connection.open(
+                    found.size() == 1
+                            ? found.get(0)
+                            : turns.computeIfAbsent(address, any -> new AddressTurns())
+                                    .next(found));
         } else if (nowNs - stageEndsNs >= 0) {
             throw new IOException("no answer from the name server yet");
         }

@@ -1,6 +1,5 @@
 package io.balsa.disk;
 
-import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -53,7 +52,8 @@ public final class OwnerOnly {
      */
     static void closeIfOpen(final Path directory, final Path lockFile) {
         try {
-            if (hasModes(lockFile) && Files.getPosixFilePermissions(lockFile).contains(PosixFilePermission.OTHERS_READ)) {
+            if (hasModes(lockFile)
+                    && Files.getPosixFilePermissions(lockFile).contains(PosixFilePermission.OTHERS_READ)) {
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
                 Files.setPosixFilePermissions(lockFile, PosixFilePermissions.fromString("rw-------"));
             }

@@ -47,7 +47,9 @@ public final class MemberLookup {
 
     /** Creates a lookup that uses the given threads. */
     MemberLookup(
-            final Function<MemberAddress, List<InetSocketAddress>> resolver, final Runnable onDone, final Executor threads) {
+            final Function<MemberAddress, List<InetSocketAddress>> resolver,
+            final Runnable onDone,
+            final Executor threads) {
         this.resolver = resolver;
         this.onDone = onDone;
         this.threads = threads;
@@ -79,7 +81,8 @@ public final class MemberLookup {
     private CompletableFuture<List<InetSocketAddress>> begin(final MemberAddress member) {
         final MemberAddress spelled = spellings.remove(member);
         final CompletableFuture<List<InetSocketAddress>> lookup = new CompletableFuture<>();
-        final List<InetSocketAddress> unknown = List.of(InetSocketAddress.createUnresolved(member.host(), member.port()));
+        final List<InetSocketAddress> unknown =
+                List.of(InetSocketAddress.createUnresolved(member.host(), member.port()));
         try {
             threads.execute(() -> {
                 try {

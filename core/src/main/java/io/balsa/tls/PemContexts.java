@@ -123,7 +123,8 @@ final class PemContexts implements Supplier<SSLContext> {
     private void useRenewed(final PemFiles.Content newContent, final String changed) {
         final Stream<PublicKey> before = Stream.concat(removedKeys.stream(), authorities.keys());
         use(newContent);
-        final List<PublicKey> removed = before.filter(key -> authorities.keys().noneMatch(key::equals)).toList();
+        final List<PublicKey> removed =
+                before.filter(key -> authorities.keys().noneMatch(key::equals)).toList();
         removedKeys = removed.equals(removedKeys) ? removedKeys : removed;
         LOGGER.log(Level.INFO, "certificates renewed: " + changed);
     }

@@ -56,7 +56,8 @@ class SeveralAddressesTest {
                 Files.writeString(folder.resolve("names"), "127.0.0.3 a.test\n127.0.0.2 a.test\n127.0.0.1 a.test\n");
         final Path output = folder.resolve("output");
         try (TestHosts hosts = new TestHosts(folder, 1, (hostId, groupId) -> new KvStateMachine(), config -> config);
-                ServerSocket silent = new ServerSocket(hosts.host(1).config().self().clientPort(), 50, InetAddress.getByName("127.0.0.2"))) {
+                ServerSocket silent = new ServerSocket(
+                        hosts.host(1).config().self().clientPort(), 50, InetAddress.getByName("127.0.0.2"))) {
             hosts.create(IntStream.of(0), 1);
             final Process process = new ProcessBuilder(ChildJvm.command(
                             List.of("-Djdk.net.hosts.file=" + names), Clients.class, "a.test:" + silent.getLocalPort()))

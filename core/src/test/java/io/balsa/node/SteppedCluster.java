@@ -437,7 +437,8 @@ final class SteppedCluster implements AutoCloseable {
     private record Ignoring(FrameHandler handler, int templateId) implements FrameHandler {
         @Override
         public boolean onFrame(final int from, final DirectBuffer buffer, final int offset, final int length) {
-            return PeerMessage.templateId(buffer, offset) == templateId || handler.onFrame(from, buffer, offset, length);
+            return PeerMessage.templateId(buffer, offset) == templateId
+                    || handler.onFrame(from, buffer, offset, length);
         }
 
         @Override
@@ -479,7 +480,11 @@ final class SteppedCluster implements AutoCloseable {
                 final FrameHandler handler,
                 final int maxMessageLength,
                 final NetworkCounters counters) {
-            return network.join(nodeId, ignoredTemplateId < 0 ? handler : new Ignoring(handler, ignoredTemplateId), counters, () -> {});
+            return network.join(
+                    nodeId,
+                    ignoredTemplateId < 0 ? handler : new Ignoring(handler, ignoredTemplateId),
+                    counters,
+                    () -> {});
         }
 
         @Override

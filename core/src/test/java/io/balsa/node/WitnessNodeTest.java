@@ -213,7 +213,8 @@ class WitnessNodeTest {
 
         assertThat(cluster.node(3).failure()).hasMessageContaining("start it with witness=1");
         restart(3, EMPTIED.andThen(WITNESS));
-        cluster.await(() -> cluster.node(3).status().lastIndex() == cluster.node(1).status().lastIndex());
+        cluster.await(() ->
+                cluster.node(3).status().lastIndex() == cluster.node(1).status().lastIndex());
     }
 
     @ParameterizedTest

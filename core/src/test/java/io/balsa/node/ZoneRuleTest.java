@@ -97,7 +97,8 @@ class ZoneRuleTest {
         cluster.assertAlike();
         cluster.pause(3, true);
         final CompletableFuture<?> required = cluster.node(1).changeMembership(MembershipChange.twoZones(true));
-        cluster.await(() -> cluster.node(1).status().lastIndex() > cluster.node(1).status().commitIndex());
+        cluster.await(() ->
+                cluster.node(1).status().lastIndex() > cluster.node(1).status().commitIndex());
 
         final CompletableFuture<?> lifted = cluster.node(1).changeMembership(MembershipChange.twoZones(false));
         cluster.await(() -> lifted.isDone() && required.isDone());

@@ -209,12 +209,14 @@ class TlsSocketTest {
 
     @Test
     void shouldKeepToTlsWhenTheServerIsOnlySlow() throws IOException {
-        final TlsSockets sockets = (TlsSockets) authority.client(TlsMode.OPTIONAL).over(SelectorProvider.provider());
+        final TlsSockets sockets =
+                (TlsSockets) authority.client(TlsMode.OPTIONAL).over(SelectorProvider.provider());
         try (ServerSocket slow = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             final SocketChannel socket = sockets.openSocketChannel();
             socket.configureBlocking(false);
             socket.connect(slow.getLocalSocketAddress());
-            try (Socket accepted = slow.accept(); socket) {
+            try (Socket accepted = slow.accept();
+                    socket) {
                 final int[] received = {0};
                 Spin.stepUntil(
                         () -> {

@@ -143,7 +143,8 @@ final class PlacementPolicy {
                     .filter(id -> marks.isSet(id) || missedMs.getOrDefault(id, -1L) >= replaceMs)
                     .collect(Collectors.toCollection(TreeSet::new));
             failures = targets.onSurvey(survey.groups().keySet());
-            faults = new Faults(survey, failures, missedMs.keySet(), id -> missedMs.containsKey(id) && !marks.isSet(id), replaceMs);
+            faults = new Faults(
+                    survey, failures, missedMs.keySet(), id -> missedMs.containsKey(id) && !marks.isSet(id), replaceMs);
         }
 
         BalancePlan plan(final boolean spreads, final Tolerance tolerance) {

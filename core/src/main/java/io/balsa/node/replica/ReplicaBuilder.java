@@ -163,10 +163,12 @@ public final class ReplicaBuilder {
         states = new StateComparison(config, host.clock(), raft, apply, apply.state(), counters);
         state = newStateWork();
 
-        final StateProof proof = new StateProof(host.clock(), raft, transport, apply, host.addresses().leaseLimits());
+        final StateProof proof = new StateProof(
+                host.clock(), raft, transport, apply, host.addresses().leaseLimits());
         reads = new WaitingReads(starting.reads, snapshots.requests(), proof, agenda);
         requests = newRequests();
-        leadership = new LeadershipNotice(config, raft, apply, features, host.addresses().leaseLimits(), host.turnGapNs(), schedule);
+        leadership = new LeadershipNotice(
+                config, raft, apply, features, host.addresses().leaseLimits(), host.turnGapNs(), schedule);
         output = newOutput();
         core = new CorePace(raft, seat, election, output, PartSettings.spareHoldNs(config));
         statusWriter = new StatusWriter(seat, local, snapshots, host.addresses());

@@ -237,8 +237,8 @@ public final class MembershipRequests {
             admission.done().completeExceptionally(objection);
             return true;
         }
-        final long index = admission.proceed(change -> append(
-                change.liftsZoneRule() ? suspendZones() : witnessRule.safeForm(change), admission.startIndex()));
+        final long index = admission.proceed(change ->
+                append(change.liftsZoneRule() ? suspendZones() : witnessRule.safeForm(change), admission.startIndex()));
         if (index != 0) {
             onProposed(index, admission);
         }

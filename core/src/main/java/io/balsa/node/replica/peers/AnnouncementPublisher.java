@@ -28,7 +28,9 @@ public final class AnnouncementPublisher {
     /** Reports the longest lease that this node respects. The queue of a new connection has room for it. */
     public void sendLeaseLimit(final int peerId, final long leaseNs) {
         new LeaseLimitEncoder()
-                .wrap(sender.begin(groupId, LeaseLimitEncoder.TEMPLATE_ID, LeaseLimitEncoder.BLOCK_LENGTH), PeerMessage.BLOCK_OFFSET)
+                .wrap(
+                        sender.begin(groupId, LeaseLimitEncoder.TEMPLATE_ID, LeaseLimitEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
                 .leaseNs(leaseNs);
         sender.send(transport, peerId);
     }

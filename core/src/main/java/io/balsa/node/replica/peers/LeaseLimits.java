@@ -34,7 +34,9 @@ public final class LeaseLimits {
     /** Passes a message on. Returns its fault, or null. */
     static @Nullable String onMessage(
             final AnnouncementHandler handler, final int from, final DirectBuffer buffer, final int block) {
-        final long leaseNs = new LeaseLimitDecoder().wrap(buffer, block, LeaseLimitDecoder.BLOCK_LENGTH, 0).leaseNs();
+        final long leaseNs = new LeaseLimitDecoder()
+                .wrap(buffer, block, LeaseLimitDecoder.BLOCK_LENGTH, 0)
+                .leaseNs();
         if (leaseNs < 0) {
             return "number out of range";
         }
@@ -46,14 +48,17 @@ public final class LeaseLimits {
     public void onReport(final int peerId, final long leaseNs) {
         final Limit reported = new Limit(peerId, ownNs - leaseNs, false);
         if (leaseNs < ownNs && !limits.contains(reported)) {
-            Logs.named("io.balsa.node").log(System.Logger.Level.WARNING,
-                    "a peer has a shorter election timeout, so leases end earlier, and leadership listeners may get none: peerId="
-                            + peerId + ", leaseMs=" + leaseNs / 1_000_000 + ", ownLeaseMs=" + ownNs / 1_000_000
-                            + "; give all nodes the same tick.ms and election.ticks");
+            Logs.named("io.balsa.node")
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "a peer has a shorter election timeout, so leases end earlier, and leadership listeners may get none: peerId="
+                                    + peerId + ", leaseMs=" + leaseNs / 1_000_000 + ", ownLeaseMs=" + ownNs / 1_000_000
+                                    + "; give all nodes the same tick.ms and election.ticks");
         }
         if (leaseNs < ownNs || !limits.isEmpty()) {
             limits = Stream.concat(
-                            limits.stream().map(old -> old.peerId == peerId ? new Limit(peerId, old.shortfallNs, true) : old),
+                            limits.stream()
+                                    .map(old -> old.peerId == peerId ? new Limit(peerId, old.shortfallNs, true) : old),
                             Stream.of(reported))
                     .filter(limit -> limit.shortfallNs > 0)
                     .distinct()

@@ -174,7 +174,8 @@ public class PeerPublisher {
             final int entryCount,
             final long commitIndex,
             final long readRound) {
-        if (transport.version(peerId) == ProtocolVersions.NONE || (entryCount > 0 && (transport.refusesBodies(peerId) || isBarred(peerId)))) {
+        if (transport.version(peerId) == ProtocolVersions.NONE
+                || (entryCount > 0 && (transport.refusesBodies(peerId) || isBarred(peerId)))) {
             return Taken.NOTHING;
         }
         final LogRange range = codecs.sentRange;

@@ -42,7 +42,12 @@ public final class StateProof {
     /** True if the current leader has confirmed no reads for a long time. */
     private boolean isOverdue;
 
-    public StateProof(final NanoClock clock, final Raft raft, final Transport transport, final ApplyAgent apply, final LeaseLimits limits) {
+    public StateProof(
+            final NanoClock clock,
+            final Raft raft,
+            final Transport transport,
+            final ApplyAgent apply,
+            final LeaseLimits limits) {
         this.limits = limits;
         this.clock = clock;
         this.raft = raft;
@@ -99,7 +104,8 @@ public final class StateProof {
      * each heartbeat renews the lease, so queries need no messages of their own.
      */
     private boolean isLeaseEnough(final long nowNs) {
-        return raft.tryLease(nowNs + limits.shortfallNs(raft.membership())) && apply.appliedIndex() >= raft.commitIndex();
+        return raft.tryLease(nowNs + limits.shortfallNs(raft.membership()))
+                && apply.appliedIndex() >= raft.commitIndex();
     }
 
     private boolean isWithin(final long maxAgeNs, final long nowNs) {
