@@ -51,7 +51,7 @@ public final class GroupBackups {
      * Saves each group that answers, with all writes that were acknowledged before the call. The groups get the credentials of the settings.
      *
      * @param folder must not exist yet; it gets a file {@code group-ID.snapshot} for each group
-     * @param goneHostIds hosts that were drained and stopped
+     * @param goneHostIds hosts that need not answer. All groups that they are known to have must still be saved
      * @throws PartialBackupException if the folder was written, but lacks groups
      */
     public void create(final Path folder, final int... goneHostIds) {

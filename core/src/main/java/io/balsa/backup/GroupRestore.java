@@ -123,23 +123,16 @@ final class GroupRestore {
         awaitLeader(target);
     }
 
-    /**
-     * Refuses an id whose group may run on silent hosts. An ordinary tombstone proves nothing, because a move leaves one, too. A group that
-     * no answering host has heard of can exist if the silent hosts are enough for all its voters.
-     */
+    /** Refuses an id whose group may run on silent hosts. An ordinary tombstone proves nothing, because a move leaves one, too. */
     private void checkAbsent(final HostSurvey all) {
         final long newest = hosts.newestOrigin(List.of()).number();
-        final int fewestVoters = all.groups().values().stream()
-                .mapToInt(replicas -> replicas.get(0).voters().size())
-                .reduce(backup.head().membership().voters().length, Math::min);
         final List<String> missing = hosts.missingHosts();
         final boolean isAbsent = missing.isEmpty()
-                || hosts.marks().stream().anyMatch(mark -> mark.isDissolved() && mark.origin() == newest)
-                || (newest == 0 && missing.size() < fewestVoters);
+                || (!all.unseenGroups().containsKey(hosts.groupId) && hosts.marks().stream().anyMatch(mark -> mark.isDissolved() && mark.origin() == newest));
         if (!isAbsent) {
             throw new ClientException("a group with this id may run on silent hosts: groupId=" + hosts.groupId + ", "
                     + String.join("; ", missing)
-                    + "; start these hosts, or end any such group and lose its writes with --replace");
+                    + "; start or drain these hosts, or end any such group and lose its writes with --replace");
         }
     }
 

@@ -48,7 +48,7 @@ final class HostsBackup {
     /** Why each group that is not saved has failed. */
     private final SortedMap<Integer, String> missing = new ConcurrentSkipListMap<>();
 
-    /** The silent hosts, if they are enough to have a whole group. */
+    /** The hosts that were silent at the start. Each may have a group of which no other host has heard. */
     private List<String> silentHosts = List.of();
 
     /** @param hosts asks all hosts for their groups */
@@ -115,7 +115,7 @@ final class HostsBackup {
         }
         if (!silentHosts.isEmpty()) {
             problems.add("whole groups may be on hosts that do not answer: " + String.join("; ", silentHosts)
-                    + "; start these hosts, or name drained ones with --without");
+                    + "; start these hosts, drain them, or name them with --without");
         }
         return String.join("; ", problems);
     }
@@ -123,11 +123,11 @@ final class HostsBackup {
     private Set<Integer> copyAll(final Path folder) throws IOException {
         final SortedSet<Integer> saved = new TreeSet<>();
         // One survey can miss a group that moves while the hosts are asked.
-        Set<Integer> wanted = new TreeSet<>(survey().groups().keySet());
-        HostSurvey before = survey();
+        Set<Integer> wanted = new TreeSet<>(hosts.get().groups().keySet());
+        HostSurvey before = hosts.get();
         wanted.addAll(before.groups().keySet());
-        before.silentHosts()
-                .forEach(host -> notes.accept("warning: a group that is only on this host is left out: " + host));
+        wanted.addAll(before.unseenGroups().keySet());
+        silentHosts = before.silentHosts();
         for (int round = 1; !wanted.isEmpty(); round++) {
             if (round > MOST_ROUNDS) {
                 throw new ClientException(
@@ -136,7 +136,7 @@ final class HostsBackup {
             }
             final Map<Integer, List<Integer>> children = copyGroups(wanted, before, folder);
             saved.addAll(wanted);
-            final HostSurvey after = survey();
+            final HostSurvey after = hosts.get();
             wanted = stillWanted(children, saved, before, after);
             if (wanted.isEmpty() && !children.containsKey(saved.first()) && !missing.containsKey(saved.first())) {
                 // This group may count the ids. An older copy would hand out those of the saved children again.
@@ -159,7 +159,7 @@ final class HostsBackup {
         children.forEach((parentId, ids) -> ids.stream()
                 .filter(id -> !saved.contains(id))
                 .forEach(id -> {
-                    if (after.groups().containsKey(id) || before.groups().containsKey(id)) {
+                    if (after.groups().containsKey(id) || after.unseenGroups().containsKey(id) || before.groups().containsKey(id)) {
                         wanted.add(id);
                     } else if (hasLostHost) {
                         wanted.add(parentId);
@@ -210,24 +210,12 @@ final class HostsBackup {
         }
     }
 
-    private HostSurvey survey() {
-        final HostSurvey survey = hosts.get();
-        final int fewestVoters = survey.groups().values().stream()
-                .mapToInt(replicas -> replicas.get(0).voters().size())
-                .min()
-                .orElse(0);
-        if (survey.silentHosts().size() >= Math.max(1, fewestVoters)) {
-            silentHosts = survey.silentHosts();
-        }
-        return survey;
-    }
-
     /** A recent survey can miss a group that moves. Then the hosts of the first survey are asked, unless they are all silent now. */
     private static String addressesOf(final int groupId, final HostSurvey first, final HostSurvey recent) {
         final HostSurvey survey = recent.groups().containsKey(groupId) ? recent : first;
         final List<ReplicaReport> replicas = survey.groups().getOrDefault(groupId, List.of());
         if (replicas.stream().noneMatch(each -> recent.hosts().containsKey(each.hostId()))) {
-            throw new ClientException("no host that answers has the group; start its hosts, and run the backup again");
+            throw new ClientException(recent.unseenGroups().containsKey(groupId) ? recent.problemOf(groupId) + "; start its hosts, restore it, or remove it" : "no host that answers has the group; start its hosts, and run the backup again");
         }
         final List<Integer> voters = replicas.get(0).voters();
         final long lostCount = voters.stream()

@@ -5,6 +5,7 @@ import io.balsa.client.hosts.BalanceStep;
 import io.balsa.client.hosts.Faults;
 import io.balsa.client.hosts.GroupWeights;
 import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.Targets;
 import io.balsa.client.hosts.Tolerance;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,10 +82,11 @@ final class BalanceRun {
             final BalancePlan plan =
                     new BalancePlan(survey, leaving, spreads, weights, Tolerance.NARROW, new Faults(survey, failures));
             final List<List<BalanceStep>> groups = plan.steps();
+            final List<String> obstacles = Stream.concat(unproven(survey, leaving), plan.problems().stream()).toList();
             final int work = groups.stream().mapToInt(List::size).sum()
-                    + PROBLEM_STEPS * plan.problems().size();
+                    + PROBLEM_STEPS * obstacles.size();
             if (work == 0 && (!spreads || failures.reasons().isEmpty())) {
-                leaving.forEach(id -> warnOfRemains(id, survey.hosts().get(id)));
+                leaving.forEach(id -> finish(id, survey));
                 progress.accept("done: " + moved());
                 return;
             }
@@ -97,8 +100,8 @@ final class BalanceRun {
                 progressNs = System.nanoTime();
             }
             problems.addAll(failures.messages());
-            problems.addAll(plan.problems());
-            groupsLeft.set(groups.size() + plan.problems().size());
+            problems.addAll(obstacles);
+            groupsLeft.set(groups.size() + obstacles.size());
             if (fruitlessRounds++ >= LEAST_FRUITLESS_ROUNDS && System.nanoTime() - progressNs >= patienceNs) {
                 throw stuck();
             }
@@ -116,10 +119,27 @@ final class BalanceRun {
         }
     }
 
-    private void warnOfRemains(final int hostId, final @Nullable HostStatus host) {
+    /** Names the groups whose last copy may be on a leaving host that does not show it. Only a leader on another host proves the opposite. */
+    private static Stream<String> unproven(final HostSurvey survey, final Set<Integer> leaving) {
+        return leaving.stream().flatMap(hostId -> survey.inventory().groupsOf(hostId)
+                .filter(id -> survey.hosts().containsKey(hostId)
+                        ? survey.unseenGroups().containsKey(id)
+                        : survey.groups().getOrDefault(id, List.of()).stream().noneMatch(ReplicaReport::isLeader))
+                .mapToObj(id -> "group " + id + ": " + survey.problemOf(id) + (survey.groups().containsKey(id)
+                        ? ""
+                        : "; start its hosts, restore it, or give it up with: cluster hosts remove " + id + " --on " + hostId)));
+    }
+
+    /** Records the drain, so that the cluster forgets the host once it is silent. */
+    private void finish(final int hostId, final HostSurvey survey) {
+        final HostStatus host = survey.hosts().get(hostId);
+        final Inventory inventory = survey.inventory();
+        if (host != null || survey.misses(hostId)) {
+            PlacementCalls.record(calls, survey, inventory.with(hostId, inventory.groupsOf(hostId), false).with(hostId, IntStream.of(Inventory.DRAINED), true));
+        }
         if (host == null) {
             progress.accept("warning: host " + hostId
-                    + " does not answer; check the id, and keep its disk if a group may be only on silent hosts");
+                    + " does not answer; check the id, and keep its disk if it may have created a group while it was cut off");
         } else if (!host.replicas().isEmpty()) {
             progress.accept(
                     "warning: host " + hostId + " is no member any more, but cannot delete its replicas now: replicas="

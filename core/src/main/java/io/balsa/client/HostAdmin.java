@@ -2,6 +2,7 @@ package io.balsa.client;
 
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostCall.Operation;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.Standing;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class HostAdmin {
             final HostSurvey survey = calls.survey(groupId, lastId(groupId, 1));
             if (survey.groups().isEmpty()) {
                 throw new UnknownGroupException("no host has the group: groupId=" + groupId + ", hosts that answer="
-                        + survey.hosts().keySet() + "; check the id, or create the group");
+                        + survey.hosts().keySet() + (survey.unseenGroups().isEmpty() ? "; check the id, or create the group" : ", " + survey.problemOf(groupId) + "; start its hosts, or restore it"));
             }
             return survey;
         }
@@ -101,6 +102,11 @@ public final class HostAdmin {
                     members.stream().filter(survey.hosts()::containsKey).toList();
             if (2 * present.size() <= members.size()) {
                 members.forEach(hostId -> HostCalls.addressOf(survey, hostId));
+            }
+            if (!survey.unseenGroups().isEmpty()) {
+                final int id = survey.unseenGroups().firstKey();
+                throw new ClientException("the id belongs to a group: groupId=" + id + ", " + survey.problemOf(id)
+                        + "; choose another id, start its hosts, or restore it");
             }
             for (final List<ReplicaReport> replicas : survey.groups().values()) {
                 final ReplicaReport known = replicas.get(0);
@@ -154,7 +160,8 @@ public final class HostAdmin {
      * Deletes the replicas of groups with consecutive ids, and their data. This does not change the members of a group.
      *
      * @param hostIds the hosts that delete their replicas; none for all hosts. All voters must answer then, and all
-     *     hosts if a group is not found. The groups never come back, and a silent host deletes its replicas when it returns
+     *     hosts if a group is not found. The groups never come back, and a silent host deletes its replicas when it returns. Name a silent
+     *     host to give up its {@linkplain HostSurvey#unseenGroups unseen groups}
      * @return number of deleted replicas
      */
     public int remove(final int firstGroupId, final int count, final int... hostIds) {
@@ -169,6 +176,8 @@ public final class HostAdmin {
                         .forEach(replicas -> chosen.addAll(replicas.get(0).voters()));
                 checkNotHidden(calls, survey, IntStream.rangeClosed(firstGroupId, lastId(firstGroupId, count)));
             }
+            final Inventory rest = withoutAbsent(survey, hostIds);
+            chosen.removeIf(id -> hostIds.length > 0 && survey.misses(id) && !rest.hasSameRows(survey.inventory(), id));
             chosen.forEach(hostId -> HostCalls.addressOf(survey, hostId));
             final List<HostCall> dissolutions = hostIds.length == 0 ? dissolutions(survey) : List.of();
             // Empty calls, so that a host that refuses the caller does so before any other deletes a replica.
@@ -187,8 +196,19 @@ public final class HostAdmin {
                     removed += host.replicas().size();
                 }
             }
+            PlacementCalls.record(calls, survey, rest);
             return removed;
         }
+    }
+
+    /** Gives up the replicas that their hosts cannot delete, because they are silent or have lost them. */
+    private static Inventory withoutAbsent(final HostSurvey survey, final int[] hostIds) {
+        Inventory rest = survey.inventory();
+        for (final int hostId : hostIds.length == 0 ? rest.hostIds().toArray() : hostIds) {
+            final boolean takesAll = hostIds.length == 0 && !survey.hosts().containsKey(hostId);
+            rest = rest.with(hostId, rest.groupsOf(hostId).filter(id -> takesAll || survey.unseenGroups().containsKey(id)), false);
+        }
+        return rest;
     }
 
     /** Fails unless the hosts that answer show where each group is, or that it was removed. It may have moved to the others. */
@@ -277,7 +297,7 @@ public final class HostAdmin {
         run(progress, true, emptyHostIds);
     }
 
-    /** Like {@link #balance}, but only moves the replicas of one host to other hosts. The host may be down. Placement keeps it empty, and forgets it once it has stopped. */
+    /** Like {@link #balance}, but only moves the replicas of one host to other hosts. The host may be down if its groups serve without it. Placement keeps it empty. The cluster forgets it once it has stopped. */
     public void drain(final int hostId, final Consumer<String> progress) {
         if (hostId < 1) {
             throw new IllegalArgumentException("not the id of a host: host=" + hostId + "; ids begin at 1");

@@ -3,9 +3,11 @@ package io.balsa.client;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
 import io.balsa.client.hosts.HostPage;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.codec.ClientFrame;
 import io.balsa.link.MemberAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -53,6 +55,16 @@ public final class HostCalls implements AutoCloseable {
 
     /** @param goneIds hosts that are not reported if they are silent */
     public HostSurvey survey(final int firstId, final int lastId, final Set<Integer> goneIds) {
+        final HostSurvey first = surveyOnce(firstId, lastId, goneIds);
+        // The hosts are asked one after the other, so a group that is new or moves can look lost once.
+        return first.unseenGroups().values().stream().anyMatch(first::answersAny)
+                ? surveyOnce(firstId, lastId, goneIds).confirmedBy(first)
+                : first;
+    }
+
+    private HostSurvey surveyOnce(final int firstId, final int lastId, final Set<Integer> goneIds) {
+        final Set<Integer> keeperIds = new TreeSet<>();
+        Inventory inventory = Inventory.EMPTY;
         final Map<Integer, HostStatus> reports = new TreeMap<>();
         final Map<String, String> silent = new LinkedHashMap<>();
         final Map<String, Integer> expectedIds = new HashMap<>();
@@ -67,6 +79,11 @@ public final class HostCalls implements AutoCloseable {
             // A new connection, because its welcome lists the hosts of this moment.
             try (StatusProbe probe = open(address)) {
                 final HostStatus report = list(probe, address, firstId, lastId);
+                final Inventory merged = mergeFrom(probe, inventory, firstId, lastId);
+                if (merged != null) {
+                    inventory = merged;
+                    keeperIds.add(report.hostId());
+                }
                 reports.put(report.hostId(), report);
                 clusterId = probe.foundClusterId();
                 probe.otherMembers().forEach((id, other) -> {
@@ -83,12 +100,65 @@ public final class HostCalls implements AutoCloseable {
             throw new ClientException("no host answers: " + String.join(", ", silent.values())
                     + "; check that these are the client ports of running hosts");
         }
-        silent.keySet().removeIf(address -> goneIds.contains(expectedIds.getOrDefault(address, 0)));
-        return new HostSurvey(reports.values(), List.copyOf(silent.values()));
+        if (!keeperIds.isEmpty() && silent.keySet().stream().anyMatch(address -> expectedIds.getOrDefault(address, 0) == 0)) {
+            // The caller may still name a host that was drained.
+            final HostSurvey found = new HostSurvey(reports.values(), List.of());
+            final HostCall call = HostCall.of(HostCall.Operation.GONE, 0, 0, List.of());
+            keeperIds.forEach(id -> new String(askIfKnown(found, id, call), StandardCharsets.UTF_8).lines()
+                    .filter(address -> expectedIds.getOrDefault(address, 0) == 0)
+                    .forEach(silent::remove));
+        }
+        return new HostSurvey(
+                reports.values(), silent.entrySet().stream().filter(each -> expectedIds.getOrDefault(each.getKey(), 0) == 0).map(Map.Entry::getValue).toList(), describeSilent(reports.keySet(), silent, expectedIds, inventory, goneIds), inventory, keeperIds);
     }
 
-    /** Describes each host that a survey lacks. A host that shares no group drops out of the surveys soon after it stops, so this asks the others. */
+    /**
+     * Returns a message for each host that should have answered. Another host may have answered at its address.
+     *
+     * @param failures the reasons by address
+     * @param expectedIds the ids by address, 0 if unknown
+     */
+    private static Map<Integer, String> describeSilent(
+            final Set<Integer> answeringIds,
+            final Map<String, String> failures,
+            final Map<String, Integer> expectedIds,
+            final Inventory inventory,
+            final Set<Integer> goneIds) {
+        final Map<Integer, String> reasons = new TreeMap<>();
+        inventory.hostIds().filter(inventory::holdsAny).forEach(id -> reasons.put(id, ""));
+        failures.forEach((address, reason) -> {
+            final int id = expectedIds.getOrDefault(address, 0);
+            if (id != 0 && (inventory.holdsAny(id) || !inventory.isSet(id, Inventory.DRAINED))) {
+                reasons.put(id, ": " + reason);
+            }
+        });
+        reasons.keySet().removeIf(id -> goneIds.contains(id) || answeringIds.contains(id));
+        reasons.replaceAll((id, reason) -> "host " + id + " does not answer" + reason);
+        return reasons;
+    }
+
+    /** Adds a host's copy to an inventory. Returns null if the host runs an older release. */
+    private @Nullable Inventory mergeFrom(final StatusProbe probe, final Inventory known, final int firstId, final int lastId) {
+        Inventory merged = known;
+        for (HostCall call = known.firstCall(firstId, lastId); ; ) {
+            final Answer answer = probe.askHost(call.encode(), timeout);
+            if (answer.status() != ResponseStatus.OK) {
+                return null;
+            }
+            final Inventory page = Inventory.decode(answer.body());
+            if (page.isEmpty()) {
+                return merged;
+            }
+            merged = merged.merge(page);
+            call = page.nextCall(call);
+        }
+    }
+
+    /** Describes each host that a survey lacks. An older release omits a silent host with which it shares no group, so this asks for those. */
     public List<String> missingHosts(final HostSurvey survey) {
+        if (!survey.keeperIds().isEmpty()) {
+            return survey.silentHosts();
+        }
         final Set<Integer> ids = new TreeSet<>();
         for (final int hostId : survey.hosts().keySet()) {
             final ByteBuffer known =

@@ -1,15 +1,18 @@
 package io.balsa.client;
 
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The hosts of a cluster and their groups. The hosts were asked one after the other, so their reports may disagree.
@@ -25,6 +28,10 @@ public final class HostSurvey {
     private final SortedMap<Integer, HostStatus> hosts = new TreeMap<>();
     private final SortedMap<Integer, List<ReplicaReport>> groups = new TreeMap<>();
     private final List<String> silent;
+    private final SortedMap<Integer, List<Integer>> unseen = new TreeMap<>();
+    private final Inventory inventory;
+    private final Set<Integer> silentIds;
+    private final Set<Integer> keeperIds;
 
     /**
      * Combines reports.
@@ -32,7 +39,15 @@ public final class HostSurvey {
      * @param silent see {@link #silentHosts}
      */
     public HostSurvey(final Collection<HostStatus> reports, final List<String> silent) {
-        this.silent = List.copyOf(silent);
+        this(reports, silent, Map.of(), Inventory.EMPTY, Set.of());
+    }
+
+    /** @param keeperIds the hosts that have shown an inventory. The rows of any other host that answers may be outdated */
+    HostSurvey(final Collection<HostStatus> reports, final List<String> silentAddresses, final Map<Integer, String> silentHosts, final Inventory inventory, final Set<Integer> keeperIds) {
+        silent = Stream.concat(silentHosts.values().stream(), silentAddresses.stream()).toList();
+        silentIds = silentHosts.keySet();
+        this.inventory = inventory;
+        this.keeperIds = keeperIds;
         for (final HostStatus host : reports) {
             hosts.put(host.hostId(), host);
             host.replicas().forEach(replica -> groups.computeIfAbsent(replica.groupId(), id -> new ArrayList<>())
@@ -40,6 +55,34 @@ public final class HostSurvey {
         }
         groups.replaceAll(
                 (id, replicas) -> replicas.stream().sorted(BEST_INFORMED_FIRST).toList());
+        inventory.hostIds()
+                .filter(id -> keeperIds.contains(id) || !hosts.containsKey(id))
+                .flatMap(inventory::groupsOf)
+                .filter(id -> !groups.containsKey(id))
+                .forEach(id -> unseen.put(id, inventory.holdersOf(id).boxed().toList()));
+    }
+
+    /** Drops the unseen groups that an earlier survey did not miss, unless all their hosts are silent. Only before this object is shared. */
+    HostSurvey confirmedBy(final HostSurvey earlier) {
+        unseen.entrySet().removeIf(group -> !earlier.unseen.containsKey(group.getKey()) && answersAny(group.getValue()));
+        return this;
+    }
+
+    boolean answersAny(final List<Integer> hostIds) {
+        return hostIds.stream().anyMatch(hosts::containsKey);
+    }
+
+    /** Returns whether a host is one of the {@link #silentHosts}. */
+    boolean misses(final int hostId) {
+        return silentIds.contains(hostId);
+    }
+
+    Inventory inventory() {
+        return inventory;
+    }
+
+    Set<Integer> keeperIds() {
+        return keeperIds;
     }
 
     /** Returns the hosts that answered, by id. */
@@ -47,9 +90,17 @@ public final class HostSurvey {
         return Collections.unmodifiableSortedMap(hosts);
     }
 
-    /** Returns a message for each host that did not answer. */
+    /** Returns a message for each host that did not answer. The cluster remembers a host until it is drained. */
     public List<String> silentHosts() {
         return silent;
+    }
+
+    /**
+     * Returns the groups that should exist, but are not among the {@link #groups}. Each has the ids of its hosts, which are silent or have lost
+     * their replicas. The cluster remembers a group until it is removed.
+     */
+    public SortedMap<Integer, List<Integer>> unseenGroups() {
+        return Collections.unmodifiableSortedMap(unseen);
     }
 
     /** Returns the replicas by group id. The first replica of each list is the leader, or else the one with the highest term. */
@@ -78,7 +129,11 @@ public final class HostSurvey {
     public String problemOf(final int groupId, final Set<Integer> ignoredHostIds) {
         final List<ReplicaReport> replicas = groups.get(groupId);
         if (replicas == null) {
-            return "no host has it";
+            return unseen.getOrDefault(groupId, List.of()).stream()
+                    .map(id -> "host " + id + (hosts.containsKey(id) ? " has lost its replica" : " does not answer"))
+                    .reduce((one, other) -> one + "; " + other)
+                    .map(reasons -> "no replica found: " + reasons)
+                    .orElse("no host has it");
         }
         final ReplicaReport first = replicas.get(0);
         final List<String> problems = new ArrayList<>();

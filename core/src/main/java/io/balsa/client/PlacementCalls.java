@@ -1,12 +1,15 @@
 package io.balsa.client;
 
 import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.PlacementMarks;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
-/** The calls with which {@link HostAdmin} steers placement. Threading: the calls block. */
+/** The calls with which {@link HostAdmin} steers placement, and changes the inventory. Threading: the calls block. */
 final class PlacementCalls {
     private static final int JOINS_PER_LINE = 100;
     private static final int LOOK_MS = 5;
@@ -47,8 +50,16 @@ final class PlacementCalls {
             marks = marks.merge(
                     PlacementMarks.decode(calls.change(survey, hostId, PlacementMarks.NONE.call(0))), any -> true);
         }
-        final HostCall call = marks.with(key, isSet).call(0);
-        final List<CompletableFuture<byte[]>> writes = placingIds.stream()
+        return store(calls, survey, placingIds, marks.with(key, isSet).call(0));
+    }
+
+    /** Stores the changes to the inventory of a survey. A majority is enough, because each survey merges all copies. */
+    static void record(final HostCalls calls, final HostSurvey survey, final Inventory changed) {
+        changed.callsFor(survey.inventory()).forEach(call -> store(calls, survey, survey.keeperIds(), call));
+    }
+
+    private static int store(final HostCalls calls, final HostSurvey survey, final Collection<Integer> hostIds, final HostCall call) {
+        final List<CompletableFuture<byte[]>> writes = hostIds.stream()
                 .map(hostId -> calls.beginChange(survey, hostId, call))
                 .toList();
         for (int looksLeft = LOOKS_AFTER_MAJORITY;
@@ -72,6 +83,7 @@ final class PlacementCalls {
     int readmit(final int hostId, final Consumer<String> progress) {
         HostCalls.addressOf(survey, hostId);
         mark(hostId, false);
+        record(calls, survey, survey.inventory().with(hostId, IntStream.of(Inventory.DRAINED), false));
         // Only a leader proves that the group still exists, and knows its members.
         final List<HostCall> joins = calls.survey(0, Integer.MAX_VALUE).groups().values().stream()
                 .filter(replicas -> replicas.stream().noneMatch(replica -> replica.hostId() == hostId))

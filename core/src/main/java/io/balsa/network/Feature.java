@@ -63,6 +63,8 @@ public enum Feature {
     WITNESS_NOTICES(11, Absent.IGNORED),
     /** A node reports the longest lease that it respects. An older one must have the election timeout of its leader. */
     LEASE_LIMITS(11, Absent.IGNORED),
+    /** Hosts exchange the list of the replicas that should exist. */
+    INVENTORY(11, Absent.IGNORED),
     /** A follower that is behind reports how fast it applies commands. An older one never slows its leader down. */
     PACE_REPORTS(11, Absent.IGNORED);
 

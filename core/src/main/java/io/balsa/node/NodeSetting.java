@@ -29,7 +29,7 @@ public enum NodeSetting {
     WITNESS("witness", 0, 0, 1, "1 for a node that votes but stores no data"),
     /**
      * 1: a node with an empty {@code data.dir} waits for the data of the other members, and never helps to start a new cluster. Set it after
-     * the first start of the cluster. It has no effect on a host.
+     * the first start of the cluster. On a host, {@link RaftHost#create} fails until the host has heard of any group.
      */
     CLUSTER_EXISTS("cluster.exists", 0, 0, 1, "1 if a node without data must never start a new cluster"),
     /** Log segments are created with this length. */

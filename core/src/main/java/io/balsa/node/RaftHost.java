@@ -113,13 +113,15 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Creates this host's replica of a new group. Each member must get the same call. Repeating the call has no effect. A host that has lost
-     * its disk must use {@link #join} instead.
+     * Creates this host's replica of a new group. Each member must get the same call. The call may be repeated at every start. It has no
+     * effect if the replica exists, or has moved to another host. If this host has lost the replica with its disk, the call acts like
+     * {@link #join}. To learn that, a host that has just started waits for the other hosts, at most 4.5 seconds.
      *
      * @param groupId 0 or higher; never used for another group of this cluster
      * @param memberIds the node ids of the first voters, including this host
      * @return completes when the replica is durable and runs. Fails with an {@link IllegalStateException} if the group was removed from this
-     *     host or exists with other first members, if a member's address is unknown, or if the disk is full
+     *     host without a move or exists with other first members, if its replica has failed, if a member's address is unknown, or if the disk
+     *     is full. See also {@link NodeSetting#CLUSTER_EXISTS}
      * @throws IllegalArgumentException if an id is invalid, or this host is not among the members
      */
     public CompletableFuture<Void> create(final int groupId, final int... memberIds) {

@@ -107,7 +107,7 @@ class HostsBackupTest {
 
     @Test
     void shouldMarkTheBackupWhenWholeGroupsMayBeOnSilentHosts() {
-        assertThatThrownBy(() -> create(() -> survey(1, 3)))
+        assertThatThrownBy(() -> create(() -> survey(1, 1)))
                 .isInstanceOf(PartialBackupException.class)
                 .hasMessageContaining("do not answer");
 

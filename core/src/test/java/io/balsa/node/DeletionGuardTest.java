@@ -130,7 +130,7 @@ class DeletionGuardTest extends AdministeredHosts {
 
     @Test
     @Thorough
-    void shouldRefuseARemovalWhenTheHolderHasDroppedOutOfTheSurveys() {
+    void shouldRefuseARemovalWhenTheSilentHolderSharesNoGroup() {
         start(1, settings -> settings.adminUsers("*"));
         admin().create(0, 1, 1);
         hosts.start(2);
@@ -139,7 +139,8 @@ class DeletionGuardTest extends AdministeredHosts {
         hosts.stop(2);
         final HostAdmin admin =
                 HostAdmin.of(ClientConfig.of(hosts.host(1).config().self().clientAddress()));
-        Spin.until(() -> admin.survey().silentHosts().isEmpty());
+        hosts.stop(1);
+        hosts.start(1);
 
         assertThatThrownBy(() -> admin.remove(GROUP, 1))
                 .hasMessageContainingAll("nothing was removed", "host 2 does not answer");

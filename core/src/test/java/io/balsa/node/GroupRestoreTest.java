@@ -329,9 +329,9 @@ class GroupRestoreTest extends SplittingHosts {
         hosts.stop(3);
         final GroupBackups later = backups();
         // The warning about the silent host comes after the claim.
-        onNote = note -> later.restore(file, 7, 2);
+        onNote = note -> later.replace(file, 7, 2);
 
-        assertThatThrownBy(() -> backups().restore(file, 7, 1)).hasMessageContaining("lost its claim");
+        assertThatThrownBy(() -> backups().replace(file, 7, 1)).hasMessageContaining("lost its claim");
 
         assertThat(hosts.host(1).groups()).containsExactly(0);
         assertThat(coins(7)).isEqualTo(100);

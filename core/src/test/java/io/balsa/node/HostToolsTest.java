@@ -67,7 +67,8 @@ class HostToolsTest {
             hosts.stop(3);
             final String create = "create --at " + hosts.clientAddresses();
             backupFails(2, "the host has many groups", create + " --to ROOT/none");
-            backup(create + " --all-groups --to ROOT/all");
+            backupFails(1, "host 3 does not answer", create + " --all-groups --to ROOT/unsure");
+            backup(create + " --all-groups --without 3 --to ROOT/all");
             backup(create + " --group 4 --to ROOT/one");
         }
         backupFails(2, "needs an id of its own", "restore ROOT/all --to ROOT/new --cluster-id 45");

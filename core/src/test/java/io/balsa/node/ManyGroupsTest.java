@@ -112,7 +112,7 @@ class ManyGroupsTest extends CountingHosts {
         assertThat(metrics).containsPattern("(?m)^balsa_groups_without_leader\\S* 3\\b");
     }
 
-    private static String get(final int port, final String path) throws IOException {
+    static String get(final int port, final String path) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\n\r\n").getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);

@@ -48,13 +48,12 @@ class RestoreEvidenceTest extends SplittingHosts {
     }
 
     @Test
-    void shouldRefuseWhenTheGroupHasMovedToAHostThatNoSurveyAsks() {
+    void shouldRefuseWhenTheGroupHasMovedToAHostThatSharesNoGroup() {
         startAndSave(2);
         admin().drain(1, line -> {});
         hosts.create(IntStream.of(5), 1);
         IntStream.of(2, 1).forEach(hosts::stop);
         hosts.start(1);
-        Spin.until(() -> admin().survey().silentHosts().isEmpty());
 
         assertThatThrownBy(() -> backups().restore(file, 0, 1)).hasMessageContaining("host 2 does not answer");
     }

@@ -55,15 +55,23 @@ class SplitRefusalTest extends SplittingHosts {
         assertThat(List.of(countOf(send(0, Kind.SPLIT, 2)), coins(1), coins(2))).containsExactly(1550L, 7L, 1550L);
     }
 
-    @Test
-    void shouldRefuseAnIdThatOnlyOtherHostsUse() {
+    @ParameterizedTest(name = "silent: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseAnIdThatOnlyOtherHostsUse(final boolean isSilent) {
         start(3, false);
         useTheId(3, 3);
         hosts.create(IntStream.of(5), 1, 2);
         Spin.join(send(5, Kind.ADD, 10));
+        if (isSilent) {
+            Spin.poll(() -> hosts.inventory(1).isSet(3, 1) && hosts.inventory(2).isSet(3, 1));
+            hosts.stop(3);
+        }
 
         assertRefused(send(5, Kind.SPLIT, 1));
 
+        if (isSilent) {
+            hosts.start(3);
+        }
         assertThat(List.of(coins(5), coins(1))).containsExactly(10L, 7L);
     }
 

@@ -1,5 +1,10 @@
 package io.balsa.node;
 
+import io.balsa.client.ClientConfig;
+import io.balsa.client.HostCalls;
+import io.balsa.client.HostStatus;
+import io.balsa.client.HostSurvey;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.consensus.Role;
 import io.balsa.disk.Disk;
 import io.balsa.monitoring.Metric;
@@ -119,6 +124,16 @@ public final class TestHosts implements AutoCloseable {
     /** Returns the client addresses of the first hosts, separated by commas. */
     public String clientAddresses() {
         return Stream.of(founders).map(Member::clientAddress).collect(Collectors.joining(","));
+    }
+
+    /** Returns the copy that one host has. */
+    Inventory inventory(final int hostId) {
+        final ClientConfig config = ClientConfig.of(address(hostId).clientAddress());
+        try (HostCalls calls = new HostCalls(config)) {
+            final HostStatus status = new HostStatus(hostId, address(hostId).clientAddress(), 0, 0, 0, List.of());
+            final byte[] call = Inventory.EMPTY.firstCall(0, Integer.MAX_VALUE).encode();
+            return Inventory.decode(calls.send(new HostSurvey(List.of(status), List.of()), hostId, call, () -> {}));
+        }
     }
 
     /** Returns the value of a counter or a gauge. */

@@ -14,8 +14,6 @@ import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -106,17 +104,6 @@ class WipedHostTest {
         final String address = hosts.host(2).config().self().clientAddress();
         assertThat(StatusProbe.ask(address, 0, Duration.ofSeconds(60)).isRejoining())
                 .isTrue();
-    }
-
-    @Test
-    void shouldWarnWhenADrainCannotSeeTheGroupsOfItsHost() {
-        start(1);
-        hosts.stop(1);
-        final List<String> lines = new ArrayList<>();
-
-        admin().drain(1, lines::add);
-
-        assertThat(lines).anyMatch(line -> line.contains("keep its disk"));
     }
 
     private void start(final int... memberIds) {

@@ -54,7 +54,15 @@ public record HostCall(
         /** Reports the {@link Standing} of the host in one group. */
         STANDING,
         /** Reports the ids of all hosts with an address, except drained ones, in 4 bytes each. */
-        HOSTS
+        HOSTS,
+        /** Reads a page of the {@link Inventory}, for the groups up to {@code toId}. It begins after the row {@code index} of host {@code fromId}. */
+        INVENTORY,
+        /** Merges rows of host {@code fromId} into the inventory. They take the place of {@code origins}. */
+        RECORD,
+        /** Reports the client addresses of the hosts that were drained and stopped, one in each line. */
+        GONE,
+        /** Reports the groups that the host leads, and the place of the caller in each. Only between hosts. */
+        LED_GROUPS
     }
 
     public HostCall(

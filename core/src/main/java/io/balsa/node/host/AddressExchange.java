@@ -28,6 +28,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,8 +89,8 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     private @Nullable Ports ports;
     private Roster roster;
     private boolean hasNewGuest;
-    /** Null without placement. With it, all other hosts are regular peers, because any of them may act. */
-    private @Nullable Set<Integer> forgotten;
+    /** The hosts that were drained and stopped. All other hosts are regular peers, whether or not they share a group. */
+    private Set<Integer> forgotten = Set.of();
 
     private int storedChange;
     private int ticksSinceRival;
@@ -104,8 +105,8 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         this.config = config;
         this.file = file;
         this.hasGroups = hasGroups;
-        groups = new Roster.Counts(config.nodeId(), hasGroups);
         leaseLimits = new LeaseLimits(PartSettings.leaseNs(config), config.getInt(NodeSetting.ELECTION_TICKS));
+        groups = new Roster.Counts(config.nodeId());
         guestTicks = GUEST_MS / config.getInt(NodeSetting.TICK_MS);
         rivalTicks = RIVAL_MS / config.getInt(NodeSetting.TICK_MS);
         ticksSinceRival = rivalTicks;
@@ -135,17 +136,18 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         return addressedIds;
     }
 
-    /** Called when a host has opened all its stored groups. Any thread may call this. */
-    void onGroupsOpened() {
-        groups.onOpened();
-    }
-
     /** Hides hosts from the clients, once they are members of no group. */
     void forget(final Set<Integer> hostIds) {
-        if (!hostIds.equals(forgotten)) {
-            forgotten = hostIds;
-            update();
-        }
+        forgotten = hostIds;
+        update();
+    }
+
+    boolean isForgotten(final int hostId) {
+        return forgotten.contains(hostId) && !roster.contains(hostId);
+    }
+
+    Stream<Member> forgottenHosts() {
+        return book.nodeIds().filter(this::isForgotten).mapToObj(book::find).filter(Objects::nonNull);
     }
 
     /** Attaches a text to a learner until it announces its address. All members store the text. Any thread may call this. */
@@ -210,7 +212,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
             final Peer peer = peers.get(i);
             final int version = open.transport().version(peer.nodeId);
             if (Feature.ANNOUNCEMENTS.isIn(version) && peer.toldChange != book.changeCount()) {
-                toPassOn = toPassOn == null ? book.toPassOn(roster::contains) : toPassOn;
+                toPassOn = toPassOn == null ? book.toPassOn(id -> hasGroups ? !isForgotten(id) : roster.contains(id)) : toPassOn;
                 tell(open.publisher(), peer, toPassOn, Feature.LEARNER_LABELS.isIn(version));
             }
             peer.disconnectedTicks = peer.isGuest && version == ProtocolVersions.NONE ? peer.disconnectedTicks + 1 : 0;
@@ -310,7 +312,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         nodes.forEach(node -> addresses.put(node.nodeId(), node.clientAddress()));
         addresses
                 .keySet()
-                .removeIf(nodeId -> forgotten != null && forgotten.contains(nodeId) && !roster.contains(nodeId));
+                .removeIf(this::isForgotten);
         return addresses;
     }
 
@@ -321,7 +323,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     private boolean isRegular(final int nodeId) {
         return roster.contains(nodeId)
                 || MemberSettings.find(config.members(), nodeId) != null
-                || (forgotten == null ? roster.isWaiting() : !forgotten.contains(nodeId));
+                || (hasGroups ? !forgotten.contains(nodeId) : roster.isWaiting());
     }
 
     private void admit(final int nodeId) {

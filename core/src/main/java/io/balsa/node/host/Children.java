@@ -1,7 +1,9 @@
 package io.balsa.node.host;
 
+import io.balsa.client.hosts.HostDesk.Presence;
 import io.balsa.client.hosts.Standing;
 import io.balsa.client.hosts.Standing.Kind;
+import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.shared.SharedLog;
 import io.balsa.node.events.NodeEvents;
@@ -11,6 +13,7 @@ import io.balsa.node.replica.NewGroup;
 import io.balsa.node.replica.SplitHost;
 import io.balsa.node.replica.peers.Descent;
 import io.balsa.node.replica.peers.Invitation;
+import io.balsa.node.replica.peers.PeerGroups;
 import io.balsa.node.replica.peers.SplitHandler.Stage;
 import io.balsa.node.status.PublishedStatus;
 import java.util.List;
@@ -22,7 +25,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the replicas of groups that come from a split: with the state that the parent hands over, or empty after an {@link Invitation}.
@@ -46,17 +48,13 @@ final class Children implements SplitHost {
     /** The split for which each id is kept free. A claim lasts while the parent waits at that split. */
     private final Map<Integer, Descent> claims = new ConcurrentHashMap<>();
 
-    private @Nullable PeerCalls calls;
+    private final PeerCalls calls;
 
-    Children(final Groups groups, final GroupFolders folders, final int nodeId) {
+    Children(final Groups groups, final GroupFolders folders, final PeerCalls calls, final int nodeId) {
+        this.calls = calls;
         this.groups = groups;
         this.folders = folders;
         this.nodeId = nodeId;
-    }
-
-    /** Called before the loops run. */
-    void askWith(final PeerCalls toHosts) {
-        calls = toHosts;
     }
 
     @Override
@@ -67,7 +65,7 @@ final class Children implements SplitHost {
                     return CompletableFuture.completedFuture(null);
                 })
                 .thenCompose(none -> own)
-                .thenCombine(isUsedElsewhere(child.groupId()), (stage, isUsed) -> isUsed ? Stage.TAKEN : stage)
+                .thenCombine(isUsedElsewhere(child.groupId(), child.firstMembers()), (stage, isUsed) -> isUsed ? Stage.TAKEN : stage)
                 .exceptionally(error -> Stage.BARRED);
     }
 
@@ -102,11 +100,16 @@ final class Children implements SplitHost {
     }
 
     /** A replica on another host counts unless that host shows that it is empty, as after a join that has overtaken the split. */
-    private CompletableFuture<Boolean> isUsedElsewhere(final int groupId) {
-        return IntStream.of(groups.loopOf(groupId).router().peerGroups().hostsWith(groupId))
+    private CompletableFuture<Boolean> isUsedElsewhere(final int groupId, final Membership members) {
+        final PeerGroups peers = groups.loopOf(groupId).router().peerGroups();
+        // The replica of a silent member may be such an empty one. That host checks the id when it returns.
+        final IntStream holderIds = groups.holdings().inventory().get().holdersOf(groupId)
+                .filter(hostId -> hostId != nodeId && !members.contains(hostId) && peers.presence(hostId, groupId) != Presence.ABSENT);
+        return IntStream.concat(IntStream.of(peers.hostsWith(groupId)), holderIds)
+                .distinct()
                 .mapToObj(hostId -> CompletableFuture.completedFuture(Standing.call(groupId))
                         .thenComposeAsync(
-                                call -> Objects.requireNonNull(calls).call(hostId, call),
+                                call -> calls.call(hostId, call),
                                 groups.loops().get(0))
                         .thenApply(answer -> Standing.decode(answer).kind())
                         .handle((kind, error) -> error != null || kind == Kind.SERVING || kind == Kind.UNSURE))

@@ -74,7 +74,13 @@ public final class GroupHost {
             directory
                     .layout()
                     .afterRepair(() -> loops.forEach(loop -> loop.log().onRepaired()));
-            groups = resources.add(new Groups(host, loops, tasks, machines, view));
+            final PeerCalls calls = new PeerCalls(
+                    config,
+                    loops.get(0).router().placement(),
+                    host.addresses()::addressedIds,
+                    loops.get(0),
+                    environment.timeMs());
+            groups = resources.add(new Groups(host, loops, tasks, calls, machines, view));
             groups.finishRemovals();
             stored = groups.listStored();
             NodeEvents.hostRecovered(config, groups.groups().length, loops.size());
@@ -84,19 +90,16 @@ public final class GroupHost {
             openPorts();
             final NodeStatus process = view.apply(new PublishedStatus(config, environment.clock()));
             restores = resources.add(new RestoreDesk(host, groups.restores()));
-            final PeerCalls calls = new PeerCalls(
-                    config,
-                    loops.get(0).router().placement(),
-                    host.addresses()::addressedIds,
-                    loops.get(0),
-                    environment.timeMs());
-            groups.children().askWith(calls);
             desk = new RemoteAdmin(groups, restores, process, host, calls);
             host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);
             NodeMetrics.addTo(metrics, PlacementSurroundings.connect(host, loops.get(0), tasks, desk, calls));
+            final Readiness readiness = new Readiness(host, groups, calls);
+            loops.get(0).tickAlso(groups.holdings().inventory()::tick);
+            loops.get(0).tickAlso(new GoneHosts(host, groups, desk::isDrained)::tick);
+            loops.get(0).tickAlso(readiness::tick);
             resources.add(environment.openMonitoringPort(
-                    config, new Stalls(host).addTo(new GroupPages(host, groups, metrics).all())));
+                    config, new Stalls(host).addTo(new GroupPages(host, groups, readiness, metrics).all())));
         } catch (final Throwable e) {
             resources.abandon();
             throw e;
@@ -152,7 +155,6 @@ public final class GroupHost {
         final StoredGroups waiting = Objects.requireNonNull(stored);
         stored = null;
         waiting.open(loop -> host.config().threadingMode() == ThreadingMode.INVOKER ? loop::runNow : loop);
-        host.addresses().onGroupsOpened();
     }
 
     private void wakeWorker() {

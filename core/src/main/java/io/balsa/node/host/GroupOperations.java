@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -23,9 +24,12 @@ final class GroupOperations {
     private final Map<Integer, Queue<Operation>> open = new TreeMap<>();
 
     private final int nodeId;
+    private final IntConsumer onEnd;
     private boolean isClosed;
 
-    GroupOperations(final int nodeId) {
+    /** @param onEnd gets the id of the group on its loop, after each operation */
+    GroupOperations(final int nodeId, final IntConsumer onEnd) {
+        this.onEnd = onEnd;
         this.nodeId = nodeId;
     }
 
@@ -49,6 +53,7 @@ final class GroupOperations {
                 .thenComposeAsync(Supplier::get, loop)
                 .whenCompleteAsync(
                         (none, error) -> {
+                            onEnd.accept(groupId);
                             beginNext(groupId, loop);
                             if (error == null) {
                                 operation.done().complete(null);

@@ -13,19 +13,19 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Creates the pages of the monitoring port for a host with groups. One bad group fails no check, because a restart of the host, or its
- * removal from a load balancer, would harm all the others.
+ * Creates the pages of the monitoring port for a host with groups. One bad group does not fail {@code /livez}, because a restart of the
+ * host would harm all the others.
  *
  * <pre>
  *   /livez     status 200 while the host runs, no loop or listener hangs, and not all apply threads do
- *   /readyz    status 200 if also no loop or listener is blocked, and at least half of the groups run and know a leader
+ *   /readyz    status 200 if also no loop or listener is blocked, at least half of the groups run and know a leader, and {@link Readiness} agrees
  * </pre>
  *
  * <p>{@link Stalls} adds the check that each loop makes progress.
  *
  * <p>Threading: the thread of the port.
  */
-record GroupPages(Host host, Groups groups, List<Metric> metrics) {
+record GroupPages(Host host, Groups groups, Readiness readiness, List<Metric> metrics) {
     Map<String, Supplier<HttpPage>> all() {
         return Map.of("/metrics", this::metricsPage, "/livez", this::live, "/readyz", this::ready);
     }
@@ -71,14 +71,17 @@ record GroupPages(Host host, Groups groups, List<Metric> metrics) {
                 return NodePages.blockedPage(watch, blockedNs);
             }
         }
-        final long count = groups.all().filter(group -> !group.isOutsider()).count();
+        final String lack = readiness.whyNot();
+        final long lost = readiness.lostIds().count();
+        final long count = groups.all().filter(group -> !group.isOutsider()).count() + lost;
         final long failed =
                 groups.all().filter(group -> group.failure() != null).count();
-        final long leaderless = groups.all().filter(HostedGroup::lacksLeader).count();
+        final long leaderless = groups.all().filter(HostedGroup::lacksLeader).count() + lost;
         final String counts =
                 ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed + obstacles();
-        return 2 * (failed + leaderless) > count
-                ? HttpPage.plain(UNAVAILABLE, "most groups cannot serve clients" + counts)
-                : HttpPage.plain(OK, "ok" + counts);
+        if (2 * (failed + leaderless) > count) {
+            return HttpPage.plain(UNAVAILABLE, "most groups cannot serve clients" + counts);
+        }
+        return lack == null ? HttpPage.plain(OK, "ok" + counts) : HttpPage.plain(UNAVAILABLE, lack);
     }
 }

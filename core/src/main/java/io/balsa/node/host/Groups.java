@@ -5,13 +5,13 @@ import io.balsa.apply.call.ServiceCall;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.segment.RecoveredEntries;
-import io.balsa.log.shared.SharedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
 import io.balsa.monitoring.Callbacks;
 import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeStatus;
+import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.replica.GroupAdmin;
 import io.balsa.node.replica.MoveMark;
 import io.balsa.node.replica.NewGroup;
@@ -77,6 +77,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     private final GroupOperations operations;
     private final GroupFolders folders;
     private final Children children;
+    private final Holdings holdings;
     private final GroupStarts starts;
     /** Completes when the stored groups are open. */
     private final CompletableFuture<Void> whenOpen = new CompletableFuture<>();
@@ -94,6 +95,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
             final Host host,
             final List<GroupLoop> loops,
             final Executor worker,
+            final PeerCalls calls,
             final IntFunction<? extends StateMachine> machines,
             final Function<PublishedStatus, NodeStatus> view) {
         this.host = host;
@@ -103,9 +105,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         final NodeConfig config = host.config();
         nodeId = config.nodeId();
         host.watch(watcherCall, connectionId -> {});
-        operations = new GroupOperations(nodeId);
+        holdings = new Holdings(host, this, calls, worker);
+        operations = new GroupOperations(nodeId, holdings::check);
         folders = new GroupFolders(host.environment().disk(), loops.get(0).log()::directoryOf, worker);
-        children = new Children(this, folders, nodeId);
+        children = new Children(this, folders, calls, nodeId);
         starts = new GroupStarts(host, loops.get(0).log().identity(), machines, children, this::restartIf);
         for (final GroupLoop loop : loops) {
             final int number = loops.indexOf(loop);
@@ -119,8 +122,12 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         }
     }
 
-    Children children() {
-        return children;
+    Holdings holdings() {
+        return holdings;
+    }
+
+    boolean isOpen() {
+        return whenOpen.isDone();
     }
 
     GroupRestores restores() {
@@ -152,6 +159,7 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                 stored.add(new StoredGroups.Stored(group, storage, storage.log().baseIndex()));
             }
         }
+        holdings.checkAll();
         return new StoredGroups(stored, starts, loops, whenOpen);
     }
 
@@ -170,13 +178,23 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     @Override
     public CompletableFuture<Void> create(final int groupId, final int... memberIds) {
+        return create(groupId, memberIds, holdings.whenInformed());
+    }
+
+    /** @param whenInformed delays a new replica, because only the other hosts can tell that this one has lost it with its disk */
+    CompletableFuture<Void> create(final int groupId, final int[] memberIds, final CompletableFuture<?> whenInformed) {
         final Membership members = membership(groupId, memberIds);
         if (!members.contains(nodeId)) {
             throw new IllegalArgumentException(
                     "a host can only create a group of which it is a member: groupId=" + groupId + ", nodeId=" + nodeId
                             + ", " + members + "; to add this host to a running group, use join");
         }
-        return inTurn(groupId, () -> add(groupId, members, false, 0));
+        final CompletableFuture<Void> created = inTurn(groupId, () -> listed.containsKey(groupId) || holdings.hasMovedAway(groupId, members)
+                ? add(groupId, members, false, 0)
+                : whenInformed.thenComposeAsync(none -> add(groupId, members, false, 0), loopOf(groupId)));
+        // A single voter can commit before the next tick, and the other hosts must know of its group by then.
+        final CompletableFuture<Void> unused = created.thenRunAsync(holdings.inventory()::exchange, loops.get(0));
+        return created;
     }
 
     @Override
@@ -237,12 +255,16 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                     "the group was removed from all hosts: groupId=" + groupId + "; choose another id");
         }
         if (!isJoin) {
-            checkNew(loop.log(), groupId, members);
+            if (holdings.hasMovedAway(groupId, members)) {
+                return CompletableFuture.completedFuture(null);
+            }
+            checkNew(groupId, members);
         }
+        final boolean mayHaveVoted = isJoin || holdings.isListed(groupId);
         return folders.setAside(groupId)
                 .thenCompose(none -> add(newGroup(groupId, members), null, () -> {
                     final ReplicaStorage storage = loop.log().create(groupId, members.voters());
-                    if (isJoin && storage.state().mustCatchUpTo() == 0) {
+                    if (mayHaveVoted && storage.state().mustCatchUpTo() == 0) {
                         // This host may have been a voter on a disk that it has lost.
                         storage.state().writeLoss(1);
                     }
@@ -416,8 +438,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         }
     }
 
-    private void checkNew(final SharedLog log, final int groupId, final Membership members) {
-        if (log.isRemoved(groupId)) {
+    private void checkNew(final int groupId, final Membership members) {
+        if (holdings.isRemoved(groupId)) {
             throw new IllegalStateException("the group was removed from this host: groupId=" + groupId + ", nodeId="
                     + nodeId + "; choose another id, or use join if the group runs on other hosts");
         }
@@ -510,6 +532,8 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                 .thenRunAsync(
                         () -> {
                             unclosedRemovals--;
+                            // A survey must not take the replica for lost.
+                            holdings.inventory().onReplica(group.id, false);
                             retire(group, () -> listed.remove(group.id));
                             group.loop.execute(() -> group.loop.router().onAbsent(group.id));
                             worker.execute(() -> tellWatchers(group.id));

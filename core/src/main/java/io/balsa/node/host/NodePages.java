@@ -1,5 +1,6 @@
 package io.balsa.node.host;
 
+import io.balsa.client.Impairment;
 import io.balsa.monitoring.HttpPage;
 import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.MetricsText;
@@ -111,7 +112,7 @@ public final class NodePages {
         if (status.get(Figure.LEADER_ID) == 0) {
             return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.get(Figure.TERM));
         }
-        if (!status.isUpToDate(longestElectionNs(config))) {
+        if (!hasCaughtUp(config, status)) {
             return HttpPage.plain(
                     UNAVAILABLE,
                     "the node is catching up: appliedIndex=" + status.get(Figure.APPLIED_INDEX) + ", commitIndex="
@@ -121,6 +122,16 @@ public final class NodePages {
         // The node stays ready: clients must reach it to read, and to make room.
         final String obstacle = status.whyNoWrites();
         return HttpPage.plain(OK, obstacle.isEmpty() ? "ok" : "ok for reads, but writes fail: " + obstacle);
+    }
+
+    /** Returns whether a replica could stand in for another one: its state is up to date, and no loss keeps it from voting. */
+    static boolean hasCaughtUp(final NodeConfig config, final PublishedStatus status) {
+        return status.isUpToDate(longestElectionNs(config)) && !isRejoining(status);
+    }
+
+    static boolean isRejoining(final PublishedStatus status) {
+        final Impairment impairment = status.impairment();
+        return impairment != null && impairment.cause() == Impairment.Cause.REJOIN;
     }
 
     /**

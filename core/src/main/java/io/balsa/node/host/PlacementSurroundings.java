@@ -7,7 +7,6 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.placement.Placement;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -42,11 +41,6 @@ record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin) imple
     @Override
     public int[] knownIds() {
         return addresses.addressedIds();
-    }
-
-    @Override
-    public void forget(final Set<Integer> hostIds) {
-        addresses.forget(hostIds);
     }
 
     /** Placement has no use for the processor time, which would keep a simulated run from repeating. */

@@ -6,13 +6,16 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk;
 import io.balsa.client.hosts.HostPage;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.RestoreCall;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
+import io.balsa.node.placement.InventoryExchange;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.placement.Placement;
 import io.balsa.node.replica.Replica;
@@ -21,12 +24,14 @@ import io.balsa.node.status.PublishedStatus.Figure;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +47,12 @@ final class RemoteAdmin implements HostDesk {
     private static final Answer BUSY =
             Answer.of(ResponseStatus.CHANGE_DELAYED, "another change of the group is running");
 
+    private static final Set<HostCall.Operation> OPEN_TO_ALL =
+            Set.of(HostCall.Operation.LIST, HostCall.Operation.INVENTORY, HostCall.Operation.GONE);
+
     private final NodeConfig config;
+    private final AddressExchange addresses;
+    private final InventoryExchange inventory;
     private final Groups groups;
     private final RestoreDesk restores;
     private final NodeStatus process;
@@ -66,7 +76,9 @@ final class RemoteAdmin implements HostDesk {
         this.process = process;
         clock = host.environment().clock();
         room = new SpareRoom(config, host.environment(), groups);
-        hostIds = () -> IntStream.of(host.addresses().addressedIds()).filter(id -> !isDrained(id));
+        addresses = host.addresses();
+        inventory = groups.holdings().inventory();
+        hostIds = () -> IntStream.of(addresses.addressedIds()).filter(id -> !isDrained(id) && !addresses.isForgotten(id));
         guard = new DeletionGuard(config.nodeId(), groups, calls, hostIds);
         startNs = clock.nanoTime();
     }
@@ -75,15 +87,28 @@ final class RemoteAdmin implements HostDesk {
         placement = ofHost;
     }
 
-    private boolean isDrained(final int hostId) {
+    boolean isDrained(final int hostId) {
         return placement != null && placement.isDrained(hostId);
     }
 
     /** Answers the call of another host. Only placement makes changes in that way. */
     CompletableFuture<Answer> answerHost(final int callerId, final HostCall call) {
-        if (call.operation() == HostCall.Operation.STANDING) {
-            return obey(call, 0, () -> 0);
-        }
+        return switch (call.operation()) {
+            case STANDING, INVENTORY -> obey(call, PeerCalls.MAX_ANSWER_BYTES, () -> 0);
+            case LED_GROUPS -> ok(LedGroups.page(groups, config.nodeId(), callerId, call.groupId()));
+            case RECORD -> {
+                inventory.merge(Inventory.of(call));
+                yield CompletableFuture.completedFuture(DONE);
+            }
+            default -> answerPlacement(callerId, call);
+        };
+    }
+
+    private static CompletableFuture<Answer> ok(final byte[] body) {
+        return CompletableFuture.completedFuture(new Answer(ResponseStatus.OK, body));
+    }
+
+    private CompletableFuture<Answer> answerPlacement(final int callerId, final HostCall call) {
         if (placement != null && call.operation() == HostCall.Operation.LIST && call.groupId() == 0) {
             groups.loops().forEach(GroupLoop::probeDisk);
         }
@@ -129,7 +154,7 @@ final class RemoteAdmin implements HostDesk {
             return restores.answer(user, restore, maxBytes);
         }
         final HostCall call = restore == null ? HostCall.decode(bytes) : null;
-        if (call == null || (call.operation() != HostCall.Operation.LIST && !isAdministrator)) {
+        if (call == null || (!OPEN_TO_ALL.contains(call.operation()) && !isAdministrator)) {
             return CompletableFuture.completedFuture(Answer.of(
                     ResponseStatus.CHANGE_REFUSED,
                     "this client may not change the groups of the host: user=" + (user.isEmpty() ? "none" : user)
@@ -144,7 +169,8 @@ final class RemoteAdmin implements HostDesk {
         final int[] memberIds = call.memberIds().stream().mapToInt(id -> id).toArray();
         return switch (call.operation()) {
             case LIST -> CompletableFuture.completedFuture(list(call, maxBytes, cpuNs.getAsLong()));
-            case CREATE -> forEach(call, groupId -> groups.create(groupId, memberIds));
+            // The caller has asked all hosts.
+            case CREATE -> forEach(call, groupId -> groups.create(groupId, memberIds, CompletableFuture.completedFuture(null)));
             case JOIN -> {
                 room.promise(call.groupId(), call.index(), (long) call.fromId() << 10);
                 yield forEach(
@@ -161,6 +187,14 @@ final class RemoteAdmin implements HostDesk {
                 guard.standingIn(call.groupId())
                         .thenApply(standing -> new Answer(ResponseStatus.OK, standing.encode()));
             case HOSTS -> CompletableFuture.completedFuture(listHosts(maxBytes));
+            case INVENTORY -> ok(inventory.current().answer(call, maxBytes));
+            case RECORD -> {
+                inventory.merge(Inventory.of(call));
+                yield inventory.whenDurable().thenApply(none -> DONE);
+            }
+            case GONE -> CompletableFuture.completedFuture(Answer.of(ResponseStatus.OK,
+                    addresses.forgottenHosts().map(Member::clientAddress).collect(Collectors.joining("\n"))));
+            case LED_GROUPS -> throw new IllegalArgumentException("only a host may ask this: operation=" + call.operation());
             case LEAD -> onReplica(call, replica -> lead(replica, call.toId()));
             case REPLACE -> onReplica(call, replica -> replace(replica, call, memberIds));
             case MARK ->

@@ -23,19 +23,10 @@ record Roster(Set<Integer> members, Set<Integer> learners, boolean isWaiting) {
         private final Map<Integer, Integer> learners = new TreeMap<>();
         private final int ownId;
         private int groups;
-        private boolean isOpening;
-        private volatile Roster roster;
+        private volatile Roster roster = new Roster(Set.of(), Set.of(), true);
 
-        /** @param isOpening whether stored groups are still to come. A host that took itself for empty would connect to all others */
-        Counts(final int ownId, final boolean isOpening) {
+        Counts(final int ownId) {
             this.ownId = ownId;
-            this.isOpening = isOpening;
-            roster = new Roster(Set.of(), Set.of(), !isOpening);
-        }
-
-        synchronized void onOpened() {
-            isOpening = false;
-            replace(null, null);
         }
 
         /** Returns the same object until the roster changes. */
@@ -50,7 +41,7 @@ record Roster(Set<Integer> members, Set<Integer> learners, boolean isWaiting) {
             final Roster next = new Roster(
                     new TreeSet<>(members.keySet()),
                     new TreeSet<>(learners.keySet()),
-                    !isOpening && members.getOrDefault(ownId, -1) != groups);
+                    members.getOrDefault(ownId, -1) != groups);
             if (!next.equals(roster)) {
                 roster = next;
             }

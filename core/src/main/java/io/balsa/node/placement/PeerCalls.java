@@ -50,7 +50,7 @@ public final class PeerCalls implements PlacementMessages.Handler {
     static final int TIMEOUT_ELECTIONS = 10;
 
     private static final int RELAY_HEAD_BYTES = 3 * Integer.BYTES;
-    static final int MAX_ANSWER_BYTES = PlacementMessages.MAX_BODY_BYTES - RELAY_HEAD_BYTES;
+    public static final int MAX_ANSWER_BYTES = PlacementMessages.MAX_BODY_BYTES - RELAY_HEAD_BYTES;
 
     private static final int REPEAT_LOOKS = TIMEOUT_ELECTIONS / 2 * Placement.LOOKS_PER_ELECTION;
     private static final int RELAYED = -2;

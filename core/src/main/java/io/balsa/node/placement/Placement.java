@@ -13,12 +13,10 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.peers.PeerRouter;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +34,6 @@ public final class Placement {
     public interface Surroundings {
         /** Returns the sorted ids of all hosts with an address, including this one. */
         int[] knownIds();
-
-        /** Stops telling clients of these hosts, and keeps connections to all others. */
-        void forget(Set<Integer> hostIds);
 
         /** Carries out a call without checking the caller. */
         CompletableFuture<Answer> obey(HostCall call, int maxBytes);
@@ -106,7 +101,6 @@ public final class Placement {
         lookedAtNs = nowNs;
         final long countedMs = Math.min(passedMs, LOOKS_PER_ELECTION * lookMs);
         watch.look(countedMs, marks.get());
-        host.forget(watch.silentIds().stream().filter(marks.get()::isSet).collect(Collectors.toSet()));
         claimLeftMs = watch.hasMajority() ? claimLeftMs - countedMs : Math.max(claimLeftMs, 0);
         if (acting != null && actingId != config.nodeId()) {
             acting.stop();

@@ -7,7 +7,9 @@
  * {@code PeerCalls} too, for the proofs that a deletion needs.
  *
  * <p>Only the <em>marks</em> are durable: the pause, and the drained hosts. Every host has a copy, and each survey merges the copies before it
- * leads to any step. A host that is drained and silent is <em>forgotten</em>.
+ * leads to any step.
+ *
+ * <p>With or without placement, {@code InventoryExchange} gives each host a durable list of the replicas that should exist.
  */
 @NullMarked
 package io.balsa.node.placement;

@@ -135,7 +135,7 @@ public final class BackupProgram {
                             names = "--without",
                             split = ",",
                             paramLabel = "I",
-                            description = "With --all-groups: hosts that were drained and stopped.")
+                            description = "With --all-groups: hosts that need not answer.")
                     final int @Nullable [] goneIds) {
         if (goneIds != null && !allGroups) {
             throw new IllegalArgumentException("--without needs --all-groups; add that, or remove --without");

@@ -53,6 +53,11 @@ public final class HostsCommand {
                         && !(onlyUnhealthy
                                 && survey.problemOf(replica.groupId()).isEmpty()))
                 .forEach(out::println);
+        survey.unseenGroups().forEach((id, hostIds) -> {
+ if (hostId == null || hostIds.contains(hostId)) {
+ out.println("group " + id + ": " + survey.problemOf(id));
+ }
+ });
         survey.silentHosts().forEach(out::println);
     }
 
@@ -132,6 +137,7 @@ public final class HostsCommand {
         final BalancePlan plan = new BalancePlan(survey, Set.of(hostId), false);
         if (!survey.hosts().containsKey(hostId)
                 && survey.hosts().values().stream().allMatch(host -> host.placement() == null)
+                && survey.silentHosts().isEmpty()
                 && plan.steps().isEmpty()
                 && plan.problems().isEmpty()) {
             out.println("nothing to do: host " + hostId + " does not answer, and is in no group of the hosts "

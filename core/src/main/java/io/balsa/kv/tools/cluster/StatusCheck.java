@@ -101,6 +101,7 @@ final class StatusCheck {
      */
     static void checkHosts(final HostSurvey survey, final @Nullable Integer groupId) {
         final List<String> problems = new ArrayList<>(groupId == null ? survey.silentHosts() : List.of());
+        survey.unseenGroups().keySet().forEach(id -> problems.add("group " + id + ": " + survey.problemOf(id)));
         for (final int id : groupId == null ? survey.groups().keySet() : List.of(groupId)) {
             final String problem = survey.problemOf(id);
             (problem.isEmpty() ? absentMembers(survey.groups().getOrDefault(id, List.of())) : Stream.of(problem))

@@ -1,0 +1,224 @@
+package io.balsa.client.hosts;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.agrona.collections.Hashing;
+
+/**
+ * What should exist in a cluster: which host <em>holds</em> a replica of which group, and which hosts are drained. A host holds a replica until
+ * it deletes it, or an operator gives it up. Neither a silence nor a lost disk changes that.
+ *
+ * <p>Each <em>row</em> has a counter that is odd while the row is set. Copies merge by the higher counter, in any order.
+ *
+ * <pre>
+ *   | hostId 4 | counter 4 | key 4 | ...      the key is a group id, or -1 for a drain
+ * </pre>
+ *
+ * <p>Threading: immutable. A method that changes nothing returns the same object.
+ */
+public final class Inventory {
+    public static final Inventory EMPTY = new Inventory(new TreeMap<>());
+    /** The key of the row that a completed drain sets. */
+    public static final int DRAINED = -1;
+
+    private static final int ROW_BYTES = Integer.BYTES + Long.BYTES;
+    private static final long[] NO_ROWS = {};
+
+    /** The sorted rows of each host, with the key in the upper half. */
+    private final SortedMap<Integer, long[]> rows;
+
+    private Inventory(final SortedMap<Integer, long[]> rows) {
+        this.rows = rows;
+    }
+
+    private static Inventory of(final int hostId, final LongStream rows) {
+        return new Inventory(new TreeMap<>(Map.of(hostId, rows.sorted().toArray())));
+    }
+
+    /** Reads one of the {@link #callsFor}. */
+    public static Inventory of(final HostCall call) {
+        return of(call.fromId(), call.origins().stream().mapToLong(row -> row));
+    }
+
+    public static Inventory decode(final byte[] bytes) {
+        final ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        final Map<Integer, LongStream.Builder> read = new TreeMap<>();
+        while (in.remaining() >= ROW_BYTES) {
+            read.computeIfAbsent(in.getInt(), id -> LongStream.builder()).add(in.getLong());
+        }
+        final SortedMap<Integer, long[]> rows = new TreeMap<>();
+        read.forEach((id, ofHost) -> rows.put(id, ofHost.build().sorted().toArray()));
+        return new Inventory(rows);
+    }
+
+    public byte[] encode() {
+        return answer(EMPTY.firstCall(0, Integer.MAX_VALUE), Integer.MAX_VALUE);
+    }
+
+    private static long pair(final int high, final int low) {
+        return (long) high << Integer.SIZE | Integer.toUnsignedLong(low);
+    }
+
+    private static int keyOf(final long row) {
+        return (int) (row >> Integer.SIZE);
+    }
+
+    private long[] rowsOf(final int hostId) {
+        return rows.getOrDefault(hostId, NO_ROWS);
+    }
+
+    private int counterOf(final int hostId, final int key) {
+        final long[] ofHost = rowsOf(hostId);
+        final int at = -Arrays.binarySearch(ofHost, pair(key, 0)) - 1;
+        return at >= 0 && at < ofHost.length && keyOf(ofHost[at]) == key ? (int) ofHost[at] : 0;
+    }
+
+    /** Returns the hosts that have a row. */
+    public IntStream hostIds() {
+        return rows.keySet().stream().mapToInt(id -> id);
+    }
+
+    public boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
+    public boolean isSet(final int hostId, final int key) {
+        return counterOf(hostId, key) % 2 == 1;
+    }
+
+    /** Returns whether a host has held a replica, and holds it no longer. */
+    public boolean hasReleased(final int hostId, final int groupId) {
+        return counterOf(hostId, groupId) > 0 && !isSet(hostId, groupId);
+    }
+
+    public IntStream groupsOf(final int hostId) {
+        return LongStream.of(rowsOf(hostId))
+                .filter(row -> row >= 0 && row % 2 == 1)
+                .mapToInt(Inventory::keyOf);
+    }
+
+    public boolean holdsAny(final int hostId) {
+        return groupsOf(hostId).findAny().isPresent();
+    }
+
+    public IntStream holdersOf(final int groupId) {
+        return hostIds().filter(hostId -> isSet(hostId, groupId));
+    }
+
+    /** Sets or clears rows of a host. */
+    public Inventory with(final int hostId, final IntStream keys, final boolean isSet) {
+        return merge(of(
+                hostId,
+                keys.filter(key -> isSet(hostId, key) != isSet).mapToLong(key -> pair(key, counterOf(hostId, key) + 1))));
+    }
+
+    public Inventory merge(final Inventory other) {
+        final SortedMap<Integer, long[]> merged = new TreeMap<>(rows);
+        other.hostIds()
+                .filter(id -> other.newerThan(this, id).findAny().isPresent())
+                .forEach(id -> merged.put(id, merge(rowsOf(id), other.rowsOf(id))));
+        return merged.equals(rows) ? this : new Inventory(merged);
+    }
+
+    private static long[] merge(final long[] one, final long[] other) {
+        final long[] all = new long[one.length + other.length];
+        int count = 0;
+        for (int i = 0, j = 0; i + j < all.length; ) {
+            final long row = j == other.length || (i < one.length && one[i] < other[j]) ? one[i++] : other[j++];
+            count += count > 0 && keyOf(all[count - 1]) == keyOf(row) ? 0 : 1;
+            all[count - 1] = row;
+        }
+        return Arrays.copyOf(all, count);
+    }
+
+    private LongStream newerThan(final Inventory older, final int hostId) {
+        return hasSameRows(older, hostId)
+                ? LongStream.empty()
+                : LongStream.of(rowsOf(hostId)).filter(row -> (int) row > older.counterOf(hostId, keyOf(row)));
+    }
+
+    public boolean hasSameRows(final Inventory other, final int hostId) {
+        return Arrays.equals(rowsOf(hostId), other.rowsOf(hostId));
+    }
+
+    /** Returns the groups whose rows of a host have changed since an older copy. */
+    public IntStream changedGroups(final int hostId, final Inventory older) {
+        return newerThan(older, hostId).mapToInt(Inventory::keyOf).filter(key -> key >= 0);
+    }
+
+    /** Returns only the rows of one host. Both copies share them. */
+    public Inventory only(final int hostId) {
+        return new Inventory(new TreeMap<>(Map.of(hostId, rowsOf(hostId))));
+    }
+
+    /** Returns the calls that bring an older copy up to date. */
+    public List<HostCall> callsFor(final Inventory older) {
+        final List<HostCall> calls = new ArrayList<>();
+        for (final int hostId : rows.keySet()) {
+            final List<Long> news = newerThan(older, hostId).boxed().toList();
+            for (int at = 0; at < news.size(); at += HostCall.MAX_COUNT) {
+                final List<Long> part = news.subList(at, Math.min(news.size(), at + HostCall.MAX_COUNT));
+                calls.add(new HostCall(HostCall.Operation.RECORD, 0, part.size(), hostId, 0, 0, List.of(), part));
+            }
+        }
+        return calls;
+    }
+
+    /** Returns the call that reads a range of groups from another copy. It has a digest for each host, so equal rows do not travel. */
+    public HostCall firstCall(final int firstId, final int lastId) {
+        final List<Long> digests = hostIds()
+                .limit(HostCall.MAX_COUNT)
+                .mapToObj(id -> digestOf(id, firstId, lastId))
+                .toList();
+        return new HostCall(HostCall.Operation.INVENTORY, firstId, digests.size(), 0, lastId, 0, List.of(), digests);
+    }
+
+    /** Returns the call for the page after this one, which must not be empty. */
+    public HostCall nextCall(final HostCall call) {
+        final long[] last = rowsOf(rows.lastKey());
+        return new HostCall(
+                call.operation(),
+                call.groupId(),
+                call.count(),
+                rows.lastKey(),
+                call.toId(),
+                last[last.length - 1],
+                List.of(),
+                call.origins());
+    }
+
+    /** Returns the page that a call asks for. The last page is empty. */
+    public byte[] answer(final HostCall call, final int maxBytes) {
+        final Set<Long> digests = Set.copyOf(call.origins());
+        final int count = rows.values().stream().mapToInt(each -> each.length).sum();
+        final ByteBuffer out =
+                ByteBuffer.allocate(Math.min(maxBytes, count * ROW_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+        for (final int hostId : rows.tailMap(call.fromId()).keySet()) {
+            if (out.remaining() >= ROW_BYTES && !digests.contains(digestOf(hostId, call.groupId(), call.toId()))) {
+                range(hostId, call.groupId(), call.toId())
+                        .filter(row -> hostId > call.fromId() || row > call.index())
+                        .limit(out.remaining() / ROW_BYTES)
+                        .forEach(row -> out.putInt(hostId).putLong(row));
+            }
+        }
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    private LongStream range(final int hostId, final int firstId, final int lastId) {
+        return LongStream.of(rowsOf(hostId))
+                .filter(row -> keyOf(row) == DRAINED || (keyOf(row) >= firstId && keyOf(row) <= lastId));
+    }
+
+    private long digestOf(final int hostId, final int firstId, final int lastId) {
+        return pair(hostId, range(hostId, firstId, lastId).mapToInt(Hashing::hash).sum());
+    }
+}

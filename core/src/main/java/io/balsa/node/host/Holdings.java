@@ -1,0 +1,98 @@
+package io.balsa.node.host;
+
+import io.balsa.client.hosts.Inventory;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.node.placement.InventoryExchange;
+import io.balsa.node.placement.InventoryFile;
+import io.balsa.node.placement.PeerCalls;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps this host's rows of the {@link Inventory} true. A stored replica sets its row, and a tombstone clears it. A row without either stands
+ * for a <em>lost</em> replica.
+ *
+ * <p>Threading: any thread, unless a method says otherwise.
+ */
+final class Holdings {
+    private final AtomicBoolean hasFoundLoss = new AtomicBoolean();
+    private final int nodeId;
+    private final Groups groups;
+    private final InventoryExchange inventory;
+
+    Holdings(final Host host, final Groups groups, final PeerCalls calls, final Executor worker) {
+        nodeId = host.config().nodeId();
+        this.groups = groups;
+        inventory = new InventoryExchange(
+                host.config(),
+                host.closing(new InventoryFile(host.environment().disk(), host.config().dataDirectory(), worker)),
+                groups.loops().get(0).router().placement(),
+                calls,
+                host.addresses()::addressedIds,
+                this::review);
+    }
+
+    InventoryExchange inventory() {
+        return inventory;
+    }
+
+    /** Completes when this host knows whether it has lost replicas, as far as it can. */
+    CompletableFuture<Void> whenInformed() {
+        return inventory.whenInformed().thenRun(() -> {
+            if (inventory.missesCluster()) {
+                throw new IllegalStateException("the host has no data, and reaches no host that knows the groups: nodeId=" + nodeId
+                        + ", cluster.exists=1; start the other hosts, and try again. For a new cluster, remove the setting");
+            }
+        });
+    }
+
+    /** Called when the stored groups are listed, before the loops run. */
+    void checkAll() {
+        IntStream.concat(IntStream.of(groups.groups()), inventory.get().groupsOf(nodeId)).forEach(this::check);
+    }
+
+    void review(final int groupId) {
+        groups.loopOf(groupId).execute(() -> check(groupId));
+    }
+
+    /** Only on the loop of the group. */
+    void check(final int groupId) {
+        if (groups.loopOf(groupId).log().isRemoved(groupId)) {
+            inventory.onReplica(groupId, false);
+        } else if (groups.find(groupId) != null) {
+            inventory.onReplica(groupId, true);
+        } else if (isListed(groupId)) {
+            hasFoundLoss.set(true);
+        }
+    }
+
+    /** Returns whether a check has found a lost replica since the last call. */
+    boolean pollLoss() {
+        return hasFoundLoss.get() && hasFoundLoss.getAndSet(false);
+    }
+
+    /** Clears the row of a replica, if that is still lost. */
+    void giveUp(final int groupId) {
+        groups.loopOf(groupId).execute(() -> {
+            if (groups.find(groupId) == null) {
+                inventory.onReplica(groupId, false);
+            }
+        });
+    }
+
+    boolean isListed(final int groupId) {
+        return inventory.get().isSet(nodeId, groupId);
+    }
+
+    /** Returns whether this host has given up its replica, perhaps on an earlier disk. Only on the loop of the group. */
+    boolean isRemoved(final int groupId) {
+        return groups.loopOf(groupId).log().isRemoved(groupId) || inventory.get().hasReleased(nodeId, groupId);
+    }
+
+    /** Returns whether another host has taken the place of this first member. Only on the loop of the group. */
+    boolean hasMovedAway(final int groupId, final Membership firstMembers) {
+        return isRemoved(groupId) && inventory.get().holdersOf(groupId).anyMatch(id -> !firstMembers.contains(id));
+    }
+}

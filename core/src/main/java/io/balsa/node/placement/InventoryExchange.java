@@ -1,0 +1,193 @@
+package io.balsa.node.placement;
+
+import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.Inventory;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.LaterMembers;
+import io.balsa.node.replica.peers.PlacementMessages;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/**
+ * Keeps the {@link Inventory} equal on all hosts. A host reads the whole copy of each host that it begins to reach. From then on, that host
+ * sends the changes of its own rows.
+ *
+ * <p>Threading: the first loop, unless a method says otherwise. Sends and allocates only after a change.
+ */
+public final class InventoryExchange {
+    private record Change(int groupId, boolean isHeld) {}
+
+    private static final class Peer {
+        /** The rows of this host that the peer has confirmed. */
+        private Inventory told = Inventory.EMPTY;
+
+        private boolean isRead;
+        private boolean isBusy;
+    }
+
+    private final Int2ObjectHashMap<Peer> peers = new Int2ObjectHashMap<>();
+    private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<Void> whenInformed = new CompletableFuture<>();
+    private final int nodeId;
+    private final InventoryFile file;
+    private final PlacementMessages wire;
+    private final PeerCalls calls;
+    private final Supplier<int[]> knownIds;
+    private final IntConsumer review;
+    private final boolean clusterExists;
+    private Inventory own;
+    private long startTicksLeft;
+
+    /**
+     * @param knownIds returns the ids of all hosts with an address
+     * @param review gets each group whose row of this host was changed elsewhere, and answers with {@link #onReplica}
+     */
+    public InventoryExchange(
+            final NodeConfig config,
+            final InventoryFile file,
+            final PlacementMessages wire,
+            final PeerCalls calls,
+            final Supplier<int[]> knownIds,
+            final IntConsumer review) {
+        nodeId = config.nodeId();
+        this.file = file;
+        this.wire = wire;
+        this.calls = calls;
+        this.knownIds = knownIds;
+        this.review = review;
+        clusterExists = config.isOn(NodeSetting.CLUSTER_EXISTS);
+        own = file.get().only(nodeId);
+        startTicksLeft = LaterMembers.MAX_WAIT_MS / config.get(NodeSetting.TICK_MS);
+    }
+
+    /** Any thread may call this. The result may lack the changes of the last tick. */
+    public Inventory get() {
+        return file.get();
+    }
+
+    /** Reports that this host has stored or deleted a replica. Any thread may call this. */
+    public void onReplica(final int groupId, final boolean isHeld) {
+        changes.add(new Change(groupId, isHeld));
+    }
+
+    /** Returns the inventory with all reported changes. */
+    public Inventory current() {
+        if (!changes.isEmpty()) {
+            final Map<Integer, Boolean> last = new TreeMap<>();
+            for (Change change = changes.poll(); change != null; change = changes.poll()) {
+                last.put(change.groupId, change.isHeld);
+            }
+            final Inventory grown = get().with(nodeId, keysWith(last, true), true);
+            // A new replica ends a drain.
+            final IntStream ended = grown == get() ? IntStream.empty() : IntStream.of(Inventory.DRAINED);
+            set(grown.with(nodeId, IntStream.concat(ended, keysWith(last, false)), false));
+        }
+        return get();
+    }
+
+    private static IntStream keysWith(final Map<Integer, Boolean> map, final boolean value) {
+        return map.entrySet().stream().filter(each -> each.getValue() == value).mapToInt(Map.Entry::getKey);
+    }
+
+    private void set(final Inventory next) {
+        own = next.hasSameRows(own, nodeId) ? own : next.only(nodeId);
+        file.set(next);
+    }
+
+    public void merge(final Inventory other) {
+        final Inventory before = current();
+        set(before.merge(other));
+        get().changedGroups(nodeId, before).forEach(review);
+    }
+
+    public CompletableFuture<Void> whenDurable() {
+        return file.whenDurable();
+    }
+
+    /** Completes when this host has read the copies of all others, or when a running host would have connected. Any thread may call this. */
+    public CompletableFuture<Void> whenInformed() {
+        return whenInformed;
+    }
+
+    /** Returns whether the settings say that the cluster exists, but this host has heard of no group. Any thread may call this. */
+    public boolean missesCluster() {
+        return clusterExists && get().isEmpty();
+    }
+
+    /** Returns whether a running host may still be about to connect for the first time. */
+    public boolean isStarting() {
+        return startTicksLeft > 0;
+    }
+
+    /** Returns whether this host is in contact with another one, and knows what that one knows. */
+    public boolean hasRead(final int hostId) {
+        final Peer peer = peers.get(hostId);
+        return hostId == nodeId || wire.lacksInventory(hostId) || (peer != null && peer.isRead);
+    }
+
+    public void tick(final long nowNs) {
+        startTicksLeft--;
+        exchange();
+        checkInformed();
+        file.tick(nowNs);
+    }
+
+    private void checkInformed() {
+        if (whenInformed.isDone() || (isStarting() && missesCluster())) {
+            return;
+        }
+        for (final int hostId : knownIds.get()) {
+            if (isStarting() && !hasRead(hostId) && !get().isSet(hostId, Inventory.DRAINED)) {
+                return;
+            }
+        }
+        whenInformed.complete(null);
+    }
+
+    /** Sends what is due, without waiting for the next tick. */
+    public void exchange() {
+        current();
+        for (final int hostId : knownIds.get()) {
+            advance(hostId, peers.computeIfAbsent(hostId, (int id) -> new Peer()));
+        }
+    }
+
+    private void advance(final int hostId, final Peer peer) {
+        if (!wire.hasInventory(hostId)) {
+            peer.isRead = false;
+        } else if (!peer.isBusy && (!peer.isRead || peer.told != own)) {
+            peer.isBusy = true;
+            final CompletableFuture<Void> step = peer.isRead
+                    ? tell(hostId, peer)
+                    : read(hostId, get().firstCall(0, Integer.MAX_VALUE)).thenRun(() -> peer.isRead = true).thenRun(this::checkInformed);
+            // The next tick repeats a step that has failed.
+            final CompletableFuture<Void> unused = step.whenComplete((none, error) -> peer.isBusy = false);
+        }
+    }
+
+    private CompletableFuture<Void> read(final int hostId, final HostCall call) {
+        return calls.call(hostId, call).thenApply(Inventory::decode).thenCompose(page -> {
+            merge(page);
+            return page.isEmpty() ? CompletableFuture.completedFuture(null) : read(hostId, page.nextCall(call));
+        });
+    }
+
+    private CompletableFuture<Void> tell(final int hostId, final Peer peer) {
+        final Inventory told = own;
+        final List<HostCall> news = told.callsFor(peer.told);
+        CompletableFuture<?> sent = CompletableFuture.completedFuture(null);
+        for (final HostCall call : news) {
+            sent = sent.thenCompose(answer -> calls.call(hostId, call));
+        }
+        return sent.thenRun(() -> peer.told = told);
+    }
+}

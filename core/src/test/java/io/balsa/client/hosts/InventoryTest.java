@@ -1,0 +1,57 @@
+package io.balsa.client.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class InventoryTest {
+    @Test
+    void shouldKeepARemovalWhenAnOlderCopyArrives() {
+        final Inventory older = Inventory.EMPTY.with(1, IntStream.of(Inventory.DRAINED, 0, 7, Integer.MAX_VALUE), true);
+        final Inventory newer = older.with(1, IntStream.of(7, 8), false);
+
+        assertThat(newer.merge(older)).isSameAs(newer);
+        assertThat(older.merge(newer).groupsOf(1)).containsExactly(0, Integer.MAX_VALUE);
+        assertThat(newer.hasReleased(1, 7)).isTrue();
+        assertThat(newer.hasReleased(1, 8)).isFalse();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3})
+    void shouldAgreeWhenOneCopyReadsPagesAndTheOtherGetsCalls(final int seed) {
+        final Random random = new Random(seed);
+        Inventory reader = randomOf(random);
+        Inventory source = randomOf(random);
+        final byte[] expected = source.merge(reader).encode();
+
+        HostCall call = reader.firstCall(0, Integer.MAX_VALUE);
+        for (Inventory page = ask(source, call); !page.isEmpty(); page = ask(source, call)) {
+            reader = reader.merge(page);
+            call = page.nextCall(call);
+        }
+        for (final HostCall news : reader.callsFor(source)) {
+            source = source.merge(Inventory.of(HostCall.decode(news.encode())));
+        }
+
+        assertThat(reader.encode()).isEqualTo(expected).isEqualTo(source.encode());
+        assertThat(ask(source, reader.firstCall(0, Integer.MAX_VALUE)).isEmpty()).isTrue();
+        assertThat(ask(source, Inventory.EMPTY.firstCall(5, 30)).groupsOf(2))
+                .isEqualTo(source.groupsOf(2).filter(id -> id >= 5 && id <= 30).boxed().toList());
+    }
+
+    private static Inventory ask(final Inventory source, final HostCall call) {
+        return Inventory.decode(source.answer(HostCall.decode(call.encode()), 4096));
+    }
+
+    private static Inventory randomOf(final Random random) {
+        Inventory inventory = Inventory.EMPTY;
+        for (int i = 0; i < 9; i++) {
+            inventory = inventory.with(1 + i % 3, random.ints(1500, Inventory.DRAINED, 3000), i / 3 != 1);
+        }
+        return inventory;
+    }
+}
