@@ -150,9 +150,10 @@ public final class History {
         if (sharedIndex > Math.max(state.bindingCommitIndex(), leaderCommitIndex)) {
             return false;
         }
-        throw conflict("a committed entry must not be removed, but the leader has another history: own entry=" + ownIndex
-                + " of term " + terms.termAt(ownIndex) + ", leader's entry=" + index + " of term " + term
-                + ", fromIndex=" + sharedIndex);
+        throw conflict(
+                "a committed entry must not be removed, but the leader has another history: own entry=" + ownIndex
+                        + " of term " + terms.termAt(ownIndex) + ", leader's entry=" + index + " of term " + term
+                        + ", fromIndex=" + sharedIndex);
     }
 
     /** Applies {@link #admits} to a snapshot of the current leader, and to all entries in it that the leader has named. */
@@ -170,7 +171,8 @@ public final class History {
 
     /** Sends the starts to a member, unless it has them. Returns false if it must get nothing else yet. */
     boolean tell(final Output output, final int slot, final int peerId) {
-        if ((toldMask >>> slot & 1) == 0 && !output.sendTermHistory(peerId, state.term(), state.commitIndex(), starts)) {
+        if ((toldMask >>> slot & 1) == 0
+                && !output.sendTermHistory(peerId, state.term(), state.commitIndex(), starts)) {
             return false;
         }
         toldMask |= 1L << slot;

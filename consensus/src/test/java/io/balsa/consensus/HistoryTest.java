@@ -109,7 +109,8 @@ class HistoryTest {
 
     @Test
     void shouldKeepTheStartsThatAMemberLacksWithinItsLimit() {
-        final List<Long> log = LongStream.rangeClosed(1, 200).mapToObj(term -> 10 * term).toList();
+        final List<Long> log =
+                LongStream.rangeClosed(1, 200).mapToObj(term -> 10 * term).toList();
         final History history = restarted(log, 200, 200).history();
         assertThat(history.starts()).hasSizeBetween(History.MAX_BYTES - 8, History.MAX_BYTES);
 

@@ -80,7 +80,8 @@ class StoppedByConflictTest {
             putBack("newest", "node-", others);
             Files.delete(mark);
             ALL.forEach(cluster::start);
-            run(cluster, 0, () -> ALL.stream().allMatch(id -> cluster.machine(id).count() == ACKNOWLEDGED));
+            run(cluster, 0, () -> ALL.stream()
+                    .allMatch(id -> cluster.machine(id).count() == ACKNOWLEDGED));
         }
     }
 

@@ -18,7 +18,13 @@ import java.util.List;
  * @param termStarts where the last terms of that log began; older releases send none
  */
 public record Standing(
-        Kind kind, long origin, long appliedIndex, long appliedTerm, List<Integer> voters, List<Integer> learners, byte[] termStarts) {
+        Kind kind,
+        long origin,
+        long appliedIndex,
+        long appliedTerm,
+        List<Integer> voters,
+        List<Integer> learners,
+        byte[] termStarts) {
     private static final int MAX_BYTES = 1024;
 
     /** The position of a constant is its code. */

@@ -138,7 +138,8 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
         disk.createDirectories(group);
         // This also makes the new node.id durable, before any file of format 1 changes.
         disk.syncWayTo(group);
-        for (final String name : Stream.concat(GROUP_FOLDERS.stream(), Stream.of(ConflictMark.NAME)).toList()) {
+        for (final String name : Stream.concat(GROUP_FOLDERS.stream(), Stream.of(ConflictMark.NAME))
+                .toList()) {
             if (disk.exists(path.resolve(name))) {
                 disk.rename(path.resolve(name), group.resolve(name));
             }

@@ -90,7 +90,8 @@ final class Records {
     /** Writes the payload of a state record, and returns its length. A short buffer gets new memory. */
     int encode(final StoredGroup group, final MutableDirectBuffer payload) {
         final byte[] starts = group.isRemoved ? CommitMark.NONE.termStarts() : group.termStarts;
-        final int mostBytes = STATE_BYTES + starts.length + (group.firstMembers.length + group.peers.length) * Long.BYTES;
+        final int mostBytes =
+                STATE_BYTES + starts.length + (group.firstMembers.length + group.peers.length) * Long.BYTES;
         if (payload.capacity() < mostBytes) {
             payload.wrap(new byte[mostBytes]);
         }

@@ -418,7 +418,11 @@ public final class NodeEvents {
     }
 
     public static void commitNotWritten(final int nodeId, final Throwable cause) {
-        log(System.Logger.Level.WARNING, "node {0} cannot store its commit index, and keeps trying: {1}", nodeId, cause);
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} cannot store its commit index, and keeps trying: {1}",
+                nodeId,
+                cause);
     }
 
     public static void splitWaits(final int nodeId, final int childId, final Throwable cause) {

@@ -78,8 +78,9 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                     "the replica is kept until it has applied its entries: groupId=" + group.id);
         }
         if (group.failure() instanceof HistoryConflict || isContradicted(group, answers)) {
-            throw new IllegalStateException("the replica is kept, because the other hosts have another history: groupId="
-                    + group.id + "; follow docs/operate/failures.md#an-old-copy-of-a-disk");
+            throw new IllegalStateException(
+                    "the replica is kept, because the other hosts have another history: groupId=" + group.id
+                            + "; follow docs/operate/failures.md#an-old-copy-of-a-disk");
         }
         if (!isReplaced(group, answers) && !(hasAskedAll && hasEnded(group, answers))) {
             final Map<Integer, Kind> kinds = new TreeMap<>();

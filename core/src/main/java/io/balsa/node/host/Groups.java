@@ -189,9 +189,11 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                     "a host can only create a group of which it is a member: groupId=" + groupId + ", nodeId=" + nodeId
                             + ", " + members + "; to add this host to a running group, use join");
         }
-        final CompletableFuture<Void> created = inTurn(groupId, () -> listed.containsKey(groupId) || holdings.hasMovedAway(groupId, members)
-                ? add(groupId, members, false, 0)
-                : whenInformed.thenComposeAsync(none -> add(groupId, members, false, 0), loopOf(groupId)));
+        final CompletableFuture<Void> created = inTurn(
+                groupId,
+                () -> listed.containsKey(groupId) || holdings.hasMovedAway(groupId, members)
+                        ? add(groupId, members, false, 0)
+                        : whenInformed.thenComposeAsync(none -> add(groupId, members, false, 0), loopOf(groupId)));
         // A single voter can commit before the next tick, and the other hosts must know of its group by then.
         final CompletableFuture<Void> unused = created.thenRunAsync(holdings.inventory()::exchange, loops.get(0));
         return created;
@@ -594,7 +596,9 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                 return released;
             }
             final CompletableFuture<Void> withdrawn = withdraw(group, released);
-            return isConflict ? CompletableFuture.allOf(withdrawn, starts.reportConflict(group, error, worker)) : withdrawn;
+            return isConflict
+                    ? CompletableFuture.allOf(withdrawn, starts.reportConflict(group, error, worker))
+                    : withdrawn;
         });
     }
 

@@ -51,7 +51,8 @@ final class LastCopyStory {
     }
 
     private void play() {
-        IntStream.rangeClosed(1, StoryCluster.SIZE).forEach(id -> cluster.node(id).firstMembers(1, 2, KEPT));
+        IntStream.rangeClosed(1, StoryCluster.SIZE)
+                .forEach(id -> cluster.node(id).firstMembers(1, 2, KEPT));
         // Nodes 4 and 5 are no members, but a first election would wait for them.
         cluster.start(1, 2, KEPT, 4, 5);
         cluster.commit(awaitLeader(), 1, 1, 2, KEPT);

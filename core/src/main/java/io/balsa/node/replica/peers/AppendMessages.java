@@ -128,7 +128,8 @@ final class AppendMessages {
                 stamps.onTermStart(entries.buffer(), entries.offsetAfter(0));
             }
         } else if (takenCount > 0 && prevIndex < raft.history().committedIndex()) {
-            reportConflict(from, term, Math.min(prevIndex + takenCount, raft.history().committedIndex()), entriesTerm);
+            reportConflict(
+                    from, term, Math.min(prevIndex + takenCount, raft.history().committedIndex()), entriesTerm);
         }
         return null;
     }
