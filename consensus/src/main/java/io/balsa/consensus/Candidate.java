@@ -85,6 +85,10 @@ final class Candidate {
         return JointQuorum.vote(membership, grantedMask, rejectedMask);
     }
 
+    int missingGrants() {
+        return Long.bitCount((membership.incomingMask() | membership.outgoingMask()) & ~grantedMask);
+    }
+
     /** Sends requests to all voters that were not asked yet. */
     boolean drain(final RaftOutput output) {
         return drain(output, state.config().priority());

@@ -34,6 +34,9 @@ public final class Failover {
     /** A backlog below this number of entries is normal. Above it, each doubling lowers the readiness by one. */
     private static final int NORMAL_BACKLOG = 64;
 
+    /** The first tick of a contest may come at once, so this is one whole tick. */
+    private static final int RIVAL_TICKS = 2;
+
     /** A request for a pre-vote in the next term. */
     private record Bid(int nodeId, int priority, long lastIndex, long lastTerm) {
         boolean hasLogOf(final Bid other) {
@@ -128,6 +131,14 @@ public final class Failover {
     /** Returns whether this node is in a contest. The other members may then be waiting for its requests. */
     public boolean isContestOpen() {
         return isRecent(contestAtTick);
+    }
+
+    /**
+     * Returns whether a majority of pre-votes is not enough yet. With five voters, two candidates can each get one before they hear of each
+     * other, and then split the votes. So all but the first choice wait a moment unless only one pre-vote, that of the old leader, is missing.
+     */
+    boolean awaitsRival(final int missingGrants) {
+        return missingGrants > 1 && priority % 2 == 0 && roles.timer().now() - contestAtTick < RIVAL_TICKS;
     }
 
     private boolean isRecent(final long tick) {

@@ -240,8 +240,12 @@ final class Roles {
             firstElection.tick();
             checkFirstElection(firstElection);
         }
+        final boolean hasAwaitedRival = awaitsRival();
         if (clock.tick()) {
             tickAwaited();
+        }
+        if (hasAwaitedRival && state.role() == Role.PRE_CANDIDATE) {
+            settleElection();
         }
     }
 
@@ -382,9 +386,14 @@ final class Roles {
         final VoteResult result = candidate.result();
         if (result == VoteResult.LOST) {
             becomeFollower(state.term(), 0);
-        } else if (result == VoteResult.WON) {
+        } else if (result == VoteResult.WON && !awaitsRival()) {
             campaign(false, false);
         }
+    }
+
+    private boolean awaitsRival() {
+        final Failover failover = state.role() == Role.PRE_CANDIDATE ? state.failover() : null;
+        return failover != null && failover.awaitsRival(candidate.missingGrants());
     }
 
     // ---- Messages between roles

@@ -182,6 +182,31 @@ class FailoverTest {
         assertThat(node.drain("vote-request")).isNotEmpty().allMatch(line -> line.endsWith("priority=" + priority));
     }
 
+    @ParameterizedTest
+    @CsvSource({"a better bid, FOLLOWER", "a grant, CANDIDATE", "nothing, CANDIDATE"})
+    void shouldWaitATickForTheLastOfFiveVoters(final String answer, final Role expected) {
+        final ScriptedRaft ofFive = ScriptedRaft.recovered(5, 4, 0, SETTINGS, 4, 4);
+        final Raft core = ofFive.raft();
+        core.failover().onRested(ELECTION_TICKS);
+        core.onHeartbeat(2, 4, 0, 0);
+        core.failover().onPeerDown(2, true, false);
+        ofFive.settle();
+        core.onVoteReply(3, 5, true, true);
+        core.onVoteReply(4, 5, true, true);
+        assertThat(ofFive.tick(1).raft().role()).isEqualTo(Role.PRE_CANDIDATE);
+
+        switch (answer) {
+            case "a better bid" -> {
+ core.onVoteReply(5, 4, true, false);
+ core.onVoteRequest(5, 5, true, false, READY + 1, 2, 4);
+ }
+            case "a grant" -> core.onVoteReply(5, 5, true, true);
+            default -> ofFive.tick(1);
+        }
+
+        assertThat(core.role()).isEqualTo(expected);
+    }
+
     @Test
     void shouldAnswerAnEarlyRequestWhenItLearnsThatTheLeaderIsDown() {
         follow(ELECTION_TICKS, 0);
