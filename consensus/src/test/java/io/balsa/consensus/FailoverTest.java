@@ -197,9 +197,9 @@ class FailoverTest {
 
         switch (answer) {
             case "a better bid" -> {
- core.onVoteReply(5, 4, true, false);
- core.onVoteRequest(5, 5, true, false, READY + 1, 2, 4);
- }
+                core.onVoteReply(5, 4, true, false);
+                core.onVoteRequest(5, 5, true, false, READY + 1, 2, 4);
+            }
             case "a grant" -> core.onVoteReply(5, 5, true, true);
             default -> ofFive.tick(1);
         }

@@ -128,7 +128,8 @@ final class GroupRestore {
         final long newest = hosts.newestOrigin(List.of()).number();
         final List<String> missing = hosts.missingHosts();
         final boolean isAbsent = missing.isEmpty()
-                || (!all.unseenGroups().containsKey(hosts.groupId) && hosts.marks().stream().anyMatch(mark -> mark.isDissolved() && mark.origin() == newest));
+                || (!all.unseenGroups().containsKey(hosts.groupId)
+                        && hosts.marks().stream().anyMatch(mark -> mark.isDissolved() && mark.origin() == newest));
         if (!isAbsent) {
             throw new ClientException("a group with this id may run on silent hosts: groupId=" + hosts.groupId + ", "
                     + String.join("; ", missing)

@@ -159,7 +159,9 @@ final class HostsBackup {
         children.forEach((parentId, ids) -> ids.stream()
                 .filter(id -> !saved.contains(id))
                 .forEach(id -> {
-                    if (after.groups().containsKey(id) || after.unseenGroups().containsKey(id) || before.groups().containsKey(id)) {
+                    if (after.groups().containsKey(id)
+                            || after.unseenGroups().containsKey(id)
+                            || before.groups().containsKey(id)) {
                         wanted.add(id);
                     } else if (hasLostHost) {
                         wanted.add(parentId);
@@ -215,7 +217,10 @@ final class HostsBackup {
         final HostSurvey survey = recent.groups().containsKey(groupId) ? recent : first;
         final List<ReplicaReport> replicas = survey.groups().getOrDefault(groupId, List.of());
         if (replicas.stream().noneMatch(each -> recent.hosts().containsKey(each.hostId()))) {
-            throw new ClientException(recent.unseenGroups().containsKey(groupId) ? recent.problemOf(groupId) + "; start its hosts, restore it, or remove it" : "no host that answers has the group; start its hosts, and run the backup again");
+            throw new ClientException(
+                    recent.unseenGroups().containsKey(groupId)
+                            ? recent.problemOf(groupId) + "; start its hosts, restore it, or remove it"
+                            : "no host that answers has the group; start its hosts, and run the backup again");
         }
         final List<Integer> voters = replicas.get(0).voters();
         final long lostCount = voters.stream()

@@ -82,9 +82,9 @@ final class BalanceRun {
             final BalancePlan plan =
                     new BalancePlan(survey, leaving, spreads, weights, Tolerance.NARROW, new Faults(survey, failures));
             final List<List<BalanceStep>> groups = plan.steps();
-            final List<String> obstacles = Stream.concat(unproven(survey, leaving), plan.problems().stream()).toList();
-            final int work = groups.stream().mapToInt(List::size).sum()
-                    + PROBLEM_STEPS * obstacles.size();
+            final List<String> obstacles = Stream.concat(unproven(survey, leaving), plan.problems().stream())
+                    .toList();
+            final int work = groups.stream().mapToInt(List::size).sum() + PROBLEM_STEPS * obstacles.size();
             if (work == 0 && (!spreads || failures.reasons().isEmpty())) {
                 leaving.forEach(id -> finish(id, survey));
                 progress.accept("done: " + moved());
@@ -121,13 +121,16 @@ final class BalanceRun {
 
     /** Names the groups whose last copy may be on a leaving host that does not show it. Only a leader on another host proves the opposite. */
     private static Stream<String> unproven(final HostSurvey survey, final Set<Integer> leaving) {
-        return leaving.stream().flatMap(hostId -> survey.inventory().groupsOf(hostId)
+        return leaving.stream().flatMap(hostId -> survey.inventory()
+                .groupsOf(hostId)
                 .filter(id -> survey.hosts().containsKey(hostId)
                         ? survey.unseenGroups().containsKey(id)
                         : survey.groups().getOrDefault(id, List.of()).stream().noneMatch(ReplicaReport::isLeader))
-                .mapToObj(id -> "group " + id + ": " + survey.problemOf(id) + (survey.groups().containsKey(id)
-                        ? ""
-                        : "; start its hosts, restore it, or give it up with: cluster hosts remove " + id + " --on " + hostId)));
+                .mapToObj(id -> "group " + id + ": " + survey.problemOf(id)
+                        + (survey.groups().containsKey(id)
+                                ? ""
+                                : "; start its hosts, restore it, or give it up with: cluster hosts remove " + id
+                                        + " --on " + hostId)));
     }
 
     /** Records the drain, so that the cluster forgets the host once it is silent. */
@@ -135,11 +138,17 @@ final class BalanceRun {
         final HostStatus host = survey.hosts().get(hostId);
         final Inventory inventory = survey.inventory();
         if (host != null || survey.misses(hostId)) {
-            PlacementCalls.record(calls, survey, inventory.with(hostId, inventory.groupsOf(hostId), false).with(hostId, IntStream.of(Inventory.DRAINED), true));
+            PlacementCalls.record(
+                    calls,
+                    survey,
+                    inventory
+                            .with(hostId, inventory.groupsOf(hostId), false)
+                            .with(hostId, IntStream.of(Inventory.DRAINED), true));
         }
         if (host == null) {
-            progress.accept("warning: host " + hostId
-                    + " does not answer; check the id, and keep its disk if it may have created a group while it was cut off");
+            progress.accept(
+                    "warning: host " + hostId
+                            + " does not answer; check the id, and keep its disk if it may have created a group while it was cut off");
         } else if (!host.replicas().isEmpty()) {
             progress.accept(
                     "warning: host " + hostId + " is no member any more, but cannot delete its replicas now: replicas="

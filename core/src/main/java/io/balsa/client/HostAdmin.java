@@ -77,7 +77,10 @@ public final class HostAdmin {
             final HostSurvey survey = calls.survey(groupId, lastId(groupId, 1));
             if (survey.groups().isEmpty()) {
                 throw new UnknownGroupException("no host has the group: groupId=" + groupId + ", hosts that answer="
-                        + survey.hosts().keySet() + (survey.unseenGroups().isEmpty() ? "; check the id, or create the group" : ", " + survey.problemOf(groupId) + "; start its hosts, or restore it"));
+                        + survey.hosts().keySet()
+                        + (survey.unseenGroups().isEmpty()
+                                ? "; check the id, or create the group"
+                                : ", " + survey.problemOf(groupId) + "; start its hosts, or restore it"));
             }
             return survey;
         }
@@ -206,7 +209,11 @@ public final class HostAdmin {
         Inventory rest = survey.inventory();
         for (final int hostId : hostIds.length == 0 ? rest.hostIds().toArray() : hostIds) {
             final boolean takesAll = hostIds.length == 0 && !survey.hosts().containsKey(hostId);
-            rest = rest.with(hostId, rest.groupsOf(hostId).filter(id -> takesAll || survey.unseenGroups().containsKey(id)), false);
+            rest = rest.with(
+                    hostId,
+                    rest.groupsOf(hostId)
+                            .filter(id -> takesAll || survey.unseenGroups().containsKey(id)),
+                    false);
         }
         return rest;
     }

@@ -100,16 +100,25 @@ public final class HostCalls implements AutoCloseable {
             throw new ClientException("no host answers: " + String.join(", ", silent.values())
                     + "; check that these are the client ports of running hosts");
         }
-        if (!keeperIds.isEmpty() && silent.keySet().stream().anyMatch(address -> expectedIds.getOrDefault(address, 0) == 0)) {
+        if (!keeperIds.isEmpty()
+                && silent.keySet().stream().anyMatch(address -> expectedIds.getOrDefault(address, 0) == 0)) {
             // The caller may still name a host that was drained.
             final HostSurvey found = new HostSurvey(reports.values(), List.of());
             final HostCall call = HostCall.of(HostCall.Operation.GONE, 0, 0, List.of());
-            keeperIds.forEach(id -> new String(askIfKnown(found, id, call), StandardCharsets.UTF_8).lines()
+            keeperIds.forEach(id -> new String(askIfKnown(found, id, call), StandardCharsets.UTF_8)
+                    .lines()
                     .filter(address -> expectedIds.getOrDefault(address, 0) == 0)
                     .forEach(silent::remove));
         }
         return new HostSurvey(
-                reports.values(), silent.entrySet().stream().filter(each -> expectedIds.getOrDefault(each.getKey(), 0) == 0).map(Map.Entry::getValue).toList(), describeSilent(reports.keySet(), silent, expectedIds, inventory, goneIds), inventory, keeperIds);
+                reports.values(),
+                silent.entrySet().stream()
+                        .filter(each -> expectedIds.getOrDefault(each.getKey(), 0) == 0)
+                        .map(Map.Entry::getValue)
+                        .toList(),
+                describeSilent(reports.keySet(), silent, expectedIds, inventory, goneIds),
+                inventory,
+                keeperIds);
     }
 
     /**
@@ -138,7 +147,8 @@ public final class HostCalls implements AutoCloseable {
     }
 
     /** Adds a host's copy to an inventory. Returns null if the host runs an older release. */
-    private @Nullable Inventory mergeFrom(final StatusProbe probe, final Inventory known, final int firstId, final int lastId) {
+    private @Nullable Inventory mergeFrom(
+            final StatusProbe probe, final Inventory known, final int firstId, final int lastId) {
         Inventory merged = known;
         for (HostCall call = known.firstCall(firstId, lastId); ; ) {
             final Answer answer = probe.askHost(call.encode(), timeout);

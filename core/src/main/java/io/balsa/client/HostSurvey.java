@@ -43,8 +43,14 @@ public final class HostSurvey {
     }
 
     /** @param keeperIds the hosts that have shown an inventory. The rows of any other host that answers may be outdated */
-    HostSurvey(final Collection<HostStatus> reports, final List<String> silentAddresses, final Map<Integer, String> silentHosts, final Inventory inventory, final Set<Integer> keeperIds) {
-        silent = Stream.concat(silentHosts.values().stream(), silentAddresses.stream()).toList();
+    HostSurvey(
+            final Collection<HostStatus> reports,
+            final List<String> silentAddresses,
+            final Map<Integer, String> silentHosts,
+            final Inventory inventory,
+            final Set<Integer> keeperIds) {
+        silent = Stream.concat(silentHosts.values().stream(), silentAddresses.stream())
+                .toList();
         silentIds = silentHosts.keySet();
         this.inventory = inventory;
         this.keeperIds = keeperIds;
@@ -55,7 +61,8 @@ public final class HostSurvey {
         }
         groups.replaceAll(
                 (id, replicas) -> replicas.stream().sorted(BEST_INFORMED_FIRST).toList());
-        inventory.hostIds()
+        inventory
+                .hostIds()
                 .filter(id -> keeperIds.contains(id) || !hosts.containsKey(id))
                 .flatMap(inventory::groupsOf)
                 .filter(id -> !groups.containsKey(id))
@@ -64,7 +71,8 @@ public final class HostSurvey {
 
     /** Drops the unseen groups that an earlier survey did not miss, unless all their hosts are silent. Only before this object is shared. */
     HostSurvey confirmedBy(final HostSurvey earlier) {
-        unseen.entrySet().removeIf(group -> !earlier.unseen.containsKey(group.getKey()) && answersAny(group.getValue()));
+        unseen.entrySet()
+                .removeIf(group -> !earlier.unseen.containsKey(group.getKey()) && answersAny(group.getValue()));
         return this;
     }
 

@@ -58,7 +58,8 @@ final class PlacementCalls {
         changed.callsFor(survey.inventory()).forEach(call -> store(calls, survey, survey.keeperIds(), call));
     }
 
-    private static int store(final HostCalls calls, final HostSurvey survey, final Collection<Integer> hostIds, final HostCall call) {
+    private static int store(
+            final HostCalls calls, final HostSurvey survey, final Collection<Integer> hostIds, final HostCall call) {
         final List<CompletableFuture<byte[]>> writes = hostIds.stream()
                 .map(hostId -> calls.beginChange(survey, hostId, call))
                 .toList();

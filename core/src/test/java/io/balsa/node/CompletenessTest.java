@@ -29,11 +29,15 @@ class CompletenessTest extends CountingHosts {
         hosts.stop(2);
         restart(1);
 
-        assertThat(run(1, "status --check")).contains("groups: 2, ", "group 7: no replica found: host 2 does not answer");
-        assertThatThrownBy(() -> backups().create(folder())).isInstanceOf(PartialBackupException.class)
+        assertThat(run(1, "status --check"))
+                .contains("groups: 2, ", "group 7: no replica found: host 2 does not answer");
+        assertThatThrownBy(() -> backups().create(folder()))
+                .isInstanceOf(PartialBackupException.class)
                 .hasMessageContainingAll("groups [7]", "host 2 does not answer");
-        assertThat(GroupSet.verify(new FileDisk(), folder(), line -> {}).missingIds()).containsExactly(7);
-        assertThatThrownBy(() -> backups().create(directory.resolve("other"), 2)).hasMessageContaining("groups [7]");
+        assertThat(GroupSet.verify(new FileDisk(), folder(), line -> {}).missingIds())
+                .containsExactly(7);
+        assertThatThrownBy(() -> backups().create(directory.resolve("other"), 2))
+                .hasMessageContaining("groups [7]");
         assertThatThrownBy(() -> admin().create(7, 1, 1)).hasMessageContaining("the id belongs to a group");
     }
 
@@ -43,7 +47,8 @@ class CompletenessTest extends CountingHosts {
     void shouldDrainASilentHostOnlyWhenItsLastGroupIsGivenUp(final int placement) {
         startApart(placement);
         hosts.stop(2);
-        final HostAdmin impatient = HostAdmin.of(config().requestTimeout(Duration.ofSeconds(2)).build());
+        final HostAdmin impatient =
+                HostAdmin.of(config().requestTimeout(Duration.ofSeconds(2)).build());
 
         assertThatThrownBy(() -> impatient.drain(2, line -> {})).hasMessageContaining("remove 7 --on 2");
         assertThat(admin().survey().silentHosts()).hasSize(1);
@@ -95,7 +100,8 @@ class CompletenessTest extends CountingHosts {
 
         GroupBackups.of(both, line -> {}).create(folder());
 
-        assertThat(GroupSet.verify(new FileDisk(), folder(), line -> {}).files()).containsOnlyKeys(0, 7);
+        assertThat(GroupSet.verify(new FileDisk(), folder(), line -> {}).files())
+                .containsOnlyKeys(0, 7);
     }
 
     @Test
@@ -149,9 +155,13 @@ class CompletenessTest extends CountingHosts {
         startApart(0);
         awaitKnown(2, 1, 0);
         List.of(1, 2).forEach(hosts::stop);
-        final RaftHost emptied = hosts.start(hosts.config(1).dataDirectory(directory.resolve("empty")).set(NodeSetting.CLUSTER_EXISTS, 1).build());
+        final RaftHost emptied = hosts.start(hosts.config(1)
+                .dataDirectory(directory.resolve("empty"))
+                .set(NodeSetting.CLUSTER_EXISTS, 1)
+                .build());
 
-        assertThatThrownBy(() -> Spin.join(emptied.create(0, 1))).hasMessageContaining("reaches no host that knows the groups");
+        assertThatThrownBy(() -> Spin.join(emptied.create(0, 1)))
+                .hasMessageContaining("reaches no host that knows the groups");
         hosts.start(2);
         awaitKnown(1, 1, 0);
         Spin.join(emptied.create(0, 1));

@@ -58,7 +58,8 @@ class HostAdminTest extends CountingHosts {
         start(1, settings -> settings.set(NodeSetting.MAX_RESPONSE_BYTES, 1024));
         hosts.create(IntStream.concat(IntStream.range(0, 70), IntStream.of(Integer.MAX_VALUE)), 1);
 
-        for (final Operation operation : EnumSet.complementOf(EnumSet.of(Operation.LIST, Operation.INVENTORY, Operation.GONE))) {
+        for (final Operation operation :
+                EnumSet.complementOf(EnumSet.of(Operation.LIST, Operation.INVENTORY, Operation.GONE))) {
             assertThatThrownBy(() -> RawHostCalls.send(config(), 1, HostCall.of(operation, 5, 1, List.of(1))))
                     .isInstanceOf(RequestRejectedException.class)
                     .hasMessageContaining("admin.users");

@@ -99,7 +99,8 @@ class HostReadinessTest extends CountingHosts {
         Spin.poll(() -> hosts.inventory(1).isSet(3, 0));
         empty(3);
 
-        Spin.join(hosts.leader(0).changeMembership(MembershipChange.builder().remove(3).build()));
+        Spin.join(hosts.leader(0)
+                .changeMembership(MembershipChange.builder().remove(3).build()));
 
         Spin.poll(() -> hosts.inventory(1).hasReleased(3, 0));
         awaitPage(3, " 200 ");
@@ -123,7 +124,8 @@ class HostReadinessTest extends CountingHosts {
     private void awaitPage(final int hostId, final String text) {
         Spin.poll(() -> {
             try {
-                return ManyGroupsTest.get(hosts.host(hostId).config().getInt(NodeSetting.MONITORING_PORT), "/readyz").contains(text);
+                return ManyGroupsTest.get(hosts.host(hostId).config().getInt(NodeSetting.MONITORING_PORT), "/readyz")
+                        .contains(text);
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -118,7 +118,8 @@ public final class Inventory {
     public Inventory with(final int hostId, final IntStream keys, final boolean isSet) {
         return merge(of(
                 hostId,
-                keys.filter(key -> isSet(hostId, key) != isSet).mapToLong(key -> pair(key, counterOf(hostId, key) + 1))));
+                keys.filter(key -> isSet(hostId, key) != isSet)
+                        .mapToLong(key -> pair(key, counterOf(hostId, key) + 1))));
     }
 
     public Inventory merge(final Inventory other) {
@@ -219,6 +220,7 @@ public final class Inventory {
     }
 
     private long digestOf(final int hostId, final int firstId, final int lastId) {
-        return pair(hostId, range(hostId, firstId, lastId).mapToInt(Hashing::hash).sum());
+        return pair(
+                hostId, range(hostId, firstId, lastId).mapToInt(Hashing::hash).sum());
     }
 }

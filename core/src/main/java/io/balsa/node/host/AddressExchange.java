@@ -212,7 +212,9 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
             final Peer peer = peers.get(i);
             final int version = open.transport().version(peer.nodeId);
             if (Feature.ANNOUNCEMENTS.isIn(version) && peer.toldChange != book.changeCount()) {
-                toPassOn = toPassOn == null ? book.toPassOn(id -> hasGroups ? !isForgotten(id) : roster.contains(id)) : toPassOn;
+                toPassOn = toPassOn == null
+                        ? book.toPassOn(id -> hasGroups ? !isForgotten(id) : roster.contains(id))
+                        : toPassOn;
                 tell(open.publisher(), peer, toPassOn, Feature.LEARNER_LABELS.isIn(version));
             }
             peer.disconnectedTicks = peer.isGuest && version == ProtocolVersions.NONE ? peer.disconnectedTicks + 1 : 0;
@@ -310,9 +312,7 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
         final Map<Integer, String> addresses = new HashMap<>();
         roster.members().forEach(nodeId -> addresses.put(nodeId, ""));
         nodes.forEach(node -> addresses.put(node.nodeId(), node.clientAddress()));
-        addresses
-                .keySet()
-                .removeIf(this::isForgotten);
+        addresses.keySet().removeIf(this::isForgotten);
         return addresses;
     }
 

@@ -65,7 +65,9 @@ final class Children implements SplitHost {
                     return CompletableFuture.completedFuture(null);
                 })
                 .thenCompose(none -> own)
-                .thenCombine(isUsedElsewhere(child.groupId(), child.firstMembers()), (stage, isUsed) -> isUsed ? Stage.TAKEN : stage)
+                .thenCombine(
+                        isUsedElsewhere(child.groupId(), child.firstMembers()),
+                        (stage, isUsed) -> isUsed ? Stage.TAKEN : stage)
                 .exceptionally(error -> Stage.BARRED);
     }
 
@@ -103,14 +105,18 @@ final class Children implements SplitHost {
     private CompletableFuture<Boolean> isUsedElsewhere(final int groupId, final Membership members) {
         final PeerGroups peers = groups.loopOf(groupId).router().peerGroups();
         // The replica of a silent member may be such an empty one. That host checks the id when it returns.
-        final IntStream holderIds = groups.holdings().inventory().get().holdersOf(groupId)
-                .filter(hostId -> hostId != nodeId && !members.contains(hostId) && peers.presence(hostId, groupId) != Presence.ABSENT);
+        final IntStream holderIds = groups.holdings()
+                .inventory()
+                .get()
+                .holdersOf(groupId)
+                .filter(hostId -> hostId != nodeId
+                        && !members.contains(hostId)
+                        && peers.presence(hostId, groupId) != Presence.ABSENT);
         return IntStream.concat(IntStream.of(peers.hostsWith(groupId)), holderIds)
                 .distinct()
                 .mapToObj(hostId -> CompletableFuture.completedFuture(Standing.call(groupId))
                         .thenComposeAsync(
-                                call -> calls.call(hostId, call),
-                                groups.loops().get(0))
+                                call -> calls.call(hostId, call), groups.loops().get(0))
                         .thenApply(answer -> Standing.decode(answer).kind())
                         .handle((kind, error) -> error != null || kind == Kind.SERVING || kind == Kind.UNSURE))
                 .reduce(

@@ -27,7 +27,8 @@ final class Holdings {
         this.groups = groups;
         inventory = new InventoryExchange(
                 host.config(),
-                host.closing(new InventoryFile(host.environment().disk(), host.config().dataDirectory(), worker)),
+                host.closing(new InventoryFile(
+                        host.environment().disk(), host.config().dataDirectory(), worker)),
                 groups.loops().get(0).router().placement(),
                 calls,
                 host.addresses()::addressedIds,
@@ -42,15 +43,17 @@ final class Holdings {
     CompletableFuture<Void> whenInformed() {
         return inventory.whenInformed().thenRun(() -> {
             if (inventory.missesCluster()) {
-                throw new IllegalStateException("the host has no data, and reaches no host that knows the groups: nodeId=" + nodeId
-                        + ", cluster.exists=1; start the other hosts, and try again. For a new cluster, remove the setting");
+                throw new IllegalStateException(
+                        "the host has no data, and reaches no host that knows the groups: nodeId=" + nodeId
+                                + ", cluster.exists=1; start the other hosts, and try again. For a new cluster, remove the setting");
             }
         });
     }
 
     /** Called when the stored groups are listed, before the loops run. */
     void checkAll() {
-        IntStream.concat(IntStream.of(groups.groups()), inventory.get().groupsOf(nodeId)).forEach(this::check);
+        IntStream.concat(IntStream.of(groups.groups()), inventory.get().groupsOf(nodeId))
+                .forEach(this::check);
     }
 
     void review(final int groupId) {
@@ -88,7 +91,8 @@ final class Holdings {
 
     /** Returns whether this host has given up its replica, perhaps on an earlier disk. Only on the loop of the group. */
     boolean isRemoved(final int groupId) {
-        return groups.loopOf(groupId).log().isRemoved(groupId) || inventory.get().hasReleased(nodeId, groupId);
+        return groups.loopOf(groupId).log().isRemoved(groupId)
+                || inventory.get().hasReleased(nodeId, groupId);
     }
 
     /** Returns whether another host has taken the place of this first member. Only on the loop of the group. */

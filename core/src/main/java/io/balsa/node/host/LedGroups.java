@@ -33,7 +33,8 @@ final class LedGroups {
     private LedGroups() {}
 
     static byte[] page(final Groups groups, final int nodeId, final int callerId, final int firstId) {
-        final List<HostedGroup> part = groups.from(firstId).limit(GROUPS_PER_PAGE).toList();
+        final List<HostedGroup> part =
+                groups.from(firstId).limit(GROUPS_PER_PAGE).toList();
         final List<HostedGroup> led = part.stream()
                 .filter(group -> group.isRunning() && group.published.get(Figure.LEADER_ID) == nodeId)
                 .toList();
@@ -54,8 +55,9 @@ final class LedGroups {
                 .thenApply(ByteBuffer::wrap)
                 .thenCompose(in -> {
                     final int nextId = in.getInt();
-                    final CompletableFuture<Map<Integer, Place>> rest =
-                            nextId > firstId ? ask(calls, hostId, nextId) : CompletableFuture.completedFuture(new HashMap<>());
+                    final CompletableFuture<Map<Integer, Place>> rest = nextId > firstId
+                            ? ask(calls, hostId, nextId)
+                            : CompletableFuture.completedFuture(new HashMap<>());
                     return rest.thenApply(places -> {
                         while (in.hasRemaining()) {
                             places.put(in.getInt(), Place.values()[in.get()]);

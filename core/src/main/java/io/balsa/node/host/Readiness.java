@@ -105,7 +105,8 @@ final class Readiness {
                 .filter(id -> id != config.nodeId() && !addresses.isForgotten(id))
                 .boxed()
                 .toList();
-        final List<Integer> silentIds = otherIds.stream().filter(id -> !inventory.hasRead(id)).toList();
+        final List<Integer> silentIds =
+                otherIds.stream().filter(id -> !inventory.hasRead(id)).toList();
         return new Contacts(
                 otherIds.stream().filter(wire::hasInventory).toList(),
                 silentIds,

@@ -78,7 +78,8 @@ final class RemoteAdmin implements HostDesk {
         room = new SpareRoom(config, host.environment(), groups);
         addresses = host.addresses();
         inventory = groups.holdings().inventory();
-        hostIds = () -> IntStream.of(addresses.addressedIds()).filter(id -> !isDrained(id) && !addresses.isForgotten(id));
+        hostIds =
+                () -> IntStream.of(addresses.addressedIds()).filter(id -> !isDrained(id) && !addresses.isForgotten(id));
         guard = new DeletionGuard(config.nodeId(), groups, calls, hostIds);
         startNs = clock.nanoTime();
     }
@@ -170,7 +171,8 @@ final class RemoteAdmin implements HostDesk {
         return switch (call.operation()) {
             case LIST -> CompletableFuture.completedFuture(list(call, maxBytes, cpuNs.getAsLong()));
             // The caller has asked all hosts.
-            case CREATE -> forEach(call, groupId -> groups.create(groupId, memberIds, CompletableFuture.completedFuture(null)));
+            case CREATE ->
+                forEach(call, groupId -> groups.create(groupId, memberIds, CompletableFuture.completedFuture(null)));
             case JOIN -> {
                 room.promise(call.groupId(), call.index(), (long) call.fromId() << 10);
                 yield forEach(
@@ -192,9 +194,12 @@ final class RemoteAdmin implements HostDesk {
                 inventory.merge(Inventory.of(call));
                 yield inventory.whenDurable().thenApply(none -> DONE);
             }
-            case GONE -> CompletableFuture.completedFuture(Answer.of(ResponseStatus.OK,
-                    addresses.forgottenHosts().map(Member::clientAddress).collect(Collectors.joining("\n"))));
-            case LED_GROUPS -> throw new IllegalArgumentException("only a host may ask this: operation=" + call.operation());
+            case GONE ->
+                CompletableFuture.completedFuture(Answer.of(
+                        ResponseStatus.OK,
+                        addresses.forgottenHosts().map(Member::clientAddress).collect(Collectors.joining("\n"))));
+            case LED_GROUPS ->
+                throw new IllegalArgumentException("only a host may ask this: operation=" + call.operation());
             case LEAD -> onReplica(call, replica -> lead(replica, call.toId()));
             case REPLACE -> onReplica(call, replica -> replace(replica, call, memberIds));
             case MARK ->

@@ -168,7 +168,9 @@ public final class InventoryExchange {
             peer.isBusy = true;
             final CompletableFuture<Void> step = peer.isRead
                     ? tell(hostId, peer)
-                    : read(hostId, get().firstCall(0, Integer.MAX_VALUE)).thenRun(() -> peer.isRead = true).thenRun(this::checkInformed);
+                    : read(hostId, get().firstCall(0, Integer.MAX_VALUE))
+                            .thenRun(() -> peer.isRead = true)
+                            .thenRun(this::checkInformed);
             // The next tick repeats a step that has failed.
             final CompletableFuture<Void> unused = step.whenComplete((none, error) -> peer.isBusy = false);
         }

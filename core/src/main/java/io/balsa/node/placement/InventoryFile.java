@@ -67,7 +67,8 @@ public final class InventoryFile implements AutoCloseable {
         final Inventory next = current;
         if (next != stored) {
             final byte[] rows = next.encode();
-            file.write(ByteBuffer.allocate(1 + rows.length).put(VERSION).put(rows).array());
+            file.write(
+                    ByteBuffer.allocate(1 + rows.length).put(VERSION).put(rows).array());
             stored = next;
         }
     }

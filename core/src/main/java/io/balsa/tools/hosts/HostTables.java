@@ -49,12 +49,16 @@ public record HostTables(HostSurvey survey) {
 
     /** Counts the groups, and lists equal problems together. */
     private List<String> summary() {
-        final Map<String, List<Integer>> byProblem = Stream.concat(survey.groups().keySet().stream(), survey.unseenGroups().keySet().stream())
+        final Map<String, List<Integer>> byProblem = Stream.concat(
+                        survey.groups().keySet().stream(), survey.unseenGroups().keySet().stream())
                 .collect(Collectors.groupingBy(survey::problemOf, TreeMap::new, Collectors.toList()));
         final int healthy =
                 Objects.requireNonNullElse(byProblem.remove(""), List.of()).size();
         final List<String> lines = new ArrayList<>(survey.silentHosts());
-        Collections.addAll(lines, "", "groups: " + (survey.groups().size() + survey.unseenGroups().size()) + ", healthy: " + healthy);
+        Collections.addAll(
+                lines,
+                "",
+                "groups: " + (survey.groups().size() + survey.unseenGroups().size()) + ", healthy: " + healthy);
         byProblem.entrySet().stream()
                 .sorted(Comparator.comparingInt(entry -> -entry.getValue().size()))
                 .limit(SHOWN_GROUPS)
@@ -73,8 +77,7 @@ public record HostTables(HostSurvey survey) {
 
     /** Returns the longest time for which a member has been unable to serve. */
     private long impairedMs(final int groupId) {
-        final List<ReplicaReport> replicas =
-                survey.groups().getOrDefault(groupId, List.of());
+        final List<ReplicaReport> replicas = survey.groups().getOrDefault(groupId, List.of());
         return replicas.stream()
                 .filter(replica -> replicas.get(0).hasMember(replica.hostId()))
                 .flatMap(replica -> Stream.ofNullable(replica.impairment()))

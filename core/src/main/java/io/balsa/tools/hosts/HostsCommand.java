@@ -54,10 +54,10 @@ public final class HostsCommand {
                                 && survey.problemOf(replica.groupId()).isEmpty()))
                 .forEach(out::println);
         survey.unseenGroups().forEach((id, hostIds) -> {
- if (hostId == null || hostIds.contains(hostId)) {
- out.println("group " + id + ": " + survey.problemOf(id));
- }
- });
+            if (hostId == null || hostIds.contains(hostId)) {
+                out.println("group " + id + ": " + survey.problemOf(id));
+            }
+        });
         survey.silentHosts().forEach(out::println);
     }
 

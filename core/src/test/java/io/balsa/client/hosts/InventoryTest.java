@@ -38,9 +38,13 @@ class InventoryTest {
         }
 
         assertThat(reader.encode()).isEqualTo(expected).isEqualTo(source.encode());
-        assertThat(ask(source, reader.firstCall(0, Integer.MAX_VALUE)).isEmpty()).isTrue();
+        assertThat(ask(source, reader.firstCall(0, Integer.MAX_VALUE)).isEmpty())
+                .isTrue();
         assertThat(ask(source, Inventory.EMPTY.firstCall(5, 30)).groupsOf(2))
-                .isEqualTo(source.groupsOf(2).filter(id -> id >= 5 && id <= 30).boxed().toList());
+                .isEqualTo(source.groupsOf(2)
+                        .filter(id -> id >= 5 && id <= 30)
+                        .boxed()
+                        .toList());
     }
 
     private static Inventory ask(final Inventory source, final HostCall call) {
