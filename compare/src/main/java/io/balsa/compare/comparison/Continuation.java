@@ -105,7 +105,9 @@ final class Continuation {
         if (pairs.filter(Continuation::isRefused).isPresent()) {
             return 0;
         }
-        final boolean passes = pairs.filter(known -> !known.armA().isEmpty() && !Interim.looksChanged(known, record.question())).filter(known -> showsOnlyNoise(known)
+        final boolean passes = pairs.filter(
+                        known -> !known.armA().isEmpty() && !Interim.looksChanged(known, record.question()))
+                .filter(known -> showsOnlyNoise(known)
                         || verdicts(known).stream().allMatch(one -> one.outcome() == Outcome.EQUIVALENT))
                 .isPresent();
         final int fewest =

@@ -31,4 +31,23 @@ class SettlingTest {
     void shouldNotWaitForBursts() {
         assertThat(length(i -> i % 6 == 0 ? 500 : 50, i -> 1)).isEqualTo(14);
     }
+
+    @Test
+    void shouldNotWaitForTheCompilationOfRarePaths() {
+        assertThat(length(i -> 50, i -> i < 20 ? 100 : 20)).isEqualTo(25);
+    }
+
+    @Test
+    void shouldStaySettledUntilTheCompilerWorksAgain() {
+        final Settling settling = new Settling();
+        settling.add(50, 100, 0);
+        for (final double time : new double[] {50, 70, 90}) {
+            settling.add(time, 100, 0);
+            assertThat(settling.isSettled()).isTrue();
+        }
+
+        settling.add(90, 100, 100);
+
+        assertThat(settling.isSettled()).isFalse();
+    }
 }
