@@ -24,9 +24,9 @@ import org.openjdk.jmh.annotations.TearDown;
  * Measures how long the consensus thread needs to append an entry. An append writes the frame, copies the payload, computes the CRC32C and
  * records the position. For comparison, a second benchmark does only the copy and the CRC32C.
  *
- * <p>Nothing is written or synced, because that would measure the disk. When the append buffer is full, the benchmark removes the buffered
- * entries from the log. So the log does not grow during the measurement. The benchmark fills the whole buffer even when the entries are
- * small. If it used only a part of the buffer, that part would stay in the processor's cache. Both benchmarks process the same number of
+ * <p>Nothing is written or synced, because that would measure the disk. When a half of the append buffer is full, the benchmark removes the buffered
+ * entries from the log. So the log does not grow during the measurement. The benchmark fills the whole half even when the entries are
+ * small. If it used only a part of it, that part would stay in the processor's cache. Both benchmarks process the same number of
  * bytes.
  */
 @State(Scope.Thread)
@@ -42,12 +42,12 @@ public class LogAppendBenchmark {
 
     /** Length of a payload in bytes. */
     @Param({"16", "256", "1024", "4096", "65536"})
-    private int payloadLength;
+    int payloadLength;
 
     private BenchLog bench;
     private ByteBuffer payload;
     private int stride;
-    /** Number of entries that fit into the append buffer. */
+    /** Number of entries that fit into a half of the append buffer. The log writes a half before it uses it again. */
     private int capacity;
 
     private int used;
@@ -58,7 +58,7 @@ public class LogAppendBenchmark {
         bench = new BenchLog(payloadLength);
         payload = bench.payload().byteBuffer();
         stride = EntryFrame.alignedLength(payloadLength);
-        capacity = LogConfig.DEFAULT_BUFFER_BYTES / stride;
+        capacity = LogConfig.DEFAULT_BUFFER_BYTES / 2 / stride;
     }
 
     /** Deletes the log. */
