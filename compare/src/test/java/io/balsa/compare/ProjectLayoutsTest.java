@@ -124,6 +124,9 @@ class ProjectLayoutsTest {
          jmhImplementation sourceSets.main.output, 'org.openjdk.jmh:jmh-core:1.37'
          jmhAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:1.37'
      }
+     tasks.register('tool', JavaExec) { args project.property('onlyForThisTask') }
+     def search = tasks.register('search', WriteProperties) { destinationFile = file('build/main') }
+     tasks.register('boot', JavaExec) { mainClass = search.flatMap { it.destinationFile }.map { it.asFile.text } }
      if (%s) {
          configurations { jmh }
          tasks.register('jmh') { ext.benchmarkParameters = provider { [size: ['7']] }; ext.jvmArgs = ['-Xmx64m -Dblock=true']

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.openjdk.jmh.util.Utils;
 
 /** Reads the command line with which a build starts JMH, in Maven's {@code exec} plugin or in Gradle's {@code JavaExec}. */
 public final class JmhCommand {
@@ -21,9 +22,14 @@ public final class JmhCommand {
     /** JMH's main class. Another one may read its arguments in any way, so only its JVM flags are followed. */
     public static final String MAIN = "org.openjdk.jmh.Main";
 
-    private static final Pattern TAKES_VALUE =
-            Pattern.compile("--(add-(opens|exports|modules|reads)|enable-native-access)");
+    private static final Pattern TAKES_VALUE = Pattern.compile(
+            "--(add-(opens|exports|modules|reads)|enable-native-access|patch-module|limit-modules|upgrade-module-path)");
     private static final Pattern PATH = Pattern.compile("-cp|-classpath|--class-path|-p|--module-path");
+
+    /** Begins a property that Maven has not replaced, because it is undefined or set by a plugin. */
+    private static final String UNKNOWN = "${";
+
+    private static final Pattern BEFORE_MAIN = Pattern.compile("(?s)|-.*|\\$\\{[^}]*}");
 
     /** These options concern only JMH's output. */
     private static final Pattern OUTPUT = Pattern.compile("-(rf|rff|o|v|foe)");
@@ -62,18 +68,18 @@ public final class JmhCommand {
 
     /** Returns the main class or the jar, which follows the flags. */
     private String readJvmFlags() {
-        String word = next();
-        while (word.startsWith("-")) {
-            if (PATH.matcher(word).matches()) {
+        while (!words.isEmpty() && BEFORE_MAIN.matcher(words.element()).matches()) {
+            final String word = next();
+            final String flag = TAKES_VALUE.matcher(word).matches() ? word + "=" + next() : word;
+            if (PATH.matcher(flag).matches()) {
                 next();
-            } else if (!word.matches("-jar|-m|--module")) {
-                add(
-                        BenchmarkModule.HOST_FLAGS,
-                        List.of(TAKES_VALUE.matcher(word).matches() ? word + "=" + next() : word));
+            } else if (flag.contains(UNKNOWN)) {
+                ignored.add(flag.split("=", 2)[0]);
+            } else if (!flag.matches("|-jar|-m|--module")) {
+                add(BenchmarkModule.HOST_FLAGS, List.of(flag));
             }
-            word = next();
         }
-        return word;
+        return next();
     }
 
     private void readJmhOptions() {
@@ -85,7 +91,8 @@ public final class JmhCommand {
             if (name.startsWith("-")) {
                 final boolean hasValue = name.startsWith("-jvmArgs")
                         || !Objects.requireNonNullElse(words.peek(), "-").startsWith("-");
-                read(name, option.length > 1 ? option[1] : hasValue ? next() : "");
+                final String value = option.length > 1 ? option[1] : hasValue ? next() : "";
+                read(name, value.contains(UNKNOWN) ? "" : value);
             } else if (!name.matches("|\\.\\*")) {
                 ignored.add(name);
             }
@@ -98,7 +105,7 @@ public final class JmhCommand {
         if (setting.isPresent() && !value.isEmpty()) {
             add(setting.get(), List.of(value.split(",", -1)));
         } else if (name.startsWith("-jvmArgs") && !value.isBlank()) {
-            add(name.substring(1), List.of(value.strip().split("\\s+", -1)));
+            add(name.substring(1), List.copyOf(Utils.splitQuotedEscape(value.replaceAll("\\s", " "))));
         } else if (name.equals("-p") && value.contains("=")) {
             final String[] parameter = value.split("=", 2);
             add("param." + parameter[0], List.of(parameter[1].split(",", -1)));

@@ -129,7 +129,8 @@ public final class ProjectBuilder {
             final boolean dirty)
             throws IOException, InterruptedException {
         for (final Path resource : SourceFiles.ignoredResources(top)) {
-            FileTree.fill(top.resolve(resource), tree.resolve(resource));
+            // A build may generate this resource. Through a link, it would overwrite the user's file.
+            FileTree.fill(top.resolve(resource), tree.resolve(resource), Long.MAX_VALUE);
         }
         final Path scratch = Files.createTempDirectory("versus-");
         try {

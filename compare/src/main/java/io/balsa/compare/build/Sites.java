@@ -106,7 +106,7 @@ public final class Sites {
                         .findFirst()
                         .orElse(start.toString());
                 final Path folder = Files.createDirectories(root.resolve(name));
-                if (folder.startsWith(scratch)) {
+                if (folder.toRealPath().startsWith(scratch)) {
                     // Some projects start the jar of a module from their root, and their paths begin there.
                     linkEntries(Files.createDirectories(root.resolve(start)), folder);
                 }

@@ -7,6 +7,9 @@ import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.Git;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -48,7 +51,7 @@ final class SourceFiles {
         for (final Path repository : repositories(top)) {
             for (final String name : new SourceFiles(repository, repository).ignored) {
                 if (name.matches("(.*/)?src/[^/]+(/resources(/.*)?)?")) {
-                    try (Stream<Path> walk = Files.walk(repository.resolve(name))) {
+                    try (Stream<Path> walk = Files.walk(resolve(repository, name))) {
                         walk.filter(file -> !isFolder(file))
                                 .map(top::relativize)
                                 .filter(file -> file.toString()
@@ -72,7 +75,7 @@ final class SourceFiles {
             final SourceFiles files = new SourceFiles(repository, repository);
             final List<Path> paths = Files.exists(repository.resolve(".git"))
                     ? files.others("--directory").stream()
-                            .map(repository::resolve)
+                            .map(name -> resolve(repository, name))
                             .toList()
                     : list(repository);
             for (final Path path : paths) {
@@ -86,6 +89,12 @@ final class SourceFiles {
             }
         }
         return all;
+    }
+
+    /** A URI carries the bytes of a name. A string would fail if the locale cannot encode it, as in many containers. */
+    private static Path resolve(final Path folder, final String name) {
+        final String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8);
+        return Path.of(URI.create(folder.toUri() + encoded.replace("+", "%20").replace("%2F", "/")));
     }
 
     private static List<Path> repositories(final Path top) {

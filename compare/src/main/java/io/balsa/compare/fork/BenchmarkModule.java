@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -131,10 +132,16 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
 
     /** Returns a copy whose options name another folder. */
     public BenchmarkModule replacing(final Path folder, final Path other) {
+        // A short folder, such as /app, also occurs within other paths and in URLs.
+        final Pattern start = Pattern.compile(
+                "(?<![\\w.-]|:/)" + Pattern.quote(folder.normalize().toString()));
         return new BenchmarkModule(
                 classPath,
                 options.stream()
-                        .map(line -> line.replace(encode(folder.normalize().toString()), encode(other.toString())))
+                        .map(line -> line.split(" ", 2))
+                        .map(option -> option[0] + " "
+                                + encode(start.matcher(URLDecoder.decode(option[1], StandardCharsets.UTF_8))
+                                        .replaceAll(Matcher.quoteReplacement(other.toString()))))
                         .toList());
     }
 

@@ -58,7 +58,7 @@ record ExecRun(Xpp3Dom configuration) {
                 .toList();
     }
 
-    /** Returns the words after {@code java}. A word with an undefined property is left out. */
+    /** Returns the words after {@code java}. Empty ones stay, because they may be the values of options. */
     private Stream<String> words() {
         final Stream<String> properties = children("systemProperties")
                 .map(one -> "-D" + text(one.getChild("key")) + "=" + text(one.getChild("value")));
@@ -66,9 +66,7 @@ record ExecRun(Xpp3Dom configuration) {
                 ? children("arguments").map(one -> one.getName().endsWith("path") ? "%classpath" : text(one))
                 : WORD.matcher(text("commandlineArgs")).results().map(word -> word.group()
                         .replaceAll("([\"'])(.*?)\\1", "$2"));
-        return Stream.of(properties, Stream.of(text("mainClass")), arguments)
-                .flatMap(words -> words)
-                .filter(word -> !word.isEmpty() && !word.contains("${"));
+        return Stream.of(properties, Stream.of(text("mainClass")), arguments).flatMap(words -> words);
     }
 
     private Stream<Xpp3Dom> children(final String name) {

@@ -21,15 +21,20 @@ public final class FileTree {
 
     /** Copies a file, or a directory without its repositories. Files that exist at the target stay as they are. Links are not followed. */
     public static void fill(final Path from, final Path to) throws IOException {
+        fill(from, to, MOST_COPIED_BYTES);
+    }
+
+    /** Copies in the same way, and links only the files above this size. */
+    public static void fill(final Path from, final Path to, final long mostCopiedBytes) throws IOException {
         final boolean isMissing = Files.notExists(to, LinkOption.NOFOLLOW_LINKS);
         if (isFolder(from) && (isMissing || isFolder(to))) {
             Files.createDirectories(to);
             for (final Path child : list(from)) {
-                fill(child, to.resolve(child.getFileName()));
+                fill(child, to.resolve(child.getFileName()), mostCopiedBytes);
             }
         } else if (isMissing && (Files.isSymbolicLink(from) || (Files.isRegularFile(from) && Files.isReadable(from)))) {
             Files.createDirectories(to.getParent());
-            if (Files.isSymbolicLink(from) || Files.size(from) <= MOST_COPIED_BYTES || !tryLink(from, to)) {
+            if (Files.isSymbolicLink(from) || Files.size(from) <= mostCopiedBytes || !tryLink(from, to)) {
                 Files.copy(from, to, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
             }
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 class JmhCommandTest {
     private static BenchmarkModule expand(final String line) {
@@ -23,6 +24,8 @@ class JmhCommandTest {
         -tu us                 | timeUnit      | us
         -p size=1,2            | param.size    | 1 2
         -jvmArgsAppend -Xint   | jvmArgsAppend | -Xint
+        -t ${threads} Parser   | ignored       | exec (-t Parser)
+        -jvmArgs  -t 4         | threads       | 4
         .* -rf json            | ignored       | ''
         -f 1 Parser -prof gc   | ignored       | exec (-f Parser -prof)
         Parser                 | hostArgs      | -Da=b --add-opens=m/p=ALL
@@ -33,6 +36,34 @@ class JmhCommandTest {
                         expand("-Da=b -cp %classpath --add-opens m/p=ALL org.openjdk.jmh.Main " + options)
                                 .values(setting)))
                 .isEqualTo(values);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        -cp ${path}              | -ea                    | ''
+        ${flags}                 | -ea                    | exec (${flags})
+        -javaagent:${agent}=key  | -ea                    | exec (-javaagent:${agent})
+        ''                       | -ea                    | ''
+        --patch-module m=a       | --patch-module=m=a -ea | ''
+        --limit-modules m        | --limit-modules=m -ea  | ''
+        """)
+    void shouldFindTheMainClassAfterAnyFlag(final String flags, final String followed, final String named) {
+        final BenchmarkModule module = expand(flags + " -ea org.openjdk.jmh.Main -t 4");
+
+        assertThat(module.values("threads")).containsExactly("4");
+        assertThat(String.join(" ", module.values(BenchmarkModule.HOST_FLAGS))).isEqualTo(followed);
+        assertThat(String.join(" ", module.values("ignored"))).isEqualTo(named);
+    }
+
+    @Test
+    void shouldSplitTheFlagsOfForksAsJmhDoes() throws Exception {
+        final String flags = "-Xmx1g \"-Dtitle=two words\"";
+        final BenchmarkModule module = new BenchmarkModule(List.of(), List.of())
+                .with(JmhCommand.OPTION, List.of("exec", JmhCommand.MAIN, "-jvmArgs", flags));
+
+        assertThat(JmhCommand.expand(module).values("jvmArgs"))
+                .containsExactlyElementsOf(
+                        new CommandLineOptions("-jvmArgs", flags).getJvmArgs().get());
     }
 
     @Test

@@ -48,9 +48,15 @@ class SitesTest {
         repository.commit("first");
         write("tracked", "new");
         place = Workplace.at(top.resolve(Workplace.NAME));
-        builder = place.builder(
-                top, Recipe.ofMaven(List.of("sh", "-c", MAVEN, ForkHelpers.jar().toString()), "1"), line -> {});
+        builder = builder(MAVEN);
         sites = new Sites(top, place, Files.createDirectory(place.folder().resolve("scratch")));
+    }
+
+    private ProjectBuilder builder(final String script) throws IOException {
+        return place.builder(
+                top,
+                Recipe.ofMaven(List.of("sh", "-c", script, ForkHelpers.jar().toString()), "1"),
+                line -> {});
     }
 
     private void write(final String file, final String text) throws IOException {
@@ -111,6 +117,65 @@ class SitesTest {
         FileTree.delete(place.folder());
         assertThat(shared).as("the user's files").allSatisfy(file -> assertThat(top.resolve("jmh/" + file))
                 .hasContent("data"));
+    }
+
+    @Test
+    void shouldKeepALargeIgnoredResourceWhenABuildOverwritesIt() throws Exception {
+        final Path resource = Files.write(top.resolve("jmh/src/main/resources/downloaded"), new byte[33 << 20]);
+
+        builder(MAVEN + "echo old >src/main/resources/downloaded").commit("HEAD");
+
+        assertThat(resource).hasSize(33 << 20);
+    }
+
+    @Test
+    void shouldAddNothingToALinkedWorkingFolder() throws Exception {
+        write("jmh/.run/data", "");
+
+        sites.ofNew(builder(MAVEN.replace("-folder jmh", "-folder jmh/.run"))
+                .commit("HEAD")
+                .arm("B", List.of()));
+
+        assertThat(FileTree.list(top.resolve("jmh/.run"))).hasSize(1);
+    }
+
+    @Test
+    void shouldMoveOnlyThePathsThatBeginWithTheProject() {
+        final String flags = "-Da=@/src/application.conf -Db=/opt/app:@/lib -Dc=file://@/x -Dd=http://app/";
+        final BenchmarkModule module =
+                new BenchmarkModule(List.of(), List.of()).with("jvmArgs", List.of(flags.replace("@", "/app")));
+
+        assertThat(module.replacing(Path.of("/app"), Path.of("/a $copy")).values("jvmArgs"))
+                .containsExactly(flags.replace("@", "/a $copy"));
+    }
+
+    @Test
+    void shouldFindUntrackedFilesWhoseNamesTheLocaleCannotEncode() throws Exception {
+        final ProcessBuilder java = new ProcessBuilder(
+                "sh",
+                "-c",
+                "touch \"$(printf 'jmh/src/main/resources/downloaded +\\303\\234')\"; LC_ALL=C \"$0/bin/java\" -cp \"$@\"",
+                System.getProperty("java.home"),
+                System.getProperty("java.class.path"),
+                Finder.class.getName());
+
+        assertThat(java.directory(top.toFile())
+                        .redirectErrorStream(true)
+                        .start()
+                        .inputReader()
+                        .lines())
+                .endsWith("found: 2");
+    }
+
+    static final class Finder {
+        private Finder() {}
+
+        public static void main(final String[] arguments) throws IOException {
+            final Path top = Path.of("").toAbsolutePath();
+            final Stream<Path> found =
+                    Stream.concat(SourceFiles.ignoredResources(top).stream(), SourceFiles.untracked(top, top).stream());
+            System.out.println("found: " + found.filter(Files::isRegularFile).count());
+        }
     }
 
     @Test
