@@ -198,6 +198,7 @@ final class BuildComparison {
                     place.folder(), ForkHelpers.jar(), EnvironmentReader.read(root, place.folder(), List.of()));
             final ForkRunner runner = new ForkRunner(suite.jar(), scratch.path());
             final List<String> remarks = new ArrayList<>(known);
+            System.out.println("preparing the files of both sides");
             final Sites sites = new Sites(root, place, scratch.path());
             final Arm armB = sites.ofNew(newJvm.applyTo(now.arm("B", jvmArguments)));
             final List<ForkPlan> chosen = choose(runner.benchmarks(armB));

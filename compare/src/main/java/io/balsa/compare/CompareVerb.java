@@ -294,9 +294,10 @@ public final class CompareVerb implements Callable<Integer> {
         if (isJar(word)) {
             return place.builds().keep(name, List.of(Path.of(word)), word, Environment.UNKNOWN, true);
         }
-        return word.equals(Commits.HERE)
-                ? builder(place).here(name)
-                : builder(place).commit(word);
+        if (!word.equals(Commits.HERE)) {
+            return builder(place).commit(word);
+        }
+        return options.save == null ? builder(place).here(name) : builder(place).hereToSave(name);
     }
 
     private ProjectBuilder builder(final Workplace place) {

@@ -63,6 +63,15 @@ public final class ProjectBuilder {
      * build, the project may need a file that git ignores, or one outside the repository. It is then built in its folder, and the label says so.
      */
     public Build here(final String name) throws IOException, InterruptedException {
+        return here(name, "here");
+    }
+
+    /** Works as {@link #here(String)}, in a folder that no later build uses. A generated file may contain that path, which must lead to one side. */
+    public Build hereToSave(final String name) throws IOException, InterruptedException {
+        return here(name, "saved-" + System.currentTimeMillis());
+    }
+
+    private Build here(final String name, final String folder) throws IOException, InterruptedException {
         progress.accept("building this work tree");
         final String commit = git.ask("rev-parse", "HEAD").map(String::strip).orElse("unknown");
         final boolean dirty = git.ask("status", "--porcelain")
@@ -70,7 +79,7 @@ public final class ProjectBuilder {
                 .orElse(true);
 
         try (CommitTree tree = CommitTree.ofWorkTree(
-                top, Files.createDirectories(trees).toAbsolutePath().resolve("here"))) {
+                top, Files.createDirectories(trees).toAbsolutePath().resolve(folder))) {
             return keep(name, tree.path(), project(tree), "this work tree", commit, dirty);
         } catch (final IOException e) {
             progress.accept(

@@ -129,6 +129,7 @@ public final class Sites {
         if (origin.toFile().getCanonicalFile().toPath().startsWith(workplace) && Files.notExists(origin)) {
             Files.deleteIfExists(origin); // The link of an earlier run.
             link(origin, root);
+            origin.toFile().deleteOnExit();
         }
         FileTree.deleteOnExit(parent);
         return root;

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which files and settings the forks of each side get. */
 class SitesTest {
@@ -74,8 +76,9 @@ class SitesTest {
                 .resolve(module(arm).values(BenchmarkModule.FOLDER).get(0));
     }
 
-    @Test
-    void shouldGiveEachSideItsOwnFilesAndBothTheUntrackedOnes() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldGiveEachSideItsOwnFilesAndBothTheUntrackedOnes(final boolean isCommit) throws Exception {
         builder.commit("HEAD");
         final List<String> shared = List.of(
                 "downloaded/a",
@@ -88,7 +91,9 @@ class SitesTest {
             write("jmh/" + file, "data");
         }
         write("jmh/target/classes/outdated", "");
-        place.builds().save("before", builder.commit("HEAD"));
+        write("tracked", "old");
+        place.builds().save("before", isCommit ? builder.commit("HEAD") : builder.hereToSave("then"));
+        write("tracked", "new");
         final Build then = place.builds().find("before").orElseThrow();
         final Build now = builder.here("now");
 
