@@ -40,7 +40,7 @@ class ScaleTest {
     }
 
     @Test
-    void shouldCreateAGroupOnHostsThatAreNotConnected() {
+    void shouldConnectHostsThatShareNoGroupAndCreateOneOnThem() {
         final ScaleCluster cluster = new ScaleCluster(1, 1, (id, settings) -> settings);
         cluster.start(2);
         cluster.start(3);
@@ -51,7 +51,7 @@ class ScaleTest {
         cluster.awaitLeaders();
         cluster.restart();
         cluster.awaitLeaders();
-        assertThat(cluster.host(2).connections()).isOne();
+        assertThat(cluster.host(2).connections()).isEqualTo(2);
 
         cluster.create(2, 3);
         cluster.awaitCalls();
