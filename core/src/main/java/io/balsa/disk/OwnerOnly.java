@@ -53,6 +53,7 @@ public final class OwnerOnly {
     static void closeIfOpen(final Path directory, final Path lockFile) {
         try {
             if (hasModes(lockFile)
+                    && Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_EXECUTE)
                     && Files.getPosixFilePermissions(lockFile).contains(PosixFilePermission.OTHERS_READ)) {
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
                 Files.setPosixFilePermissions(lockFile, PosixFilePermissions.fromString("rw-------"));

@@ -62,8 +62,8 @@ final class FileModesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"rw-r--r--, rwx------", "rw-rw----, rwxr-xr-x"})
-    void shouldCloseADirectoryWhoseFilesEveryoneMayRead(final String fileMode, final String result) throws IOException {
+    @CsvSource({"rwxr-xr-x, rw-r--r--, rwx------", "rwxr-xr-x, rw-rw----, rwxr-xr-x", "rwxr-x---, rw-r--r--, rwxr-x---"})
+    void shouldCloseADirectoryWhoseFilesEveryoneMayRead(final String mode, final String fileMode, final String result) throws IOException {
         final NodeConfig config = SmallNode.config()
                 .clusterId(1)
                 .nodeId(1)
@@ -71,7 +71,7 @@ final class FileModesTest {
                 .dataDirectory(folder)
                 .build();
         RaftNode.launch(config, new KvStateMachine()).close();
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(mode));
         Files.setPosixFilePermissions(folder.resolve("LOCK"), PosixFilePermissions.fromString(fileMode));
 
         RaftNode.launch(config, new KvStateMachine()).close();
