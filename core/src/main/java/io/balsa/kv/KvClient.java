@@ -366,7 +366,7 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Discards all changes before a revision. This revision itself can still be read. A watch can start at it unless its changes exceed about 1 MiB.
+     * Discards all changes before a revision. This revision itself can still be read. A watch can start at it, unless its changes exceed about 1 MiB and the history takes much of the memory.
      *
      * @throws KvException if the revision is already compacted or does not exist yet
      */

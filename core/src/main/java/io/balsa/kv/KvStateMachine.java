@@ -181,8 +181,11 @@ public final class KvStateMachine implements TimedStateMachine {
         return switch (request.operation()) {
             case KvRequestLayout.DELETE, KvRequestLayout.DELETE_IF_VERSION, KvRequestLayout.DELETE_IF_VALUE ->
                 canDelete(pendingBytes + length);
-            case KvRequestLayout.COMPACT,
-                    KvRequestLayout.LEASE_REVOKE,
+            case KvRequestLayout.COMPACT -> {
+                room.admitCompaction(parts.store);
+                yield true;
+            }
+            case KvRequestLayout.LEASE_REVOKE,
                     KvRequestLayout.LEASE_RENEW,
                     KvRequestLayout.LIMIT_HISTORY,
                     KvRequestLayout.DISARM_ALARM,
@@ -206,7 +209,7 @@ public final class KvStateMachine implements TimedStateMachine {
         if (!room.isBelowQuota(parts.store)) {
             return false;
         }
-        // Under older command versions, a compaction to the newest revision R cannot free the changes of R. So a full
+        // Unless it trims, a compaction to the newest revision R cannot free the changes of R. So a full
         // store may then accept a short put. It creates revision R + 1, to which the next compaction can go.
         return room.isFor(parts.store, commandBytes)
                 || (parts.store.compactedRevision() == parts.store.revision()

@@ -238,7 +238,7 @@ class StoreMemoryTest {
                 lead(kv, KvTxn.create().then(KvDelete.of(rest)).toCommand());
             }
             assertThat(kv.machine.size()).isZero();
-            KvHistoryTest.clientOf(kv).compact(kv.machine.parts().store.revision());
+            lead(kv, KvHistory.compact(kv.machine.parts().store.revision()));
             kv.machine.onBatchEnd(kv.index());
             assertThat(guard.whyNoWrites(VALUE_BYTES)).isEmpty();
             assertThat(canTake(kv, KvLeaseLayout.grant(0, 1_000))).isTrue();
@@ -249,6 +249,26 @@ class StoreMemoryTest {
             assertThat(follower.machine.stateHash()).isEqualTo(kv.machine.stateHash());
             assertThat(guard.freeBytes()).isGreaterThan(8 * MEGABYTE);
             assertThat(fillWithLeases(kv)).isGreaterThan(fillWithLeases(fresh) * 95 / 100);
+        }
+    }
+
+    @Test
+    void shouldKeepLargeChangesOfTheCompactedRevisionWhenMemoryIsAmple() {
+        try (KvHarness kv = limitedTo(30 * MEGABYTE)) {
+            final StateGuard guard = kv.machine.stateGuard();
+            guard.onVersion(KvRequestLayout.COMMAND_VERSION, KvRequestLayout.COMMAND_VERSION);
+            kv.apply(KvHistory.limit(HistoryLimits.EVERYTHING));
+            IntStream.range(0, 200).forEach(i -> kv.put("key " + i, "v".repeat(8_000)));
+            lead(kv, KvTxn.create().then(KvDelete.of(KvRange.all())).toCommand());
+            final RevisionStore store = kv.machine.parts().store;
+            settle(kv);
+
+            lead(kv, KvHistory.compact(store.revision()));
+
+            assertThat(store.firstRecorded()).isEqualTo(store.revision());
+            fill(kv, 0, 8_000);
+            settle(kv);
+            assertThat(guard.whyNoWrites(VALUE_BYTES)).isEqualTo("the store is full");
         }
     }
 

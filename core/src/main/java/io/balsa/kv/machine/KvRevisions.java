@@ -81,7 +81,7 @@ final class KvRevisions {
         KvStateLayout.write(store, response);
     }
 
-    void compact(final int version, final ResponseWriter response) {
+    void compact(final boolean trims, final ResponseWriter response) {
         final long toRevision = request.argument();
         KvStatus status = KvStatus.OK;
         if (toRevision <= store.compactedRevision()) {
@@ -90,7 +90,7 @@ final class KvRevisions {
             status = KvStatus.FUTURE_REVISION;
         } else {
             store.compact(toRevision);
-            if (version >= KvRequestLayout.TRIMS_SINCE) {
+            if (trims) {
                 store.forgetCompactedIfLarge();
             }
         }

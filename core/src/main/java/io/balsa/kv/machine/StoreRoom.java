@@ -151,7 +151,13 @@ public final class StoreRoom {
         mustTrim = false;
     }
 
-    /** Returns whether the last command was accepted only because the oldest history can make room for it. */
+    /** Lets a compaction discard the changes of its own revision, too, if the history takes memory that the store would miss. */
+    public void admitCompaction(final RevisionStore store) {
+        final long roomBytes = Math.min(room(store, reservedBytes), quotaBytes - store.usedBytes());
+        mustTrim = allowsTrims && store.historyBytes() > roomBytes / SPARE_SHARE;
+    }
+
+    /** Returns whether the last accepted command must discard history to make room. */
     boolean mustTrim() {
         return mustTrim;
     }

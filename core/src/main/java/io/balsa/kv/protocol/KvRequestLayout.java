@@ -77,7 +77,7 @@ public final class KvRequestLayout {
     public static final int LEASE_WORK_SINCE = 6;
     /** First command version in which the log and the state contain no secrets, see {@link KvLogins}. */
     public static final int CONCEALED_SINCE = 7;
-    /** First command version with {@link #trimsHistory}, and in which a compaction discards the changes of its own revision if they are large. */
+    /** First command version with {@link #trimsHistory}. */
     public static final int TRIMS_SINCE = 8;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
@@ -210,7 +210,7 @@ public final class KvRequestLayout {
         return buffer.getByte(offset + FORMAT_OFFSET) & (version >= TRIMS_SINCE ? TRIMS_HISTORY - 1 : 0xFF);
     }
 
-    /** Returns whether the oldest history must make room for the changes of a command. Only the leader sets this, in the outermost header. */
+    /** Returns whether the oldest history must make room for the changes of a command. A compaction then also discards large changes of its own revision. Only the leader sets this, in the outermost header. */
     public static boolean trimsHistory(final DirectBuffer buffer, final int offset) {
         return (buffer.getByte(offset + FORMAT_OFFSET) & TRIMS_HISTORY) != 0;
     }
