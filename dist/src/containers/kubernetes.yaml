@@ -42,7 +42,8 @@ spec:
     matchLabels:
       app.kubernetes.io/name: balsa
 ---
-# Connections are not encrypted by default. Only nodes may act as members, and only pods of this namespace as clients.
+# Connections are not encrypted by default. Only nodes may act as members, and only pods with the label balsa-client as clients.
+# Each client may make backups and change the members, until you enable the users of the store: docs/build/store.md#users-and-roles.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -62,7 +63,12 @@ spec:
     - ports:
         - port: 7401
       from:
-        - podSelector: {}
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: balsa
+        - podSelector:
+            matchLabels:
+              balsa-client: "true"
     - ports:
         - port: 7402
 ---
