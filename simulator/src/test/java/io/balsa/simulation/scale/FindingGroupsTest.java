@@ -9,7 +9,6 @@ import io.balsa.client.UnknownGroupException;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.RaftHost;
 import io.balsa.testing.CapturedLog;
-import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import java.util.List;
@@ -117,10 +116,6 @@ class FindingGroupsTest {
         }
         cluster.call(host(fromId).remove(groupId));
         cluster.awaitCalls();
-        // A client polls during an election, and those messages are no part of the search.
-        Spin.stepUntil(
-                () -> cluster.passMs(1),
-                () -> host(toId).group(groupId).status().leaderId() == toId);
         cluster.passMs(SETTLE_MS);
     }
 

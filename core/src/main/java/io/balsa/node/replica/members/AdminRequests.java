@@ -69,7 +69,7 @@ public final class AdminRequests {
         this.status = status;
         this.config = config;
         this.addresses = addresses;
-        newMemberships = () -> new MembershipRequests(config, raft, log, peers, witnessRule);
+        newMemberships = () -> new MembershipRequests(config, handOver, log, peers, witnessRule);
     }
 
     private MembershipRequests memberships() {

@@ -180,8 +180,8 @@ public final class ChangeRequests implements Part {
     }
 
     /**
-     * Removes a node. If that node is the leader, it first transfers its leadership, and the next leader removes it. Without the transfer,
-     * the cluster would have no leader until an election timeout expires. If the removal is not allowed, the leader stays leader.
+     * Removes a node. If that node is the leader, it first transfers its leadership, and the next leader removes it.
+     * If the removal is not allowed, the leader stays leader.
      */
     private CompletableFuture<?> remove(final int targetId) {
         final MembershipChange removal = MembershipChange.of(Operation.REMOVE, targetId);

@@ -18,6 +18,7 @@ import io.balsa.node.ChangeException;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.leadership.HandOver;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>To tell them, the leader appends a no-op membership entry after the change. A log that contains this entry proves that the change
  * before it is committed ({@link Raft#onMembershipEntry}). When the entry is applied, a majority of the new voters has it. The leader keeps
- * its role until then, even if it is no longer a voter.
+ * its role until then, even if it is no longer a voter. Such a leader then hands over, before the future lets the caller stop it.
  *
  * <p>Threading: the consensus duty cycle, except for {@link #check}.
  */
@@ -47,6 +48,7 @@ public final class MembershipRequests {
 
     private final int nodeId;
     private final Raft raft;
+    private final HandOver handOver;
     private final LogStore log;
     private final IntPredicate isConnected;
     private final PeerFacts peers;
@@ -60,19 +62,24 @@ public final class MembershipRequests {
     /** A new voter gets this number of further ticks for the next part of its snapshot, and to load it. */
     private final int applyTicks;
 
+    /** Positive while this leader is no voter any more and hands over. */
+    private int handOverTicksLeft;
+
+    private long confirmedIndex;
     private boolean confirmationOwed;
     private MembershipChange confirmation = VoterAdmission.NOTHING;
 
     /** Creates the handler. */
     public MembershipRequests(
             final NodeConfig config,
-            final Raft raft,
+            final HandOver handOver,
             final LogStore log,
             final PeerFacts peers,
             final WitnessRule witnessRule) {
         this.witnessRule = witnessRule;
         nodeId = config.nodeId();
-        this.raft = raft;
+        this.handOver = handOver;
+        raft = handOver.raft();
         this.log = log;
         this.peers = peers;
         isConnected = peers.isConnected();
@@ -252,6 +259,10 @@ public final class MembershipRequests {
     }
 
     public void tick() {
+        if (handOverTicksLeft > 0 && --handOverTicksLeft == 0) {
+            raft.stepDown();
+            complete();
+        }
         if (!admissions.isEmpty()) {
             admissions.removeIf(this::isGivenUp);
         }
@@ -366,11 +377,21 @@ public final class MembershipRequests {
             confirmation = now.isJoint() ? MembershipChange.twoZones(now.needsTwoZones()) : VoterAdmission.NOTHING;
             return;
         }
+        confirmedIndex = index;
         if (!now.isVoter(nodeId)) {
+            if (handOver.tryLeave()) {
+                handOverTicksLeft = electionTicks;
+                return;
+            }
             raft.stepDown();
         }
+        complete();
+    }
+
+    private void complete() {
+        final Membership now = raft.membership();
         changes.removeIf(change -> {
-            final boolean isApplied = change.index() <= index;
+            final boolean isApplied = change.index() <= confirmedIndex;
             if (isApplied) {
                 change.done().complete(now);
             }
@@ -394,6 +415,8 @@ public final class MembershipRequests {
      * the next leader.
      */
     void onRoleChange() {
+        handOverTicksLeft = 0;
+        complete();
         changes.removeIf(change ->
                 (!raft.isLeader() || raft.term() != change.term()) && forsake(change.done(), "leadership was lost"));
     }
@@ -403,12 +426,14 @@ public final class MembershipRequests {
      * that are in the log but not complete.
      */
     void onStuck() {
+        complete();
         changes.removeIf(change -> forsake(
                 change.done(),
                 "the other members do not store new entries: their disks may be full or a zone may be down"));
     }
 
     void close() {
+        complete();
         changes.removeIf(change -> forsake(change.done(), "the node stops"));
         admissions.forEach(waiting -> waiting.done().completeExceptionally(ChangeFailures.stopped(nodeId)));
         admissions.clear();
@@ -420,6 +445,6 @@ public final class MembershipRequests {
     }
 
     boolean isUnderWay() {
-        return !changes.isEmpty() || !admissions.isEmpty() || (confirmationOwed && raft.isLeader());
+        return handOverTicksLeft > 0 || !changes.isEmpty() || !admissions.isEmpty() || (confirmationOwed && raft.isLeader());
     }
 }

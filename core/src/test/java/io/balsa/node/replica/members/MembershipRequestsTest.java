@@ -19,6 +19,7 @@ import io.balsa.node.ChangeException;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.leadership.HandOver;
 import io.balsa.node.replica.peers.CatchUp;
 import io.balsa.node.replica.peers.DirectPeers;
 import io.balsa.node.replica.peers.Features;
@@ -66,7 +67,7 @@ class MembershipRequestsTest {
         final WitnessRule rule = new WitnessRule(config, leader, new Features(1, leader.status(), reports, peers));
         return new MembershipRequests(
                 config,
-                leader,
+                new HandOver(leader, nodeId -> false),
                 doingNothing(LogStore.class),
                 new PeerFacts(connected, nodeId -> false, nodeId -> CatchUp.UNKNOWN, () -> 0),
                 rule);
