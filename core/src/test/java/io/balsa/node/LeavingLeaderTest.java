@@ -23,7 +23,8 @@ class LeavingLeaderTest {
             cluster.change(MembershipChange.of(operation, 1));
             cluster.stop(1);
 
-            assertThat(List.of(2, 3)).anyMatch(id -> cluster.node(id).replica().raft().term() == term + 1);
+            assertThat(List.of(2, 3))
+                    .anyMatch(id -> cluster.node(id).replica().raft().term() == term + 1);
             cluster.write();
             assertThat(cluster.node(2).status().term()).isEqualTo(term + 1);
         }

@@ -57,7 +57,8 @@ public final class KvOperations {
             case KvRequestLayout.TRANSACTION ->
                 transactions.apply(
                         request.buffer(), request.valueOffset(), command.index(), command.version(), response);
-            case KvRequestLayout.COMPACT -> revisions.compact(KvRequestLayout.trimsHistory(command.buffer(), command.offset()), response);
+            case KvRequestLayout.COMPACT ->
+                revisions.compact(KvRequestLayout.trimsHistory(command.buffer(), command.offset()), response);
             case KvRequestLayout.LIMIT_HISTORY -> revisions.limitHistory(response);
             case KvRequestLayout.LEASE_GRANT ->
                 leases.grant(request, command, access.owner(command.version()), response);

@@ -62,8 +62,10 @@ final class FileModesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"rwxr-xr-x, rw-r--r--, rwx------", "rwxr-xr-x, rw-rw----, rwxr-xr-x", "rwxr-x---, rw-r--r--, rwxr-x---"})
-    void shouldCloseADirectoryWhoseFilesEveryoneMayRead(final String mode, final String fileMode, final String result) throws IOException {
+    @CsvSource({"rwxr-xr-x, rw-r--r--, rwx------", "rwxr-xr-x, rw-rw----, rwxr-xr-x", "rwxr-x---, rw-r--r--, rwxr-x---"
+    })
+    void shouldCloseADirectoryWhoseFilesEveryoneMayRead(final String mode, final String fileMode, final String result)
+            throws IOException {
         final NodeConfig config = SmallNode.config()
                 .clusterId(1)
                 .nodeId(1)

@@ -445,6 +445,9 @@ public final class MembershipRequests {
     }
 
     boolean isUnderWay() {
-        return handOverTicksLeft > 0 || !changes.isEmpty() || !admissions.isEmpty() || (confirmationOwed && raft.isLeader());
+        return handOverTicksLeft > 0
+                || !changes.isEmpty()
+                || !admissions.isEmpty()
+                || (confirmationOwed && raft.isLeader());
     }
 }
