@@ -158,8 +158,20 @@ class BalancePlanTest {
                         "group 0: no other host can take the voter of host 1; add a host");
     }
 
+    /** The state would be just as full on another host. */
+    @Test
+    void shouldLeaveAHostItsLeadersWhenTheirStatesAreFull() {
+        IntStream.rangeClosed(1, 3).forEach(id -> zones.put(id, 0));
+        IntStream.range(0, 6).forEach(id -> groups.add(new Group(List.of(1, 2, 3))));
+        impairments.put(1, new Impairment(Impairment.Cause.FULL_STATE, 5));
+
+        settle(Set.of(), true);
+
+        assertThat(zones.keySet()).map(this::leaders).containsExactly(2L, 2L, 2L);
+    }
+
     @ParameterizedTest
-    @EnumSource(Impairment.Cause.class)
+    @EnumSource(value = Impairment.Cause.class, names = "FULL_STATE", mode = EnumSource.Mode.EXCLUDE)
     void shouldTakeAllLeadersFromAnImpairedHost(final Impairment.Cause cause) {
         IntStream.rangeClosed(1, 3).forEach(id -> zones.put(id, 0));
         IntStream.range(0, 6).forEach(id -> groups.add(new Group(List.of(1, 2, 3))));
