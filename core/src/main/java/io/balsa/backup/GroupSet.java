@@ -46,6 +46,9 @@ public record GroupSet(SortedMap<Integer, SnapshotFile> files, SortedSet<Integer
     private static final String MISSING = "missing";
     private static final String SILENT = "silent hosts";
     private static final String MANIFEST = "groups.txt";
+    /** Names the silent hosts. Earlier releases would reject a further line in the manifest. */
+    private static final String SILENT_HOSTS = "silent-hosts.txt";
+
     private static final int MOST_MANIFEST_BYTES = 128 << 20;
     private static final int MOST_IDS_IN_TEXT = 20;
     private static final String END = "end";
@@ -117,22 +120,35 @@ public record GroupSet(SortedMap<Integer, SnapshotFile> files, SortedSet<Integer
             final Path folder,
             final Set<Integer> groupIds,
             final Set<Integer> missingIds,
-            final boolean mayLackOthers,
+            final List<String> silentHosts,
             final Consumer<String> notes)
             throws IOException {
+        if (!silentHosts.isEmpty()) {
+            write(disk, folder.resolve(SILENT_HOSTS), String.join("\n", silentHosts) + "\n");
+        }
         final LongConsumer progress = new ReadingProgress(notes);
         final String text = groupIds.stream()
                 .map(id -> id + " "
                         + (missingIds.contains(id) ? MISSING : BackupDigest.ofFile(disk, fileOf(folder, id), progress))
                         + "\n")
-                .collect(Collectors.joining("", "", (mayLackOthers ? SILENT + "\n" : "") + END + "\n"));
-        WholeFile.replace(
-                disk, folder.resolve(MANIFEST), file -> file.write(0, StandardCharsets.US_ASCII.encode(text)));
+                .collect(Collectors.joining("", "", (silentHosts.isEmpty() ? "" : SILENT + "\n") + END + "\n"));
+        write(disk, folder.resolve(MANIFEST), text);
+    }
+
+    private static void write(final Disk disk, final Path path, final String text) throws IOException {
+        WholeFile.replace(disk, path, file -> file.write(0, StandardCharsets.US_ASCII.encode(text)));
     }
 
     /** Reads and checks all files. */
     public static GroupSet verify(final Disk disk, final Path folder, final Consumer<String> notes) {
         final Manifest manifest = readManifest(disk, folder);
+        if (manifest.mayLackOthers && disk.exists(folder.resolve(SILENT_HOSTS))) {
+            try {
+                lines(disk, folder.resolve(SILENT_HOSTS)).forEach(host -> notes.accept("during the backup: " + host));
+            } catch (final IOException e) {
+                notes.accept("the names of the silent hosts cannot be read: cause=" + e.getMessage());
+            }
+        }
         final Map<Integer, String> checksums = manifest.checksums;
         final SortedSet<Path> unlisted = filesIn(disk, folder);
         checksums.keySet().forEach(id -> unlisted.remove(fileOf(folder, id)));
@@ -226,13 +242,18 @@ public record GroupSet(SortedMap<Integer, SnapshotFile> files, SortedSet<Integer
         }
     }
 
-    private static Manifest readManifest(final Disk disk, final Path folder) {
-        final Path manifest = folder.resolve(MANIFEST);
-        try (DiskFile file = disk.openToRead(manifest)) {
+    private static List<String> lines(final Disk disk, final Path path) throws IOException {
+        try (DiskFile file = disk.openToRead(path)) {
             final ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(file.size(), MOST_MANIFEST_BYTES));
             file.read(0, bytes);
-            return parse(
-                    new String(bytes.array(), StandardCharsets.US_ASCII).lines().toList());
+            return new String(bytes.array(), StandardCharsets.US_ASCII).lines().toList();
+        }
+    }
+
+    private static Manifest readManifest(final Disk disk, final Path folder) {
+        final Path manifest = folder.resolve(MANIFEST);
+        try {
+            return parse(lines(disk, manifest));
         } catch (final IOException | NumberFormatException e) {
             throw new StorageException(
                     "the list of groups cannot be read: file=" + manifest + ", cause="

@@ -89,7 +89,7 @@ final class HostsBackup {
         if (missing.size() == groupIds.size() && isPartial()) {
             throw new ClientException("no group could be saved, so no backup was written: " + problems());
         }
-        GroupSet.writeManifest(disk, folder, groupIds, missing.keySet(), !silentHosts.isEmpty(), notes);
+        GroupSet.writeManifest(disk, folder, groupIds, missing.keySet(), silentHosts, notes);
     }
 
     private boolean isPartial() {

@@ -235,6 +235,7 @@ class HostToolsTest {
             backupFails(2, "--without needs --all-groups", create + " --group 7 --without 1");
             backupFails(1, "only on silent hosts", create.replace("all", "unsure") + " --all-groups --without 1");
             backupFails(1, "only on silent hosts", "verify ROOT/unsure");
+            backupFails(1, "during the backup: host 3 does not answer", "verify ROOT/unsure");
             backup(create + " --all-groups --without 1,2,3");
         }
         assertThat(root.resolve("all/groups.txt")).content().matches("7 [0-9a-f]{64}\nend\n");
