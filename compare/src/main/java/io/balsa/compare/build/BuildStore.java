@@ -239,7 +239,7 @@ public final class BuildStore {
             if (find(name).filter(build -> !name.equals(build.label())).isPresent()) {
                 final Path copies = copiesOf(name);
                 count++;
-                bytes += copies == null || Files.notExists(copies) ? 0 : FileTree.size(copies);
+                bytes += copies == null ? 0 : FileTree.size(copies);
                 if (count > most || (count > 1 && bytes > mostBytes)) {
                     remove(name);
                 }

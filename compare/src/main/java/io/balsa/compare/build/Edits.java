@@ -42,7 +42,11 @@ public record Edits(List<String> files, Function<String, Kind> kinds, boolean al
 
     /** Returns whether an edited file is neither code nor a page nor hidden. A benchmark may read it, and no log would show that. */
     public boolean mayIncludeData() {
-        return files.stream().anyMatch(file -> !file.matches("\\..*|.*\\.(java|kt|scala|md|adoc)"));
+        return files.stream().anyMatch(Edits::mayBeData);
+    }
+
+    static boolean mayBeData(final String file) {
+        return !file.matches("\\..*|.*\\.(java|kt|scala|md|adoc)");
     }
 
     static boolean hasSameCode(final String one, final String other) {

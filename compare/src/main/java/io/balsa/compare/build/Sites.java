@@ -21,6 +21,9 @@ import java.util.function.UnaryOperator;
  * the untracked files of the work tree, so all arms see the same downloaded data. Links lead to the neighbours of the repository.
  */
 public final class Sites {
+    /** The files of a larger untracked folder are linked, because two copies could fill the disk. */
+    private static final long MOST_COPIED_BYTES = 256 << 20;
+
     private final Path top;
     private final Path start;
     private final Path workplace;
@@ -49,7 +52,7 @@ public final class Sites {
      * build, and the settings that they lack.
      *
      * @param arm runs the old build, perhaps with the new benchmarks; it then also gets their new files
-     * @param remarks receives the names of those settings
+     * @param remarks receives the names of those settings, and of the files that may be meant as a change
      */
     public Arm ofOld(final Arm arm, final Build then, final Build now, final List<String> remarks) throws IOException {
         final List<BuiltTree> trees =
@@ -72,6 +75,12 @@ public final class Sites {
             remarks.add("both sides got these settings of the new build, because the old one has not recorded them: "
                     + String.join(", ", lent));
         }
+        final List<String> shared = trees.isEmpty() ? List.of() : SourceFiles.newData(top);
+        ClassReport.add(
+                remarks,
+                "both sides got these untracked files; to measure them as a change, add them to git: ",
+                shared,
+                ", ");
         return placed;
     }
 
@@ -146,6 +155,8 @@ public final class Sites {
             }
         } else if (path.getFileName().toString().matches("\\..*|node_modules|venv")) {
             link(copy, path);
+        } else if (FileTree.size(path) > MOST_COPIED_BYTES) {
+            FileTree.fill(path, copy, 0);
         } else {
             FileTree.fill(path, copy);
         }

@@ -97,6 +97,14 @@ final class SourceFiles {
         return Path.of(URI.create(folder.toUri() + encoded.replace("+", "%20").replace("%2F", "/")));
     }
 
+    /** Returns the files that git neither tracks nor ignores, and that a benchmark could only find by their paths. */
+    static List<String> newData(final Path top) {
+        return new SourceFiles(top, top)
+                .others("--exclude-standard").stream()
+                        .filter(file -> Edits.mayBeData(file) && !("/" + file).contains("/src/"))
+                        .toList();
+    }
+
     private static List<Path> repositories(final Path top) {
         final String submodules = Files.exists(top.resolve(".gitmodules"))
                 ? new Git(top)

@@ -140,9 +140,7 @@ final class ForkSession {
         for (final ForkRecord fork : runner.run(contest, firstBlock + block, firstOrder + forks.size())) {
             ForkFile.append(file, fork);
             forks.add(fork);
-
             if (fork.failure() != null) {
-
                 progress.result("FAILED: arm " + fork.arm() + ", " + fork.key() + ": " + fork.failure());
             }
         }

@@ -118,7 +118,6 @@ public final class TurnProfiler implements InternalProfiler {
     private boolean needsMoreWarmup(final IterationParams warmup, final IterationResult result) {
         iterations++;
         if (iterations > warmup.getCount() || result.getRawPrimaryResults().isEmpty()) {
-
             return false;
         }
         final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();

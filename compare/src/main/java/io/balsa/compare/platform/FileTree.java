@@ -63,11 +63,13 @@ public final class FileTree {
         }
     }
 
-    /** Returns the bytes of all files in a directory. */
+    /** Returns the bytes of a file, or of all files in a directory. */
     public static long size(final Path tree) throws IOException {
-        try (Stream<Path> files = Files.find(tree, Integer.MAX_VALUE, (file, kind) -> kind.isRegularFile())) {
-            return files.mapToLong(file -> file.toFile().length()).sum();
+        long bytes = tree.toFile().length();
+        for (final Path child : isFolder(tree) ? list(tree) : List.<Path>of()) {
+            bytes += size(child);
         }
+        return bytes;
     }
 
     /** Deletes a directory and its current content at the end of this process, unless the process is killed. */

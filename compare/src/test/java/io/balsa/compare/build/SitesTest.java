@@ -8,6 +8,7 @@ import io.balsa.compare.fork.ForkHelpers;
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.SampleRepository;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -117,7 +118,7 @@ class SitesTest {
                     .hasContent("downloaded\nsample");
             assertThat(here.resolve("target/classes/outdated")).doesNotExist();
         }
-        assertThat(remarks).isEmpty();
+        assertThat(remarks).singleElement().asString().endsWith("add them to git: jmh/.cache/a, jmh/untracked");
         builder.here("again");
         FileTree.delete(place.folder());
         assertThat(shared).as("the user's files").allSatisfy(file -> assertThat(top.resolve("jmh/" + file))
@@ -206,5 +207,19 @@ class SitesTest {
         place.builds().limitCommits(20, 1);
 
         assertThat(List.of(first, second)).filteredOn(Files::exists).containsExactly(second);
+    }
+
+    @Test
+    void shouldNotCopyALargeFolderOfData() throws Exception {
+        write("jmh/downloaded/small", "data");
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(top.resolve("jmh/downloaded/large").toFile(), "rw")) {
+            sparse.setLength(300 << 20);
+        }
+
+        final Path here = workingFolder(sites.ofNew(builder.here("now").arm("B", List.of())));
+
+        assertThat(Files.isSameFile(here.resolve("downloaded/small"), top.resolve("jmh/downloaded/small")))
+                .isTrue();
     }
 }
