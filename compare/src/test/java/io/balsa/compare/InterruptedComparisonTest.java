@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.compare.build.BuildStore;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.platform.FileTree;
-import io.balsa.compare.report.comparison.ComparisonPage;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.testing.Spin;
 import java.io.File;

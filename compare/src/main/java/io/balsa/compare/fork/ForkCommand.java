@@ -205,9 +205,8 @@ final class ForkCommand {
         final Path log = Files.createTempFile(scratch, "benchmarks-", ".log");
         try {
             final List<String> command = new ArrayList<>(List.of(java(arm)));
-            command.addAll(arm.jvmArguments());
             // These properties choose the kind of blackholes.
-            module.values(BenchmarkModule.HOST_FLAGS).stream()
+            Stream.concat(arm.jvmArguments().stream(), module.values(BenchmarkModule.HOST_FLAGS).stream())
                     .filter(flag -> flag.startsWith("-Djmh."))
                     .forEach(command::add);
             command.addAll(List.of("-cp", classPath(module), BenchmarkLister.class.getName(), file.toString()));

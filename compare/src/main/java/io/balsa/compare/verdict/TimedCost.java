@@ -44,7 +44,9 @@ public final class TimedCost {
             final List<ForkRecord> forks, final ToDoubleFunction<ForkRecord.Iteration> perOperation) {
         final List<Point> points = new ArrayList<>();
         for (final ForkRecord fork : forks) {
-            for (int i = 0; i < fork.iterations().size(); i++) {
+            // Without a warm-up, the first iteration also loads the classes.
+            final int first = fork.warmup().isEmpty() && fork.iterations().size() > 2 ? 1 : 0;
+            for (int i = first; i < fork.iterations().size(); i++) {
                 points.add(new Point(
                         fork.operations(i),
                         fork.operations(i)
