@@ -23,8 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +54,11 @@ import org.jspecify.annotations.Nullable;
  * changes nothing, so the caller may try again when there is space.
  */
 public final class SnapshotStore {
+    private static final AtomicLongFieldUpdater<SnapshotStore> HIDDEN_AFTER =
+            AtomicLongFieldUpdater.newUpdater(SnapshotStore.class, "hiddenAfter");
+    private static final AtomicIntegerFieldUpdater<SnapshotStore> DISCARD_COUNT =
+            AtomicIntegerFieldUpdater.newUpdater(SnapshotStore.class, "discardCount");
+
     /** Name of the directory. */
     public static final String DIRECTORY = Damage.SNAPSHOT_DIRECTORY;
 
@@ -91,10 +96,10 @@ public final class SnapshotStore {
      */
     private long withdrawnIndex;
     /** Snapshots after this index are discarded, but their files may still exist. */
-    private final AtomicLong hiddenAfter = new AtomicLong(Long.MAX_VALUE);
+    private volatile long hiddenAfter = Long.MAX_VALUE;
 
     /** Number of calls of {@link #hideAfter}. */
-    private final AtomicInteger discardCount = new AtomicInteger();
+    private volatile int discardCount;
 
     /** The readers of snapshots with files. Their folders are kept until they are closed. */
     private final List<SnapshotReader> readers = new CopyOnWriteArrayList<>();
@@ -394,7 +399,7 @@ public final class SnapshotStore {
      * as the oldest snapshot. After {@link #keepOnlyNewest}, no entry before the remaining snapshot is needed.
      */
     public long neededAfter() {
-        if (hiddenAfter.get() != Long.MAX_VALUE) {
+        if (hiddenAfter != Long.MAX_VALUE) {
             return 0;
         }
         final SnapshotFile newest = latest();
@@ -641,8 +646,8 @@ public final class SnapshotStore {
      * transfer will fail, see {@link SnapshotReceiver#offeredAt}. This method takes no lock. The caller must also run {@link #deleteHidden}.
      */
     public void hideAfter(final long index) {
-        discardCount.incrementAndGet();
-        hiddenAfter.accumulateAndGet(index, Math::min);
+        DISCARD_COUNT.incrementAndGet(this);
+        HIDDEN_AFTER.accumulateAndGet(this, index, Math::min);
     }
 
     List<SnapshotFile> visible() {
@@ -659,7 +664,7 @@ public final class SnapshotStore {
     }
 
     private List<SnapshotFile> visibleFiles() {
-        final long index = hiddenAfter.get();
+        final long index = hiddenAfter;
         return index == Long.MAX_VALUE
                 ? retained
                 : retained.stream().filter(file -> file.head().index() <= index).toList();
@@ -671,9 +676,9 @@ public final class SnapshotStore {
      * @throws StorageException if a file cannot be deleted
      */
     public synchronized void deleteHidden() {
-        for (long index = hiddenAfter.get(); index != Long.MAX_VALUE; index = hiddenAfter.get()) {
+        for (long index = hiddenAfter; index != Long.MAX_VALUE; index = hiddenAfter) {
             deleteAfter(index);
-            hiddenAfter.compareAndSet(index, Long.MAX_VALUE);
+            HIDDEN_AFTER.compareAndSet(this, index, Long.MAX_VALUE);
         }
     }
 
@@ -698,7 +703,7 @@ public final class SnapshotStore {
 
     /** Returns the number of calls of {@link #hideAfter}. */
     public int discardCount() {
-        return discardCount.get();
+        return discardCount;
     }
 
     boolean isNewer(final long index) {
