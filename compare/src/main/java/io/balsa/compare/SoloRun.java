@@ -70,8 +70,9 @@ public record SoloRun(List<ForkRecord> forks, Standing standing) {
         for (int round = 0; round < rounds && !open.isEmpty() && !runner.isTimeOver(); round++) {
             progress.phase("fork " + (round + 1) + " of " + rounds + ", benchmarks: " + open.size(), plan.secondsOf(1));
             for (final ForkPlan benchmark : List.copyOf(open)) {
+                final ForkPlan warmed = benchmark.warmedAfter(benchmark.among(forks));
                 for (final ForkRecord fork :
-                        runner.run(new ForkSchedule.Contest(benchmark, List.of(arm)), round, forks.size())) {
+                        runner.run(new ForkSchedule.Contest(warmed, List.of(arm)), round, forks.size())) {
                     ForkFile.append(directory.resolve(ForkFile.NAME), fork);
                     forks.add(fork);
                     if (!ForkPairs.measured(fork)) {

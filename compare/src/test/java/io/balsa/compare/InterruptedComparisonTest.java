@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.build.BuildStore;
 import io.balsa.compare.comparison.ComparisonDirectory;
+import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.testing.Spin;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
@@ -22,44 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 @Timeout(300)
 class InterruptedComparisonTest {
+    @TempDir
+    private Path folder;
+
     @Test
-    void shouldReportWhatIsKnownAndRecordNoFailure(@TempDir final Path folder) throws Exception {
-        final String classPath = System.getProperty("java.class.path");
-        final List<Path> elements = Stream.of(classPath.split(File.pathSeparator, -1))
-                .filter(name -> name.matches(".*(test-classes|jmh-core|jopt-simple|commons-math3).*"))
-                .map(Path::of)
-                .toList();
-        final String jar = new BuildStore(folder)
-                .keep("build", elements, "build", "", false)
-                .jar()
-                .toString();
-        final Path log = folder.resolve("log");
-        final Process versus = new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        classPath,
-                        Main.class.getName(),
-                        jar,
-                        jar,
-                        "FeaturesBenchmark.both",
-                        "--warmup-iterations=0",
-                        "--iterations=2",
-                        "--margin=0.001")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            Spin.until(() ->
-                    !versus.isAlive() || Assertions.contentOf(log.toFile()).contains("2 pairs: "));
-            final List<ProcessHandle> forks = versus.descendants().toList();
-            versus.destroy();
-            forks.forEach(ProcessHandle::destroy);
-            versus.waitFor();
-        } finally {
-            versus.destroyForcibly();
-        }
+    void shouldReportWhatIsKnownAndRecordNoFailure() throws Exception {
+        final Path log = interrupt(2, "2 pairs: ");
 
         assertThat(log)
                 .content(StandardCharsets.UTF_8)
@@ -71,5 +42,56 @@ class InterruptedComparisonTest {
         assertThat(ComparisonDirectory.open(directory).readForks())
                 .hasSizeGreaterThanOrEqualTo(4)
                 .allMatch(ForkPairs::measured);
+    }
+
+    @Test
+    void shouldReportTheForksOfOneBuild() throws Exception {
+        final Path log = interrupt(1, "ops/s");
+
+        assertThat(log).content(StandardCharsets.UTF_8).contains("index.html").doesNotContain("FAILED");
+        final Path directory = FileTree.list(folder.resolve(".versus/runs")).get(0);
+        assertThat(directory.resolve("index.html")).content().contains("FeaturesBenchmark.both");
+        assertThat(ForkFile.read(directory.resolve(ForkFile.NAME)))
+                .hasSizeBetween(1, 5)
+                .allMatch(ForkPairs::measured);
+    }
+
+    /** Runs Versus on this many builds until it has printed a text. Returns the file with its output. */
+    private Path interrupt(final int builds, final String awaited) throws Exception {
+        final String classPath = System.getProperty("java.class.path");
+        final List<Path> elements = Stream.of(classPath.split(File.pathSeparator, -1))
+                .filter(name -> name.matches(".*(test-classes|jmh-core|jopt-simple|commons-math3).*"))
+                .map(Path::of)
+                .toList();
+        final String jar = new BuildStore(folder)
+                .keep("build", elements, "build", "", false)
+                .jar()
+                .toString();
+        final Path log = folder.resolve("log");
+        final List<String> command = new ArrayList<>(List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classPath,
+                Main.class.getName()));
+        command.add(builds == 1 ? "run" : "compare");
+        command.addAll(Collections.nCopies(builds, jar));
+        command.addAll(List.of("FeaturesBenchmark.both", "--warmup-iterations=0", "--iterations=2", "--margin=0.001"));
+        final Process versus = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            Spin.until(() ->
+                    !versus.isAlive() || Assertions.contentOf(log.toFile()).contains(awaited));
+            final List<ProcessHandle> forks = versus.descendants().toList();
+            versus.destroy();
+            forks.forEach(ProcessHandle::destroy);
+            versus.waitFor();
+        } finally {
+            versus.destroyForcibly();
+        }
+        return log;
     }
 }

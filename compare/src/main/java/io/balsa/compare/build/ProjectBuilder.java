@@ -80,6 +80,7 @@ public final class ProjectBuilder {
 
         try (CommitTree tree = CommitTree.ofWorkTree(
                 top, Files.createDirectories(trees).toAbsolutePath().resolve(folder))) {
+            copy(SourceFiles.ignoredResources(top), tree);
             return keep(name, tree.path(), project(tree), "this work tree", commit, dirty);
         } catch (final IOException e) {
             progress.accept(
@@ -101,8 +102,9 @@ public final class ProjectBuilder {
     public Build commit(final Commits.Base base) throws IOException, InterruptedException {
         final String commit = base.commit();
         final String label = base.label();
+        final List<Path> resources = SourceFiles.ignoredResources(top);
         final String name = commit
-                + recipe.suffix(SourceFiles.ignoredResources(top).stream()
+                + recipe.suffix(resources.stream()
                         .map(file -> top.resolve(file).toFile())
                         .map(file -> file + " " + file.length() + " " + file.lastModified())
                         .toList());
@@ -118,6 +120,7 @@ public final class ProjectBuilder {
                 return commit(base); // Another process has built this commit in the meantime.
             }
             store.limitCommits(KEPT_COMMITS - 1, KEPT_BYTES);
+            copy(resources, tree);
             // A project of benchmarks may be newer than its library.
             return keep(
                     name, tree.path(), Files.exists(project(tree)) ? project(tree) : tree.path(), label, commit, false);
@@ -129,6 +132,13 @@ public final class ProjectBuilder {
                 .resolve(top.toRealPath().relativize(root.toRealPath()).toString());
     }
 
+    /** A build may generate one of these resources. Through a link, it would overwrite the user's file. */
+    private void copy(final List<Path> resources, final CommitTree tree) throws IOException {
+        for (final Path resource : resources) {
+            FileTree.fill(top.resolve(resource), tree.path().resolve(resource), Long.MAX_VALUE);
+        }
+    }
+
     private Build keep(
             final String name,
             final Path tree,
@@ -137,18 +147,13 @@ public final class ProjectBuilder {
             final String commit,
             final boolean dirty)
             throws IOException, InterruptedException {
-        for (final Path resource : SourceFiles.ignoredResources(top)) {
-            // A build may generate this resource. Through a link, it would overwrite the user's file.
-            FileTree.fill(top.resolve(resource), tree.resolve(resource), Long.MAX_VALUE);
-        }
         final Path scratch = Files.createTempDirectory("versus-");
         try {
             final FileTime start = Files.getLastModifiedTime(scratch);
             final List<BenchmarkModule> modules = new ArrayList<>();
             for (final BenchmarkModule module : recipe.build(project, scratch, progress)) {
-                // The tree moves after the build. Until a run gives it a place, paths in settings lead to the work
-                // tree.
-                final Path folder = project.resolve(String.join("", module.values(BenchmarkModule.FOLDER)))
+                // The tree moves after the build. Until a run places it, paths in settings lead to the work tree.
+                final Path folder = project.resolve(module.folder())
                         .toFile()
                         .getCanonicalFile()
                         .toPath();

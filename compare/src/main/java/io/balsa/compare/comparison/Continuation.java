@@ -34,7 +34,7 @@ final class Continuation {
     private final ComparisonRecord record;
     private final List<ForkRecord> earlier;
     private final ComparisonPlan plan;
-    private Predicate<String> isUntouched = key -> false;
+    private Predicate<String> loadsNoChange = key -> false;
 
     /** Prepares a new comparison. */
     Continuation(final ComparisonRecord begun, final ComparisonPlan plan) {
@@ -68,7 +68,7 @@ final class Continuation {
 
     /** Sets the test for the benchmarks that run no changed code. */
     void knowing(final Predicate<String> untouched) {
-        isUntouched = untouched;
+        loadsNoChange = untouched;
     }
 
     /** Returns the benchmarks that need more forks. */
@@ -107,8 +107,7 @@ final class Continuation {
         }
         final boolean passes = pairs.filter(
                         known -> !known.armA().isEmpty() && !Interim.looksChanged(known, record.question()))
-                .filter(known -> showsOnlyNoise(known)
-                        || verdicts(known).stream().allMatch(one -> one.outcome() == Outcome.EQUIVALENT))
+                .filter(this::wouldPass)
                 .isPresent();
         final int fewest =
                 passes ? plan.fewestToPass(record.question()) : plan.fewestBlocks(record.question(), all(added));
@@ -119,12 +118,22 @@ final class Continuation {
         return SettingDifferences.of(pairs.armA(), pairs.armB()).forbidVerdict();
     }
 
+    private boolean wouldPass(final ForkPairs pairs) {
+        final List<Verdict> verdicts = verdicts(pairs);
+        return verdicts.stream().allMatch(one -> one.outcome() == Outcome.EQUIVALENT)
+                || (runsSameBytes(pairs) && verdicts.stream().allMatch(Continuation::isWithinMargin));
+    }
+
+    /** The builds can be equal as a whole, or only in the classes that this benchmark has loaded. */
+    private boolean runsSameBytes(final ForkPairs pairs) {
+        return (record.remarks().contains(SameBytes.UNAFFECTED) || loadsNoChange.test(pairs.key()))
+                && SettingDifferences.of(pairs.armA(), pairs.armB()).others().isEmpty();
+    }
+
     /** If both arms run the same bytes, an estimate within the margin is enough. The bytes never contradict a measurement. */
-    private boolean showsOnlyNoise(final ForkPairs pairs, final Verdict verdict) {
+    private static boolean isWithinMargin(final Verdict verdict) {
         final Estimate estimate = verdict.estimate();
-        return (record.remarks().contains(SameBytes.UNAFFECTED) || isUntouched.test(pairs.key()))
-                && SettingDifferences.of(pairs.armA(), pairs.armB()).others().isEmpty()
-                && estimate != null
+        return estimate != null
                 && Math.max(
                                 estimate.effect(),
                                 Objects.requireNonNullElse(verdict.twin(), estimate)
@@ -133,7 +142,7 @@ final class Continuation {
     }
 
     private boolean showsOnlyNoise(final ForkPairs pairs) {
-        return verdicts(pairs).stream().allMatch(verdict -> showsOnlyNoise(pairs, verdict));
+        return runsSameBytes(pairs) && verdicts(pairs).stream().allMatch(Continuation::isWithinMargin);
     }
 
     /** Judges a benchmark as if it were alone. */
@@ -183,10 +192,11 @@ final class Continuation {
                                         missing,
                                         "so far " + Interim.change(part, record.question()) + "; " + cause)));
             }
-            pairs.ifPresent(known -> all.replaceAll((name, verdict) ->
-                    isOf(verdict, key) && OPEN.contains(verdict.outcome()) && showsOnlyNoise(known, verdict)
-                            ? verdict.overruled(Outcome.EQUIVALENT, UNTOUCHED)
-                            : verdict));
+            pairs.filter(this::runsSameBytes)
+                    .ifPresent(known -> all.replaceAll((name, verdict) ->
+                            isOf(verdict, key) && OPEN.contains(verdict.outcome()) && isWithinMargin(verdict)
+                                    ? verdict.overruled(Outcome.EQUIVALENT, UNTOUCHED)
+                                    : verdict));
         }
         return found.judged(
                 found.elapsedSeconds(),

@@ -57,7 +57,8 @@ final class ForkSession {
         for (int block = 0; block < blocks; block++) {
             progress.phase(String.format(Locale.ROOT, "block %d of %d", block + 1, blocks), schedule.secondsPerBlock());
             for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
-                run(contest, block);
+                final ForkPlan benchmark = contest.plan();
+                run(new ForkSchedule.Contest(benchmark.warmedAfter(benchmark.among(forks)), contest.arms()), block);
                 progress.tick();
             }
             requireSuccess();
@@ -82,7 +83,7 @@ final class ForkSession {
             for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
                 final ForkPlan benchmark = contest.plan();
                 if (next.contains(benchmark) && !runner.isTimeOver()) {
-                    run(new ForkSchedule.Contest(benchmark.after(forksOf(benchmark)), contest.arms()), block);
+                    run(new ForkSchedule.Contest(benchmark.after(benchmark.among(forks)), contest.arms()), block);
                     progress.step(
                             benchmark.key() + ": " + needs.state(benchmark.key(), forks), secondsLeft(open, plan));
                 }
@@ -97,7 +98,9 @@ final class ForkSession {
                 plan.secondsAtMost() - progress.elapsedSeconds(),
                 open.stream()
                         .mapToDouble(one -> Math.max(
-                                        1, Precision.FEWEST_PAIRS - forksOf(one).size() / 2)
+                                        1,
+                                        Precision.FEWEST_PAIRS
+                                                - one.among(forks).size() / 2)
                                 * pairSeconds(one))
                         .sum());
     }
@@ -123,17 +126,10 @@ final class ForkSession {
 
     private double pairSeconds(final ForkPlan plan) {
         return 2
-                * forksOf(plan).stream()
+                * plan.among(forks).stream()
                         .mapToDouble(ForkRecord::seconds)
                         .average()
                         .orElse(plan.seconds());
-    }
-
-    private List<ForkRecord> forksOf(final ForkPlan plan) {
-        return forks.stream()
-                .filter(fork -> fork.benchmark().equals(plan.benchmark())
-                        && fork.parameters().equals(plan.parameters()))
-                .toList();
     }
 
     private void run(final ForkSchedule.Contest contest, final int block) throws IOException, InterruptedException {

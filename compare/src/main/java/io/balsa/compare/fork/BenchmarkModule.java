@@ -110,6 +110,11 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
                 .toList();
     }
 
+    /** Returns the value of {@link #FOLDER}; empty if the module names none. */
+    public String folder() {
+        return String.join("", values(FOLDER));
+    }
+
     /** Returns whether the module has benchmarks of its own. */
     public boolean hasBenchmarks() {
         return !has("library");

@@ -67,20 +67,17 @@ final class ForkCommand {
         command.addAll(List.of("-f", "0", "-bm", plan.mode().jmhName(), "-foe", "true"));
         command.addAll(placed.jmhOptions(plan.mode()));
         if (plan.mode() != ForkPlan.Mode.SINGLE_SHOT) {
-            command.addAll(List.of("-wi", "" + plan.warmupIterations(), "-w", plan.iterationMs() + "ms"));
+            command.addAll(List.of(
+                    "-wi", "" + (plan.warmupIterations() + plan.addedWarmups()), "-w", plan.iterationMs() + "ms"));
             command.addAll(List.of("-i", "" + plan.iterations(), "-r", plan.iterationMs() + "ms"));
         }
         command.addAll(List.of("-prof", TurnProfiler.class.getName() + ":" + plan.mostWarmups()));
         profilers.forEach(profiler -> command.addAll(List.of("-prof", profiler)));
         command.addAll(List.of("-rf", "json", "-rff", json.toString()));
         final ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(arm.site().root().resolve(folder(placed)).toFile());
+                .directory(arm.site().root().resolve(placed.folder()).toFile());
         builder.environment().putAll(placed.environment());
         return builder;
-    }
-
-    private static String folder(final BenchmarkModule module) {
-        return String.join("", module.values(BenchmarkModule.FOLDER));
     }
 
     /** Returns what a fork is started with, for its record. Reports get published, so a checksum stands for each value that may be a secret. */
@@ -96,7 +93,7 @@ final class ForkCommand {
                 "JMH options", String.join(" ", placed.jmhOptions(plan.mode())),
                 "JVM flags", flags.collect(Collectors.joining(" ")),
                 "environment", variables.sorted().collect(Collectors.joining(" ")),
-                "working folder", folder(placed));
+                "working folder", placed.folder());
     }
 
     private static String concealed(final String setting) {

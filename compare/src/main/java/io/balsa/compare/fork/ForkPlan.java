@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param warmupIterations minimum number of unmeasured iterations
  * @param iterations number of measured iterations
  * @param iterationMs length of each iteration in ms
+ * @param addedWarmups further unmeasured iterations of this fork; see {@link #warmedAfter}
  */
 public record ForkPlan(
         String benchmark,
@@ -26,7 +27,19 @@ public record ForkPlan(
         Mode mode,
         int warmupIterations,
         int iterations,
-        int iterationMs) {
+        int iterationMs,
+        int addedWarmups) {
+    /** Creates the plan that the options request. */
+    public ForkPlan(
+            final String benchmark,
+            final Map<String, String> parameters,
+            final Mode mode,
+            final int warmupIterations,
+            final int iterations,
+            final int iterationMs) {
+        this(benchmark, parameters, mode, warmupIterations, iterations, iterationMs, 0);
+    }
+
     /** What is measured. */
     public enum Mode {
         /** Measures the operations of all threads per time. */
@@ -84,6 +97,7 @@ public record ForkPlan(
     /** A warm-up that does not settle ends after this multiple of its minimum length. */
     public static final int LONGEST_WARMUP = 12;
 
+    private static final int FIRST_WARMUP = 3 * ForkEffort.USUAL_WARMUP;
     private static final int LONGEST_MEASUREMENT = 3;
 
     private static final Pattern TEXT = Pattern.compile("(\\w+\\.\\w+)(?:\\{([^{}]+)})?(@sample|@shot|)");
@@ -142,6 +156,14 @@ public record ForkPlan(
         return parameters.isEmpty() ? benchmark : benchmark + parameters;
     }
 
+    /** Returns the forks of this benchmark. */
+    public List<ForkRecord> among(final List<ForkRecord> forks) {
+        return forks.stream()
+                .filter(fork ->
+                        fork.benchmark().equals(benchmark) && fork.parameters().equals(parameters))
+                .toList();
+    }
+
     /** Returns this plan in the format of {@link #parse}. */
     public String text() {
         return key() + mode.suffix;
@@ -158,13 +180,27 @@ public record ForkPlan(
                 .orElse(0);
         // The order of the turns is balanced after an even number of rounds.
         final int longer = Math.min(LONGEST_MEASUREMENT * iterations, 2 * (int) (warmups / 4));
-        return iterations == ForkEffort.USUAL_ITERATIONS && longer > iterations
-                ? new ForkPlan(benchmark, parameters, mode, warmupIterations, longer, iterationMs)
-                : this;
+        final int measured = iterations == ForkEffort.USUAL_ITERATIONS ? Math.max(longer, iterations) : iterations;
+        return new ForkPlan(benchmark, parameters, mode, warmupIterations, measured, iterationMs).warmedAfter(earlier);
+    }
+
+    /**
+     * Returns the plan with the warm-up that the earlier forks of this benchmark call for. Code can be evenly slow for a while, as while a
+     * cache fills, and then looks {@linkplain Settling settled}. So the first forks warm up for long, and show how long that phase lasts.
+     */
+    public ForkPlan warmedAfter(final List<ForkRecord> earlier) {
+        if (warmupIterations != ForkEffort.USUAL_WARMUP) {
+            return this;
+        }
+        // A quarter more allows for the differences between forks.
+        final int needed =
+                earlier.isEmpty() ? FIRST_WARMUP : Math.min(mostWarmups(), 5 * Settling.slowIterations(earlier) / 4);
+        final int added = Math.max(0, needed - warmupIterations);
+        return new ForkPlan(benchmark, parameters, mode, warmupIterations, iterations, iterationMs, added + added % 2);
     }
 
     ForkPlan in(final Mode other) {
-        return new ForkPlan(benchmark, parameters, other, warmupIterations, iterations, iterationMs);
+        return new ForkPlan(benchmark, parameters, other, warmupIterations, iterations, iterationMs, addedWarmups);
     }
 
     /** Returns the number of iterations to which the warm-up may be extended; 0 if it is never extended. */
@@ -174,6 +210,6 @@ public record ForkPlan(
 
     /** Returns the approximate duration of a fork in seconds. */
     public double seconds() {
-        return START_SECONDS + (warmupIterations + iterations) * iterationMs / MS_PER_SECOND;
+        return START_SECONDS + (warmupIterations + addedWarmups + iterations) * iterationMs / MS_PER_SECOND;
     }
 }

@@ -195,6 +195,11 @@ public record ForkRecord(
                 : details.operations().get(iteration);
     }
 
+    /** Returns the index of the first iteration that shows the lasting costs. Without a warm-up, iteration 0 also loads the classes. */
+    public int firstWarmIteration() {
+        return warmup.isEmpty() && iterations.size() > 2 ? 1 : 0;
+    }
+
     /** Returns the unit of JMH's score. */
     public ScoreUnit scoreUnit() {
         return new ScoreUnit(details.settings().getOrDefault(ForkNotes.UNIT, unit));

@@ -77,7 +77,7 @@ public final class Sleeps {
         return forks.stream()
                 .mapToDouble(fork -> fork.iterations().stream()
                         .limit(Math.max(1, fork.iterations().size() - 1))
-                        .skip(fork.warmup().isEmpty() && fork.iterations().size() > 2 ? 1 : 0)
+                        .skip(fork.firstWarmIteration())
                         .mapToDouble(value)
                         .average()
                         .orElse(0))

@@ -44,9 +44,7 @@ public final class TimedCost {
             final List<ForkRecord> forks, final ToDoubleFunction<ForkRecord.Iteration> perOperation) {
         final List<Point> points = new ArrayList<>();
         for (final ForkRecord fork : forks) {
-            // Without a warm-up, the first iteration also loads the classes.
-            final int first = fork.warmup().isEmpty() && fork.iterations().size() > 2 ? 1 : 0;
-            for (int i = first; i < fork.iterations().size(); i++) {
+            for (int i = fork.firstWarmIteration(); i < fork.iterations().size(); i++) {
                 points.add(new Point(
                         fork.operations(i),
                         fork.operations(i)

@@ -3,9 +3,12 @@ package io.balsa.compare.fork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.compare.comparison.SampleForks;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,5 +67,38 @@ class ForkPlanTest {
                         .after(List.of(earlier))
                         .iterations())
                 .isEqualTo(expected);
+    }
+
+    /** @param slow for how many iterations each fork of arm B was slow; those of arm A were fast at once */
+    @ParameterizedTest
+    @CsvSource({
+        "6, '', 18",
+        "6, 2, 6",
+        "6, 12, 16",
+        "6, 24, 30",
+        "6, 2 24 3, 6",
+        "6, 24 2 24, 30",
+        "4, '', 4",
+        "4, 24, 4"
+    })
+    void shouldOutlastTheSlowPhaseOfEarlierForksUnlessTheUserHasChosen(
+            final int least, final String slow, final int expected) {
+        final List<ForkRecord> earlier = Stream.of(slow.split(" ", -1))
+                .filter(count -> !count.isEmpty())
+                .flatMap(count -> Stream.of(fork("A", 0), fork("B", Integer.parseInt(count))))
+                .toList();
+
+        final ForkPlan plan = ForkPlan.parse("Log.append", least, 10, 100).after(earlier);
+
+        assertThat(plan.warmupIterations() + plan.addedWarmups()).isEqualTo(expected);
+        assertThat(plan.mostWarmups()).isEqualTo(ForkPlan.LONGEST_WARMUP * least);
+    }
+
+    /** A busy machine disturbs iteration 26. */
+    private static ForkRecord fork(final String arm, final int slow) {
+        final List<ForkRecord.Iteration> iterations = IntStream.range(0, 30)
+                .mapToObj(i -> new ForkRecord.Iteration(i < slow || i == 26 ? 5 : 1, 1, 0, 0, null, null, 0, null))
+                .toList();
+        return SampleForks.fork(0, arm, "Log.append", iterations, ForkDetails.NONE);
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.compare.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.comparison.SampleForks;
 import io.balsa.compare.fork.ForkDetails;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.List;
@@ -23,23 +24,7 @@ class TimedCostTest {
                 false,
                 List.of(),
                 Map.of());
-        return List.of(new ForkRecord(
-                1,
-                0,
-                0,
-                "A",
-                "b",
-                Map.of(),
-                "ns/op",
-                100,
-                "",
-                1,
-                List.of(),
-                iterations,
-                Map.of(),
-                null,
-                null,
-                details));
+        return List.of(SampleForks.fork(0, "A", "b", iterations, details));
     }
 
     @Test

@@ -77,6 +77,21 @@ public final class SampleForks {
             final String benchmark,
             final ForkRecord.Iteration iteration,
             final Map<String, String> settings) {
+        return fork(
+                block,
+                arm,
+                benchmark,
+                List.of(iteration),
+                new ForkDetails(List.of(), Map.of(), Map.of(), ForkDetails.Fixtures.NONE, false, List.of(), settings));
+    }
+
+    /** Returns a fork without a warm-up. */
+    public static ForkRecord fork(
+            final int block,
+            final String arm,
+            final String benchmark,
+            final List<ForkRecord.Iteration> iterations,
+            final ForkDetails details) {
         return new ForkRecord(
                 ForkRecord.SCHEMA_VERSION,
                 block,
@@ -89,10 +104,10 @@ public final class SampleForks {
                 "2026-11-25T12:00:00Z",
                 1,
                 List.of(),
-                List.of(iteration),
+                iterations,
                 Map.of(),
                 null,
                 null,
-                new ForkDetails(List.of(), Map.of(), Map.of(), ForkDetails.Fixtures.NONE, false, List.of(), settings));
+                details);
     }
 }
