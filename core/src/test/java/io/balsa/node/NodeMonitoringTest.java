@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,39 @@ class NodeMonitoringTest {
             Spin.until(() -> !get("/readyz").startsWith(OK));
             assertThat(get("/readyz")).startsWith("HTTP/1.1 503 ").contains("the node knows no leader: term=");
             assertThat(get("/livez")).startsWith(OK);
+        }
+    }
+
+    @Thorough
+    @Test
+    void shouldNotBeReadyBeforeAnEmptiedNodeMayVoteAgain() {
+        try (LocalCluster cluster = new LocalCluster(
+                directory,
+                5,
+                ThreadingMode.SHARED,
+                config -> config.set(NodeSetting.MONITORING_PORT, config.build().nodeId() == 1 ? port : 0))) {
+            Spin.until(() -> get("/readyz").startsWith(OK));
+            // The others learn of the node's entries with its reports.
+            try (NumberClient client = new NumberClient(cluster.clientAddresses())) {
+                Spin.until(() -> client.step(10, 1) >= 0 && client.endedCount() == 10);
+            }
+            cluster.stop(1);
+            cluster.stop(5);
+            IoUtil.delete(cluster.config(1).dataDirectory().toFile(), false);
+            final long commitIndex = cluster.node(cluster.leaderId()).status().commitIndex();
+
+            cluster.start(1);
+
+            // An emptied node must hear from all other voters.
+            Spin.until(() -> {
+                final String page = get("/readyz");
+                assertThat(page).startsWith("HTTP/1.1 503 ");
+                return page.contains("does not vote");
+            });
+            cluster.start(5);
+            Spin.until(() -> get("/readyz").startsWith(OK));
+            assertThat(cluster.node(1).status().impairment()).isNull();
+            assertThat(cluster.node(1).status().appliedIndex()).isGreaterThanOrEqualTo(commitIndex);
         }
     }
 

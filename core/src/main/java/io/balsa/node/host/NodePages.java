@@ -112,6 +112,12 @@ public final class NodePages {
         if (status.get(Figure.LEADER_ID) == 0) {
             return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.get(Figure.TERM));
         }
+        if (isRejoining(status)) {
+            return HttpPage.plain(
+                    UNAVAILABLE,
+                    "the node has lost entries, and does not vote before it has caught up: appliedIndex="
+                            + status.get(Figure.APPLIED_INDEX) + "; all other voters must run for that");
+        }
         if (!hasCaughtUp(config, status)) {
             return HttpPage.plain(
                     UNAVAILABLE,
