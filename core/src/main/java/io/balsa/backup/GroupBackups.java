@@ -98,7 +98,7 @@ public final class GroupBackups {
      * @param hostIds the voters
      */
     public void restore(final Path backup, final int groupId, final int... hostIds) {
-        restore(backup, groupId, hostIds, false);
+        restore(GroupSet.verifyGroup(disk, backup, groupId, progress), groupId, hostIds, false);
     }
 
     /**
@@ -110,14 +110,16 @@ public final class GroupBackups {
      * @param hostIds the voters; none for those of the old group
      */
     public void replace(final Path backup, final int groupId, final int... hostIds) {
-        restore(backup, groupId, hostIds, true);
+        restore(GroupSet.verifyGroup(disk, backup, groupId, progress), groupId, hostIds, true);
     }
 
-    private void restore(final Path backup, final int groupId, final int[] hostIds, final boolean replaces) {
+    /**
+     * Restores or replaces a group from a file that the caller has verified.
+     *
+     * @hidden only the command line uses it
+     */
+    public void restore(final SnapshotFile file, final int groupId, final int[] hostIds, final boolean replaces) {
         try (RestoreCalls hosts = new RestoreCalls(config, groupId, progress)) {
-            final SnapshotFile file = GroupSet.isAt(disk, backup)
-                    ? GroupSet.verifyOne(disk, backup, groupId, progress)
-                    : GroupSet.verifyFile(disk, backup, new ReadingProgress(progress));
             new GroupRestore(disk, hosts, file, progress).run(hostIds, replaces);
         }
     }

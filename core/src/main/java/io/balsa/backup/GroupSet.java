@@ -158,8 +158,15 @@ public record GroupSet(SortedMap<Integer, SnapshotFile> files, SortedSet<Integer
         return new GroupSet(verify(disk, folder, checksums, notes), manifest.missingIds, manifest.mayLackOthers);
     }
 
-    /** Reads and checks the file of one group. */
-    public static SnapshotFile verifyOne(
+    /** Reads and checks a backup file, or the file of one group in the folder of a set. */
+    public static SnapshotFile verifyGroup(
+            final Disk disk, final Path source, final int groupId, final Consumer<String> notes) {
+        return isAt(disk, source)
+                ? verifyOne(disk, source, groupId, notes)
+                : verifyFile(disk, source, new ReadingProgress(notes));
+    }
+
+    private static SnapshotFile verifyOne(
             final Disk disk, final Path folder, final int groupId, final Consumer<String> notes) {
         final Manifest manifest = readManifest(disk, folder);
         if (manifest.missingIds.contains(groupId)) {

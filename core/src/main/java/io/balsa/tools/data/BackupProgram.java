@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,7 @@ import picocli.CommandLine.Spec;
 public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;
+    private static final String BUMPED = ".restoring-bumped";
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
     private static final String SOURCE =
             "A backup file or folder, an archive, a snapshot of etcd, or the file member/snap/db of etcd."
@@ -286,15 +288,21 @@ public final class BackupProgram {
                             names = "--replace",
                             description =
                                     "Delete the group that has this id now, with all its writes since the backup.")
-                    final boolean replaces) {
-        final GroupBackups backups = group.backups(spec.commandLine().getErr());
-        final Path backup = GroupSet.isAt(disk, source) ? absolute(source) : requireFile(source);
+                    final boolean replaces,
+            @Mixin final RevisionBump bump) {
+        bump.check();
+        final PrintWriter err = spec.commandLine().getErr();
+        final GroupBackups backups = group.backups(err);
+        final Path backup = requireGroups(source);
         final int[] voters = hostIds == null ? new int[0] : hostIds;
-        if (replaces) {
-            backups.replace(backup, group.id, voters);
-        } else {
-            backups.restore(backup, group.id, voters);
-        }
+        bump.withGroups(
+                service,
+                disk,
+                GroupSet.of(group.id, GroupSet.verifyGroup(disk, backup, group.id, err::println))
+                        .files(),
+                Path.of(System.getProperty("java.io.tmpdir"), "balsa-" + UUID.randomUUID() + BUMPED),
+                err,
+                files -> backups.restore(files.values().iterator().next(), group.id, voters, replaces));
         out.println(
                 asJson
                         ? Json.line(Json.object().put("group", group.id).put("source", backup.toString()))
@@ -381,20 +389,11 @@ public final class BackupProgram {
         }
         final Path target = absolute(folder);
         if (hosts.isWanted(disk, source)) {
-            if (time != null || index != null || bump.isWanted()) {
+            if (time != null || index != null) {
                 throw new IllegalArgumentException(
-                        "groups are restored as they were saved; leave out --at, --at-index and --bump-revision");
+                        "groups are restored as they were saved; leave out --at and --at-index");
             }
-            final GroupSet set = hosts.read(
-                    disk,
-                    GroupSet.isAt(disk, source) ? absolute(source) : requireFile(source),
-                    spec.commandLine().getErr());
-            hosts.restore(disk, set, target, clusterId, size, spec.commandLine().getErr());
-            print("restored", target, set);
-            spec.commandLine()
-                    .getErr()
-                    .println("start host N with node.id=N, cluster.id=" + clusterId + " and data.dir="
-                            + target.resolve("host-N"));
+            restoreHosts(source, target, clusterId, size, bump, hosts);
             return CommandLine.ExitCode.OK;
         }
         if (Files.isDirectory(source)) {
@@ -429,6 +428,29 @@ public final class BackupProgram {
                 backup -> restore(backup, place, clusterId, size, bump, RevisionBump.IMPORT_WARNING));
     }
 
+    private void restoreHosts(
+            final Path source,
+            final Path target,
+            final long clusterId,
+            final int size,
+            final RevisionBump bump,
+            final HostsRestore hosts) {
+        final PrintWriter err = spec.commandLine().getErr();
+        final GroupSet set = hosts.read(disk, requireGroups(source), err);
+        hosts.check(set, clusterId, size);
+        final RestoreFolder place = new RestoreFolder(disk, target);
+        bump.withGroups(
+                service,
+                disk,
+                set.files(),
+                place.unused("folder", BUMPED),
+                err,
+                files -> hosts.restore(disk, files, place, clusterId, size, err));
+        print("restored", target, set);
+        err.println(
+                "start host N with node.id=N, cluster.id=" + clusterId + " and data.dir=" + target.resolve("host-N"));
+    }
+
     private void convert(final Path file, final Path backup, final long clusterId) {
         try (ImportedBackup imported = service.importFile(disk, file, clusterId, progress())) {
             spec.commandLine().getErr().println("importing: " + imported.description());
@@ -451,7 +473,7 @@ public final class BackupProgram {
         final SnapshotFile file = GroupSet.verifyFile(disk, backup, progress());
         NodeRestore.requireNewCluster(file, clusterId);
         return target.withBackup(
-                ".restoring-bumped",
+                BUMPED,
                 bumped -> bump.write(service, disk, file, bumped, progress()),
                 bumped -> createCluster(bumped, target, clusterId, size));
     }
@@ -519,6 +541,10 @@ public final class BackupProgram {
                     + "; name a new file in an existing folder");
         }
         return file;
+    }
+
+    private Path requireGroups(final Path source) {
+        return GroupSet.isAt(disk, source) ? absolute(source) : requireFile(source);
     }
 
     private static Path requireFile(final Path file) {

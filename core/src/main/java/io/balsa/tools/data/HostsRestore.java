@@ -15,6 +15,7 @@ import io.balsa.node.NodeRestore;
 import io.balsa.node.NodeSetting;
 import io.balsa.snapshot.BackupDigest;
 import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotFile;
 import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -79,32 +80,36 @@ final class HostsRestore {
             throw new IllegalArgumentException(
                     "the group needs an id: source=" + source + "; add --group with 0 or more");
         }
-        if (GroupSet.isAt(disk, source)) {
-            return GroupSet.of(groupId, GroupSet.verifyOne(disk, source, groupId, err::println));
-        }
-        return GroupSet.of(groupId, GroupSet.verifyFile(disk, source, new ReadingProgress(err::println)));
+        return GroupSet.of(groupId, GroupSet.verifyGroup(disk, source, groupId, err::println));
     }
 
-    /** Creates {@code host-1}, {@code host-2} and so on in a new or empty folder. */
+    /** Checks the options, before any long work. */
+    void check(final GroupSet set, final long clusterId, final int hostCount) {
+        require("--nodes", hostCount, MOST_HOSTS);
+        require("--replicas", voters(hostCount), Math.min(hostCount, Membership.MAX_MEMBERS));
+        NodeSetting.HOST_LOOPS.check(loopCount);
+        set.files().values().forEach(file -> NodeRestore.requireNewCluster(file, clusterId));
+    }
+
+    private int voters(final int hostCount) {
+        return Objects.requireNonNullElse(replicas, Math.min(DEFAULT_REPLICAS, hostCount));
+    }
+
+    /** Creates {@code host-1}, {@code host-2} and so on from the backup of each group. */
     void restore(
             final Disk disk,
-            final GroupSet set,
-            final Path to,
+            final SortedMap<Integer, SnapshotFile> files,
+            final RestoreFolder target,
             final long clusterId,
             final int hostCount,
             final PrintWriter err) {
-        final int voters = Objects.requireNonNullElse(replicas, Math.min(DEFAULT_REPLICAS, hostCount));
-        require("--nodes", hostCount, MOST_HOSTS);
-        require("--replicas", voters, Math.min(hostCount, Membership.MAX_MEMBERS));
-        NodeSetting.HOST_LOOPS.check(loopCount);
-        set.files().values().forEach(file -> NodeRestore.requireNewCluster(file, clusterId));
-        final RestoreFolder target = new RestoreFolder(disk, to);
+        final int voters = voters(hostCount);
         final LongConsumer progress = new ReadingProgress(err::println);
         final BackupDigest all = new BackupDigest().add(clusterId, hostCount, voters);
-        set.files().forEach((id, file) -> all.add(id).addState(disk, file.path(), progress));
+        files.forEach((id, file) -> all.add(id).addState(disk, file.path(), progress));
         final long digest = all.toOrigin();
         final SortedMap<Integer, GroupSummary> groups = new TreeMap<>();
-        set.files().forEach((id, file) -> {
+        files.forEach((id, file) -> {
             final long origin = new BackupDigest().add(digest, id).toOrigin();
             final int first = groups.size() * voters;
             final int[] members = IntStream.range(first, first + voters)
@@ -130,7 +135,7 @@ final class HostsRestore {
             }
             GroupSteps.run(groups.keySet(), "group", err::println, id -> {
                 final int[] members = Objects.requireNonNull(groups.get(id)).firstMembers();
-                final Path backup = Objects.requireNonNull(set.files().get(id)).path();
+                final Path backup = Objects.requireNonNull(files.get(id)).path();
                 for (final int hostId : members) {
                     final HostLayout host = hosts.get(hostId - 1);
                     SnapshotCopy.adopt(

@@ -39,7 +39,7 @@ final class RestoreFolder {
             throw new ClusterException("the folder is a link to a directory that does not exist: folder=" + path
                     + "; mount its disk, create that directory, or use another folder");
         }
-        requireNoLeftover("folder", temporary(UNFINISHED));
+        unused("folder", UNFINISHED);
         if (!isNew) {
             requireEmpty();
         }
@@ -60,8 +60,7 @@ final class RestoreFolder {
 
     /** Lets the writer create a temporary backup, passes its path to the action, and then deletes it. */
     <T> T withBackup(final String suffix, final Consumer<Path> writer, final Function<Path, T> action) {
-        final Path backup = temporary(suffix);
-        requireNoLeftover("file", backup);
+        final Path backup = unused("file", suffix);
         writer.accept(backup);
         try {
             return action.apply(backup);
@@ -72,8 +71,7 @@ final class RestoreFolder {
 
     /** Writes the content under a temporary name, and then moves it into place. */
     void fill(final Folders.Content content) {
-        final Path unfinished = temporary(UNFINISHED);
-        requireNoLeftover("folder", unfinished);
+        final Path unfinished = unused("folder", UNFINISHED);
         try {
             Folders.create(disk, unfinished, content);
             if (isNew) {
@@ -91,15 +89,15 @@ final class RestoreFolder {
         }
     }
 
-    private Path temporary(final String suffix) {
-        return isNew ? path.resolveSibling(path.getFileName() + suffix) : path.resolve("cluster" + suffix);
-    }
-
-    private void requireNoLeftover(final String kind, final Path leftover) {
-        if (disk.isTaken(leftover)) {
+    /** Returns the path for a temporary file or folder on the same disk. Fails if an earlier restore has left it. */
+    Path unused(final String kind, final String suffix) {
+        final Path temporary =
+                isNew ? path.resolveSibling(path.getFileName() + suffix) : path.resolve("cluster" + suffix);
+        if (disk.isTaken(temporary)) {
             throw new ClusterException(
-                    "an earlier restore did not finish: " + kind + "=" + leftover + "; delete it and try again");
+                    "an earlier restore did not finish: " + kind + "=" + temporary + "; delete it and try again");
         }
+        return temporary;
     }
 
     private void requireEmpty() {

@@ -1,13 +1,21 @@
 package io.balsa.tools.data;
 
+import io.balsa.backup.ReadingProgress;
 import io.balsa.backup.ReplayedState;
 import io.balsa.disk.Disk;
+import io.balsa.disk.Folders;
+import io.balsa.disk.StorageException;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.tools.ClusterException;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -56,8 +64,41 @@ final class RevisionBump {
         return count != null;
     }
 
+    /**
+     * Passes the backups of groups to an action. With the option, the action gets copies with the raised numbers, under the same file names.
+     *
+     * @param scratch a new folder for the copies, which is deleted afterwards
+     */
+    void withGroups(
+            final BundledService service,
+            final Disk disk,
+            final SortedMap<Integer, SnapshotFile> backups,
+            final Path scratch,
+            final PrintWriter err,
+            final Consumer<SortedMap<Integer, SnapshotFile>> action) {
+        if (count == null) {
+            action.accept(backups);
+            err.println(WARNING);
+            return;
+        }
+        final LongConsumer progress = new ReadingProgress(err::println);
+        final SortedMap<Integer, SnapshotFile> copies = new TreeMap<>();
+        try {
+            // After a failure, this call deletes the folder itself.
+            Folders.create(disk, scratch, folder -> {
+                backups.forEach((id, file) -> copies.put(
+                        id,
+                        write(service, disk, file, folder.resolve(file.path().getFileName()), progress)));
+                action.accept(copies);
+            });
+            Folders.delete(disk, scratch);
+        } catch (final IOException e) {
+            throw StorageException.of("the temporary folder cannot be used", scratch, e);
+        }
+    }
+
     /** Writes a copy of the backup with the raised numbers. */
-    void write(
+    SnapshotFile write(
             final BundledService service,
             final Disk disk,
             final SnapshotFile backup,
@@ -68,7 +109,7 @@ final class RevisionBump {
         try (ReplayedState state = ReplayedState.of(disk, backup, store, progress)) {
             service.skipRevisions(store, skipped);
             state.skipEntries(skipped);
-            state.write(to);
+            return state.write(to);
         } catch (final ApplyException e) {
             throw new ClusterException(
                     "the backup cannot be loaded as a key-value store: file=" + backup.path() + ", cause="

@@ -3,16 +3,20 @@ package io.balsa.tools.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.client.ClientConfig;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvPut;
 import io.balsa.kv.KvRange;
+import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvTxn;
+import io.balsa.kv.KvTxnResult;
 import io.balsa.kv.KvWatcher;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.tools.data.StoreBackup;
+import io.balsa.node.TestHosts;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -28,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +85,70 @@ class RevisionBumpTest {
         }
         assertThat(restore("plain --nodes 1")).isZero();
         assertThat(errors.toString()).contains(RevisionBump.WARNING);
+    }
+
+    @Thorough
+    @Test
+    void shouldSkipTheNumbersOfEachRestoredGroup() {
+        final long revision;
+        try (TestHosts hosts = hosts("old", 45)) {
+            hosts.create(IntStream.of(1, 2), 1);
+            revision = put(hosts, 1).revision();
+            put(hosts, 2);
+            assertThat(run("create --all-groups --to " + folder.resolve("backup") + " --at " + hosts.clientAddresses()))
+                    .isZero();
+            final String replace = "restore-group " + folder.resolve("backup") + " --replace --at "
+                    + hosts.clientAddresses() + " --group ";
+
+            assertThat(run(replace + "1 --bump-revision " + BUMP)).isZero();
+            assertSkipped(hosts, 1, revision);
+            // The same options give the same group, so a repeated command keeps the later put.
+            assertThat(run(replace + "1 --bump-revision " + BUMP)).isZero();
+            assertThat(put(hosts, 1).revision()).isEqualTo(revision + BUMP + 2);
+            assertThat(run(replace.replace("backup", "backup/group-1.snapshot") + "2 --bump-revision 1"))
+                    .isEqualTo(CommandLine.ExitCode.SOFTWARE);
+            assertThat(errors.toString()).contains("backup of another group").doesNotContain("warning");
+            assertThat(run(replace + "2")).isZero();
+            assertThat(errors.toString()).contains(RevisionBump.WARNING);
+        }
+
+        assertThat(restore("new --nodes 1 --bump-revision " + BUMP)).isZero();
+
+        assertThat(folder).isDirectoryNotContaining("glob:**.restoring*");
+        try (TestHosts hosts = hosts("new", 8)) {
+            assertSkipped(hosts, 1, revision);
+            assertSkipped(hosts, 2, revision);
+        }
+    }
+
+    private TestHosts hosts(final String name, final long clusterId) {
+        return new TestHosts(
+                folder.resolve(name), 1, (hostId, groupId) -> new KvStateMachine(), settings -> settings.clusterId(
+                                clusterId)
+                        .adminUsers("*"));
+    }
+
+    private static KvClient open(final TestHosts hosts, final int groupId) {
+        return KvClient.open(ClientConfig.builder()
+                .members(hosts.clientAddresses())
+                .group(groupId)
+                .build());
+    }
+
+    private static KvTxnResult put(final TestHosts hosts, final int groupId) {
+        Spin.until(() -> hosts.leader(groupId).status().commandVersion() == KvRequestLayout.COMMAND_VERSION);
+        try (KvClient client = open(hosts, groupId)) {
+            return client.transact(KvTxn.create().then(KvPut.of(KEY, KEY)));
+        }
+    }
+
+    private static void assertSkipped(final TestHosts hosts, final int groupId, final long revision) {
+        try (KvClient client = open(hosts, groupId)) {
+            assertThat(client.state().revision()).isEqualTo(revision + BUMP);
+            assertThat(Objects.requireNonNull(client.get(KEY)).value()).isEqualTo(KEY);
+            assertThat(isCompacted(client, revision + BUMP - 1)).isTrue();
+            assertThat(client.put(new byte[1], KEY).version()).isGreaterThan(BUMP);
+        }
     }
 
     @ParameterizedTest
