@@ -1,12 +1,12 @@
 package io.balsa.compare.build;
 
 import io.balsa.compare.platform.ForeignText;
+import io.balsa.compare.platform.Heartbeat;
 import io.balsa.compare.platform.Interruption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Runs the command of a build, and reports what it is doing. */
 final class BuildProcess {
     private static final int TOLD_LINES = 15;
-    private static final int PROGRESS_SECONDS = 5;
+    private static final String UNKNOWN_STEP = "still building";
 
     /** Maven and Gradle announce each step. */
     private static final Pattern STEP = Pattern.compile("\\[INFO] --- (.*) ---|> Task (\\S+).*");
@@ -43,11 +43,7 @@ final class BuildProcess {
         final Process process = builder.start();
         process.getOutputStream().close();
         try {
-            for (int seconds = PROGRESS_SECONDS;
-                    !process.waitFor(PROGRESS_SECONDS, TimeUnit.SECONDS);
-                    seconds += PROGRESS_SECONDS) {
-                progress.accept("    " + seconds + " s: " + step());
-            }
+            Heartbeat.during(progress, this::step, process::waitFor);
         } finally {
             process.destroy();
         }
@@ -62,11 +58,15 @@ final class BuildProcess {
         }
     }
 
-    private String step() throws IOException {
-        return lines().map(STEP::matcher)
-                .filter(Matcher::matches)
-                .map(step -> step.replaceFirst("$1$2"))
-                .reduce("still building", (earlier, later) -> later);
+    private String step() {
+        try {
+            return lines().map(STEP::matcher)
+                    .filter(Matcher::matches)
+                    .map(step -> step.replaceFirst("$1$2"))
+                    .reduce(UNKNOWN_STEP, (earlier, later) -> later);
+        } catch (final IOException e) {
+            return UNKNOWN_STEP;
+        }
     }
 
     private Stream<String> lines() throws IOException {

@@ -3,6 +3,8 @@ package io.balsa.compare.build;
 import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.Git;
+import io.balsa.compare.platform.Heartbeat;
+import io.balsa.compare.platform.Interruption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,8 +80,8 @@ public final class ProjectBuilder {
                 .map(changes -> !changes.isBlank())
                 .orElse(true);
 
-        try (CommitTree tree = CommitTree.ofWorkTree(
-                top, Files.createDirectories(trees).toAbsolutePath().resolve(folder))) {
+        try (CommitTree tree = copying(() -> CommitTree.ofWorkTree(
+                top, Files.createDirectories(trees).toAbsolutePath().resolve(folder)))) {
             copy(SourceFiles.ignoredResources(top), tree);
             return keep(name, tree.path(), project(tree), "this work tree", commit, dirty);
         } catch (final IOException e) {
@@ -114,8 +116,8 @@ public final class ProjectBuilder {
         }
         progress.accept("building " + label);
         Files.createDirectories(trees);
-        try (CommitTree tree =
-                CommitTree.checkOut(git, commit, trees.toAbsolutePath().resolve(commit))) {
+        try (CommitTree tree = copying(
+                () -> CommitTree.checkOut(git, commit, trees.toAbsolutePath().resolve(commit)))) {
             if (store.reuse(name).isPresent()) {
                 return commit(base); // Another process has built this commit in the meantime.
             }
@@ -125,6 +127,10 @@ public final class ProjectBuilder {
             return keep(
                     name, tree.path(), Files.exists(project(tree)) ? project(tree) : tree.path(), label, commit, false);
         }
+    }
+
+    private <T> T copying(final Interruption.Work<T> work) throws IOException, InterruptedException {
+        return Heartbeat.during(progress, () -> "copying files", work);
     }
 
     private Path project(final CommitTree tree) throws IOException {
@@ -164,13 +170,13 @@ public final class ProjectBuilder {
                         .replacing(real, top));
             }
             modules.addAll(BuildOutput.in(tree, start, scratch));
-            return store.keepModules(
+            return copying(() -> store.keepModules(
                     name,
                     modules,
                     keepsTrees && !tree.equals(top) ? new BuiltTree(tree, tree) : null,
                     label,
                     commit,
-                    dirty);
+                    dirty));
         } finally {
             FileTree.delete(scratch);
         }

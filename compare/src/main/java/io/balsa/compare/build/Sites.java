@@ -4,6 +4,7 @@ import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.Site;
 import io.balsa.compare.platform.FileTree;
+import io.balsa.compare.platform.Heartbeat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class Sites {
     }
 
     /** Places the new build. */
-    public Arm ofNew(final Arm arm) throws IOException {
+    public Arm ofNew(final Arm arm) throws IOException, InterruptedException {
         return place(arm, BuildStore.tree(arm.jar()).stream().toList(), UnaryOperator.identity());
     }
 
@@ -54,7 +55,8 @@ public final class Sites {
      * @param arm runs the old build, perhaps with the new benchmarks; it then also gets their new files
      * @param remarks receives the names of those settings, and of the files that may be meant as a change
      */
-    public Arm ofOld(final Arm arm, final Build then, final Build now, final List<String> remarks) throws IOException {
+    public Arm ofOld(final Arm arm, final Build then, final Build now, final List<String> remarks)
+            throws IOException, InterruptedException {
         final List<BuiltTree> trees =
                 new ArrayList<>(BuildStore.tree(then.jar()).stream().toList());
         if (trees.isEmpty() || !arm.jar().equals(then.jar())) {
@@ -105,8 +107,13 @@ public final class Sites {
     }
 
     private Arm place(final Arm arm, final List<BuiltTree> trees, final UnaryOperator<BenchmarkModule> completion)
-            throws IOException {
-        final Path root = trees.isEmpty() ? top : create(scratch.resolve(arm.name()), trees);
+            throws IOException, InterruptedException {
+        final Path root = trees.isEmpty()
+                ? top
+                : Heartbeat.during(
+                        System.out::println,
+                        () -> "copying the files of " + arm.label(),
+                        () -> create(scratch.resolve(arm.name()), trees));
         final Map<BenchmarkModule, BenchmarkModule> modules = new HashMap<>();
         for (final BenchmarkModule module : BenchmarkModule.of(arm.jar())) {
             if (module.hasBenchmarks()) {
