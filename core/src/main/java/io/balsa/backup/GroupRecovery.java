@@ -85,7 +85,9 @@ record GroupRecovery(Disk disk, RestoreCalls hosts, Consumer<String> notes) {
         survivors.stream().filter(each -> !markOf(each).hasLoss()).forEach(each -> lostIds.remove(each.hostId()));
         lines.add("The backup gets the log of host " + best.hostId() + " up to entry " + lastIndex
                 + ". Its last commands may never have been acknowledged.");
-        lines.add("ACKNOWLEDGED WRITES MAY BE LOST: all entries after " + lastIndex + " that only the voters " + lostIds
+        // A stopped replica does not report its voters.
+        final String lost = lostIds.isEmpty() ? "other voters" : "the voters " + lostIds;
+        lines.add("ACKNOWLEDGED WRITES MAY BE LOST: all entries after " + lastIndex + " that only " + lost
                 + " had. Nothing shows how many there are. If these voters can return, start them instead.");
         lines.add("The replica on host " + best.hostId() + " stops until you replace the group, or restart that host.");
         return lines;

@@ -73,7 +73,10 @@ class LastCopyOnHostsTest extends AdministeredHosts {
         assertThat(hosts.start(3).group(GROUP).failure()).hasMessageContaining("#an-old-copy-of-a-disk");
 
         final GroupBackups backups = GroupBackups.of(config(), line -> {});
-        backups.recover(GROUP, copies.resolve("backup"), losses -> true);
+        backups.recover(GROUP, copies.resolve("backup"), losses -> {
+            assertThat(losses).anyMatch(line -> line.contains("that only other voters had"));
+            return true;
+        });
         RIVALS.forEach(hosts::start);
         hosts.leader(GROUP);
         backups.replace(copies.resolve("backup"), GROUP, 1, 2, 3);
