@@ -164,7 +164,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
         firstUnstable(record)
                 .ifPresent(verdict -> next.add("Find out why this benchmark is unstable: " + verdict.key() + ": "
                         + verdict.reasons().stream().findFirst().orElse("no reason was recorded") + "."));
-        if (record.verdicts().isEmpty()) {
+        if (record.verdicts().isEmpty() && !record.cutShort()) {
             next.add("There is no verdict. Compare at least one benchmark.");
         }
         if (standing == Standing.PASS && next.isEmpty()) {

@@ -148,6 +148,14 @@ class SummaryTest {
     }
 
     @Test
+    void shouldAskForNoBenchmarkWhenTheUserHasInterruptedTheFirst() {
+        assertThat(summary(List.of(), List.of()).next()).anyMatch(step -> step.contains("at least one benchmark"));
+        assertThat(summary(record(List.of(), List.of(), List.of(), true), Map.of())
+                        .next())
+                .containsExactly("Continue with --resume.");
+    }
+
+    @Test
     void shouldNameEqualBytesAsTheReasonOfAPass() {
         final ComparisonRecord passed =
                 record(List.of(verdict("One.a", Outcome.EQUIVALENT, 0.001)), List.of(), List.of());
@@ -202,6 +210,14 @@ class SummaryTest {
 
     private static ComparisonRecord record(
             final List<Verdict> verdicts, final List<AllocationChange> allocations, final List<String> problems) {
+        return record(verdicts, allocations, problems, false);
+    }
+
+    private static ComparisonRecord record(
+            final List<Verdict> verdicts,
+            final List<AllocationChange> allocations,
+            final List<String> problems,
+            final boolean cutShort) {
         return new ComparisonRecord(
                 1,
                 "id",
@@ -217,7 +233,7 @@ class SummaryTest {
                 allocations,
                 problems,
                 List.of(),
-                false);
+                cutShort);
     }
 
     private static Verdict verdict(final String key, final Outcome outcome, final double effect) {
