@@ -130,7 +130,7 @@ public final class ProjectBuilder {
     }
 
     private <T> T copying(final Interruption.Work<T> work) throws IOException, InterruptedException {
-        return Heartbeat.during(progress, () -> "copying files", work);
+        return Heartbeat.during(progress, () -> "preparing the files", work);
     }
 
     private Path project(final CommitTree tree) throws IOException {

@@ -245,7 +245,8 @@ final class Continuation {
                 .isPresent();
     }
 
-    private List<ForkRecord> all(final List<ForkRecord> added) {
+    /** Returns the forks of all looks. */
+    List<ForkRecord> all(final List<ForkRecord> added) {
         return Stream.concat(earlier.stream(), added.stream()).toList();
     }
 

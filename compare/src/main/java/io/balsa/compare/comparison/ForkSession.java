@@ -83,7 +83,10 @@ final class ForkSession {
             for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
                 final ForkPlan benchmark = contest.plan();
                 if (next.contains(benchmark) && !runner.isTimeOver()) {
-                    run(new ForkSchedule.Contest(benchmark.after(benchmark.among(forks)), contest.arms()), block);
+                    run(
+                            new ForkSchedule.Contest(
+                                    benchmark.after(benchmark.among(needs.all(forks))), contest.arms()),
+                            block);
                     progress.step(
                             benchmark.key() + ": " + needs.state(benchmark.key(), forks), secondsLeft(open, plan));
                 }

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param iterationMs length of each iteration in ms
  */
 public record ForkEffort(int warmupIterations, int iterations, int iterationMs) {
-    /** The default minimum of unmeasured iterations. Unlike other numbers, it follows the earlier forks; see {@link ForkPlan#warmedAfter}. */
+    /** The default minimum of unmeasured iterations. Some forks need more; see {@link ForkPlan#warmedAfter}. */
     public static final int USUAL_WARMUP = 6;
 
     /** The default number of measured iterations. Unlike other numbers, it grows if the warm-up is long; see {@link ForkPlan#after}. */

@@ -187,9 +187,10 @@ public record ForkPlan(
     /**
      * Returns the plan with the warm-up that the earlier forks of this benchmark call for. Code can be evenly slow for a while, as while a
      * cache fills, and then looks {@linkplain Settling settled}. So the first forks warm up for long, and show how long that phase lasts.
+     * A warm-up below the default stays as it is, because the user has asked for speed.
      */
     public ForkPlan warmedAfter(final List<ForkRecord> earlier) {
-        if (warmupIterations != ForkEffort.USUAL_WARMUP) {
+        if (warmupIterations < ForkEffort.USUAL_WARMUP) {
             return this;
         }
         // A quarter more allows for the differences between forks.

@@ -78,10 +78,13 @@ class ForkPlanTest {
         "6, 24, 30",
         "6, 2 24 3, 6",
         "6, 24 2 24, 30",
+        "12, '', 18",
+        "12, 24, 30",
+        "40, 24, 40",
         "4, '', 4",
         "4, 24, 4"
     })
-    void shouldOutlastTheSlowPhaseOfEarlierForksUnlessTheUserHasChosen(
+    void shouldOutlastTheSlowPhaseOfEarlierForksUnlessTheUserAsksForSpeed(
             final int least, final String slow, final int expected) {
         final List<ForkRecord> earlier = Stream.of(slow.split(" ", -1))
                 .filter(count -> !count.isEmpty())
