@@ -253,7 +253,8 @@ final class GroupRestore {
         }
         if (!old.isEmpty() && !target.exists && GroupSet.isOfOtherGroup(backup.path(), hosts.groupId)) {
             throw new ClientException("the file is the backup of another group: groupId=" + hosts.groupId + ", file="
-                    + backup.path() + "; check the id. To put this data under it, first remove the group");
+                    + backup.path().getFileName()
+                    + "; check the id. To put this data under it, first remove the group");
         }
         final Origin newest = hosts.newestOrigin(old);
         for (final ReplicaReport replica : old) {

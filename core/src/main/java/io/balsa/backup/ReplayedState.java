@@ -34,6 +34,7 @@ public final class ReplayedState implements AutoCloseable {
     private final StorageIdentity writer;
     private final LongConsumer progress;
     private long skippedEntries;
+    private boolean needsTwoZones;
 
     /** @param writer the node that the backup names as its writer */
     ReplayedState(final Disk disk, final LogReplay replay, final StorageIdentity writer, final LongConsumer progress) {
@@ -63,11 +64,13 @@ public final class ReplayedState implements AutoCloseable {
      */
     public static ReplayedState of(
             final Disk disk, final SnapshotFile backup, final StateMachine stateMachine, final LongConsumer progress) {
-        return new ReplayedState(
+        final ReplayedState state = new ReplayedState(
                 disk,
                 LogReplay.of(disk, backup.path(), stateMachine),
                 backup.head().writer(),
                 progress);
+        state.needsTwoZones = backup.head().membership().needsTwoZones();
+        return state;
     }
 
     /**
@@ -134,10 +137,14 @@ public final class ReplayedState implements AutoCloseable {
         try {
             if (workFolder != null) {
                 return SnapshotCopy.copy(
-                        disk, replay.writeIn(workFolder, writer, skippedEntries).path(), to, progress);
+                        disk,
+                        replay.writeIn(workFolder, writer, skippedEntries, needsTwoZones)
+                                .path(),
+                        to,
+                        progress);
             }
             try {
-                final SnapshotFile written = replay.writeIn(folder, writer, skippedEntries);
+                final SnapshotFile written = replay.writeIn(folder, writer, skippedEntries, needsTwoZones);
                 SnapshotCopy.verify(disk, written.path(), progress);
                 SnapshotCopy.requireFree(disk, to);
                 disk.rename(written.path(), to);

@@ -179,15 +179,20 @@ public final class LogReplay implements EntryConsumer, AutoCloseable {
      * Writes the state as a snapshot into a data directory, which must be the {@link #workFolder} if there is one.
      *
      * @param skippedEntries is added to the index of the snapshot
+     * @param needsTwoZones the rule for a group that is restored from the snapshot
      */
-    public SnapshotFile writeIn(final Path folder, final StorageIdentity writer, final long skippedEntries)
+    public SnapshotFile writeIn(
+            final Path folder, final StorageIdentity writer, final long skippedEntries, final boolean needsTwoZones)
             throws IOException {
         final SnapshotStore store =
                 SnapshotStore.open(disk, folder, writer, SnapshotConfig.defaults(), SnapshotStore.NO_LOG);
         // A restored cluster gets new members, so the backup lists only one member: the node that the state comes from.
         final AppliedSnapshot state = apply.state()
                 .snapshots()
-                .beginSnapshot(store.nextHead(appliedIndex(), appliedTerm(), Membership.ofVoters(writer.nodeId())));
+                .beginSnapshot(store.nextHead(
+                        appliedIndex(),
+                        appliedTerm(),
+                        Membership.ofVoters(writer.nodeId()).withTwoZones(needsTwoZones)));
         if (state == null) {
             throw new IllegalArgumentException("the state machine does not support snapshots, so it has no backups");
         }

@@ -122,7 +122,10 @@ public final class ReplicaReplay {
             }
             machine.checkAdministrator(user, new byte[0]);
             SnapshotCopy.copy(
-                    files.disk(), replay.writeIn(folder, files.owner(), 0).path(), files.backup(), bytes -> {});
+                    files.disk(),
+                    replay.writeIn(folder, files.owner(), 0, false).path(),
+                    files.backup(),
+                    bytes -> {});
             return 0;
         }
     }

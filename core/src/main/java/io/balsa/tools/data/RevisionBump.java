@@ -83,17 +83,25 @@ final class RevisionBump {
         }
         final LongConsumer progress = new ReadingProgress(err::println);
         final SortedMap<Integer, SnapshotFile> copies = new TreeMap<>();
+        // The copies have all data of the store, so Ctrl-C must delete them, too.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(disk, scratch, err), "balsa-restore-cleaner"));
         try {
-            // After a failure, this call deletes the folder itself.
-            Folders.create(disk, scratch, folder -> {
-                backups.forEach((id, file) -> copies.put(
-                        id,
-                        write(service, disk, file, folder.resolve(file.path().getFileName()), progress)));
-                action.accept(copies);
-            });
+            disk.createDirectories(scratch);
+            backups.forEach((id, file) -> copies.put(
+                    id, write(service, disk, file, scratch.resolve(file.path().getFileName()), progress)));
+            action.accept(copies);
+        } catch (final IOException e) {
+            throw StorageException.of("the temporary folder cannot be created", scratch, e);
+        } finally {
+            delete(disk, scratch, err);
+        }
+    }
+
+    private static void delete(final Disk disk, final Path scratch, final PrintWriter err) {
+        try {
             Folders.delete(disk, scratch);
         } catch (final IOException e) {
-            throw StorageException.of("the temporary folder cannot be used", scratch, e);
+            err.println("warning: a temporary copy remains: folder=" + scratch + ", cause=" + e + "; delete it");
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvClient;
@@ -16,6 +17,7 @@ import io.balsa.kv.KvWatcher;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.tools.data.StoreBackup;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.TestHosts;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -118,6 +120,26 @@ class RevisionBumpTest {
         try (TestHosts hosts = hosts("new", 8)) {
             assertSkipped(hosts, 1, revision);
             assertSkipped(hosts, 2, revision);
+        }
+    }
+
+    @Thorough
+    @Test
+    void shouldKeepTheRuleOfTwoZonesInACopyOfAGroup() {
+        try (TestHosts hosts =
+                new TestHosts(folder, 2, (hostId, groupId) -> new KvStateMachine(), settings -> settings.adminUsers("*")
+                        .set(NodeSetting.ZONE, settings.build().nodeId()))) {
+            hosts.create(IntStream.of(1), 1, 2);
+            put(hosts, 1);
+            Spin.join(hosts.leader(1).changeMembership(MembershipChange.twoZones(true)));
+            final String at = " --at " + hosts.clientAddresses();
+            assertThat(run("create --group 1 --to " + folder.resolve("backup") + at))
+                    .isZero();
+
+            assertThat(run("restore-group " + folder.resolve("backup") + " --group 2 --on 1,2 --bump-revision 9" + at))
+                    .isZero();
+
+            assertThat(hosts.leader(2).status().membership().needsTwoZones()).isTrue();
         }
     }
 
