@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
+import io.balsa.client.RawHostCalls;
 import io.balsa.client.RequestRejectedException;
+import io.balsa.client.hosts.HostCall;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -126,6 +128,30 @@ class PlacementTest extends AdministeredHosts {
 
         assertThat(hosts.leader(0).status().membership().learners()).containsExactly(3);
         Spin.until(() -> hosts.host(3).group(0).status().appliedIndex() >= index);
+    }
+
+    @Test
+    @Thorough
+    void shouldRemoveTheLearnerOfAMoveFromASilentHost() {
+        start(3, settings -> placing(settings).adminUsers("*"));
+        admin().pausePlacement(true);
+        admin().create(0, 2, 1, 2);
+        // A size marks the join of a move.
+        RawHostCalls.send(config(), 3, new HostCall(HostCall.Operation.JOIN, 0, 2, 0, 0, 1, List.of(1, 2)));
+        for (final int groupId : List.of(0, 1)) {
+            Spin.join(hosts.leader(groupId)
+                    .changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 3)));
+            Spin.poll(() -> hosts.inventory(1).isForMove(3, groupId)
+                    && hosts.inventory(2).isForMove(3, groupId));
+        }
+        Spin.join(hosts.leader(1)
+                .changeMembership(MembershipChange.builder().addVoter(3).build()));
+        Spin.poll(() -> !hosts.inventory(1).isForMove(3, 1));
+
+        hosts.stop(3);
+        admin().pausePlacement(false);
+
+        Spin.until(() -> !hosts.leader(0).status().membership().contains(3));
     }
 
     @Test

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import org.agrona.collections.Hashing;
+import org.agrona.collections.IntIntPredicate;
 import org.agrona.collections.LongHashSet;
 
 /** The faults that a plan works around: failed moves, lost replicas, and cut links. */
@@ -24,26 +24,26 @@ public final class Faults {
     private final LongHashSet cuts = new LongHashSet();
     private final Set<Integer> avoidedIds;
     private final Map<Targets.Move, Boolean> failedMoves;
-    private final IntPredicate isAway;
+    private final IntIntPredicate awaitsLearner;
     private final long lastingMs;
 
     /** For a plan in which only an operator lets hosts leave. */
     public Faults(final HostSurvey survey, final Targets.Failures failures) {
-        this(survey, failures, Set.of(), id -> false, Long.MAX_VALUE);
+        this(survey, failures, Set.of(), (groupId, hostId) -> false, Long.MAX_VALUE);
     }
 
     /**
      * @param missedIds hosts that most others miss. They get no replicas, and their silence is no cut link
-     * @param isAway returns whether a host is missed, but not drained
+     * @param awaitsLearner gets a group and a host; returns whether that host is away, and its learner must stay until it returns
      * @param lastingMs time after which an impaired replica counts as lost, and a silent link as cut
      */
     public Faults(
             final HostSurvey survey,
             final Targets.Failures failures,
             final Set<Integer> missedIds,
-            final IntPredicate isAway,
+            final IntIntPredicate awaitsLearner,
             final long lastingMs) {
-        this.isAway = isAway;
+        this.awaitsLearner = awaitsLearner;
         this.lastingMs = lastingMs;
         failedMoves = failures.failedMoves();
         avoidedIds = new HashSet<>(missedIds);
@@ -75,8 +75,8 @@ public final class Faults {
         return avoidedIds.contains(hostId);
     }
 
-    boolean isAway(final int hostId) {
-        return isAway.test(hostId);
+    boolean awaitsLearner(final int groupId, final int hostId) {
+        return awaitsLearner.test(groupId, hostId);
     }
 
     boolean hasFailed(final int groupId, final int hostId) {

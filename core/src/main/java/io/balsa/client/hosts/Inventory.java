@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,7 +21,7 @@ import org.agrona.collections.Hashing;
  * <p>Each <em>row</em> has a counter that is odd while the row is set. Copies merge by the higher counter, in any order.
  *
  * <pre>
- *   | hostId 4 | counter 4 | key 4 | ...      the key is a group id, or -1 for a drain
+ *   | hostId 4 | counter 4 | key 4 | ...      the key is a group id, -1 for a drain, or -2 minus a group id for a move
  * </pre>
  *
  * <p>Threading: immutable. A method that changes nothing returns the same object.
@@ -98,6 +99,20 @@ public final class Inventory {
     /** Returns whether a host has held a replica, and holds it no longer. */
     public boolean hasReleased(final int hostId, final int groupId) {
         return counterOf(hostId, groupId) > 0 && !isSet(hostId, groupId);
+    }
+
+    /** Returns the key of the row that is set while a move has chosen a replica as a voter. The highest group id has none. */
+    public static OptionalInt moveKey(final int groupId) {
+        return groupId == Integer.MAX_VALUE ? OptionalInt.empty() : OptionalInt.of(DRAINED - 1 - groupId);
+    }
+
+    /** Returns whether a learner is known to come from a move. Its host need not answer for that. */
+    public boolean isForMove(final int hostId, final int groupId) {
+        return moveKey(groupId).stream().anyMatch(key -> isSet(hostId, key));
+    }
+
+    private static int groupOf(final int key) {
+        return key < DRAINED ? DRAINED - 1 - key : key;
     }
 
     public IntStream groupsOf(final int hostId) {
@@ -216,7 +231,8 @@ public final class Inventory {
 
     private LongStream range(final int hostId, final int firstId, final int lastId) {
         return LongStream.of(rowsOf(hostId))
-                .filter(row -> keyOf(row) == DRAINED || (keyOf(row) >= firstId && keyOf(row) <= lastId));
+                .filter(row ->
+                        keyOf(row) == DRAINED || (groupOf(keyOf(row)) >= firstId && groupOf(keyOf(row)) <= lastId));
     }
 
     private long digestOf(final int hostId, final int firstId, final int lastId) {

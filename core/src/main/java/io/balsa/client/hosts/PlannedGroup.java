@@ -150,7 +150,7 @@ final class PlannedGroup {
     private boolean isSpareLearner(final int hostId) {
         final boolean isTarget = plannedVoters.contains(hostId);
         final boolean isLeft = faults.hasFailed(now.groupId(), hostId) || isForMove(hostId, true);
-        if (faults.isAway(hostId) && !isLeft) {
+        if (faults.awaitsLearner(now.groupId(), hostId) && !isLeft) {
             return false;
         }
         return leaving.contains(hostId)

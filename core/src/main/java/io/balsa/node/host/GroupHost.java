@@ -93,7 +93,15 @@ public final class GroupHost {
             desk = new RemoteAdmin(groups, restores, process, host, calls);
             host.clientPort().useDesk(desk);
             metrics = NodeMetrics.ofGroups(host, process, groups);
-            NodeMetrics.addTo(metrics, PlacementSurroundings.connect(host, loops.get(0), tasks, desk, calls));
+            NodeMetrics.addTo(
+                    metrics,
+                    PlacementSurroundings.connect(
+                            host,
+                            loops.get(0),
+                            tasks,
+                            desk,
+                            calls,
+                            groups.holdings().inventory()));
             final Readiness readiness = new Readiness(host, groups, calls);
             loops.get(0).tickAlso(groups.holdings().inventory()::tick);
             loops.get(0).tickAlso(new GoneHosts(host, groups, desk::isDrained)::tick);

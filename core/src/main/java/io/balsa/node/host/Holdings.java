@@ -62,10 +62,15 @@ final class Holdings {
 
     /** Only on the loop of the group. */
     void check(final int groupId) {
+        final HostedGroup group = groups.find(groupId);
         if (groups.loopOf(groupId).log().isRemoved(groupId)) {
             inventory.onReplica(groupId, false);
-        } else if (groups.find(groupId) != null) {
+        } else if (group != null) {
             inventory.onReplica(groupId, true);
+            inventory.onMove(groupId, group.move.isSet());
+            if (group.move.isSet()) {
+                group.move.whenCleared(() -> inventory.onMove(groupId, false));
+            }
         } else if (isListed(groupId)) {
             hasFoundLoss.set(true);
         }

@@ -2,8 +2,10 @@ package io.balsa.node.host;
 
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.monitoring.Metric;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.placement.InventoryExchange;
 import io.balsa.node.placement.PeerCalls;
 import io.balsa.node.placement.Placement;
 import java.util.List;
@@ -11,14 +13,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Connects the {@link Placement} of a host with its other parts. Threading: the first loop. */
-record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin) implements Placement.Surroundings {
+record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin, InventoryExchange exchange)
+        implements Placement.Surroundings {
     /** Starts the calls between hosts, and placement if the settings ask for it. Returns its metrics. */
     static List<Metric> connect(
             final Host host,
             final GroupLoop first,
             final Executor worker,
             final RemoteAdmin admin,
-            final PeerCalls calls) {
+            final PeerCalls calls,
+            final InventoryExchange exchange) {
         calls.answerWith(admin::answerHost);
         first.router().placement().connect(calls);
         first.tickAlso(calls::tick);
@@ -28,7 +32,7 @@ record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin) imple
                     host.environment(),
                     first.router(),
                     calls,
-                    new PlacementSurroundings(host.addresses(), admin),
+                    new PlacementSurroundings(host.addresses(), admin, exchange),
                     first,
                     worker);
             admin.use(placement);
@@ -41,6 +45,11 @@ record PlacementSurroundings(AddressExchange addresses, RemoteAdmin admin) imple
     @Override
     public int[] knownIds() {
         return addresses.addressedIds();
+    }
+
+    @Override
+    public Inventory inventory() {
+        return exchange.get();
     }
 
     /** Placement has no use for the processor time, which would keep a simulated run from repeating. */

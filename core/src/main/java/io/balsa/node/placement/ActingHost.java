@@ -5,6 +5,7 @@ import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostPage;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.PlacementMarks;
 import io.balsa.client.hosts.Targets;
 import io.balsa.node.NodeConfig;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +72,7 @@ final class ActingHost {
             final PeerCalls calls,
             final HostWatch watch,
             final MarkFile marks,
+            final Supplier<Inventory> inventory,
             final Executor loop,
             final Executor worker) {
         this.calls = calls;
@@ -78,7 +81,7 @@ final class ActingHost {
         this.loop = loop;
         this.worker = worker;
         final Targets targets = new Targets();
-        policy = new PlacementPolicy(config.get(NodeSetting.PLACEMENT_REPLACE_MS), targets);
+        policy = new PlacementPolicy(config.get(NodeSetting.PLACEMENT_REPLACE_MS), targets, inventory);
         moves = new Moves(calls, targets, config.getInt(NodeSetting.PLACEMENT_MOVES));
         electionMs = electionMs(config);
         leastElections = surveyElections(config);

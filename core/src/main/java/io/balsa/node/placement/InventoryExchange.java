@@ -24,7 +24,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * <p>Threading: the first loop, unless a method says otherwise. Sends and allocates only after a change.
  */
 public final class InventoryExchange {
-    private record Change(int groupId, boolean isHeld) {}
+    private record Change(int key, boolean isSet) {}
 
     private static final class Peer {
         /** The rows of this host that the peer has confirmed. */
@@ -77,6 +77,14 @@ public final class InventoryExchange {
     /** Reports that this host has stored or deleted a replica. Any thread may call this. */
     public void onReplica(final int groupId, final boolean isHeld) {
         changes.add(new Change(groupId, isHeld));
+        if (!isHeld) {
+            onMove(groupId, false);
+        }
+    }
+
+    /** Reports whether a move has chosen this host's replica, which is no voter yet. Any thread may call this. */
+    public void onMove(final int groupId, final boolean isForMove) {
+        Inventory.moveKey(groupId).ifPresent(key -> changes.add(new Change(key, isForMove)));
     }
 
     /** Returns the inventory with all reported changes. */
@@ -84,7 +92,7 @@ public final class InventoryExchange {
         if (!changes.isEmpty()) {
             final Map<Integer, Boolean> last = new TreeMap<>();
             for (Change change = changes.poll(); change != null; change = changes.poll()) {
-                last.put(change.groupId, change.isHeld);
+                last.put(change.key, change.isSet);
             }
             final Inventory grown = get().with(nodeId, keysWith(last, true), true);
             // A new replica ends a drain.

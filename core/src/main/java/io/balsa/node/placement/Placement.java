@@ -4,6 +4,7 @@ import io.balsa.client.PlacementReport;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.PlacementMarks;
 import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
@@ -34,6 +35,9 @@ public final class Placement {
     public interface Surroundings {
         /** Returns the sorted ids of all hosts with an address, including this one. */
         int[] knownIds();
+
+        /** Any thread may call this. */
+        Inventory inventory();
 
         /** Carries out a call without checking the caller. */
         CompletableFuture<Answer> obey(HostCall call, int maxBytes);
@@ -82,7 +86,7 @@ public final class Placement {
                 router::isConnected,
                 config.get(NodeSetting.PLACEMENT_REPLACE_MS));
         marks = new MarkFile(environment.disk(), config.dataDirectory(), worker);
-        newActing = () -> new ActingHost(config, calls, watch, marks, loop, worker);
+        newActing = () -> new ActingHost(config, calls, watch, marks, host::inventory, loop, worker);
         lookMs = lookMs(config);
         lookedAtNs = environment.clock().nanoTime();
         // Time to connect, and to get the claim of a host that already acts.

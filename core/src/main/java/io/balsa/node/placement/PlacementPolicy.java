@@ -7,6 +7,7 @@ import io.balsa.client.hosts.BalanceStep;
 import io.balsa.client.hosts.Faults;
 import io.balsa.client.hosts.GroupWeights;
 import io.balsa.client.hosts.HostCall;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.Leftovers;
 import io.balsa.client.hosts.PlacementMarks;
 import io.balsa.client.hosts.Targets;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,9 +60,11 @@ final class PlacementPolicy {
     private final GroupWeights weights = new GroupWeights();
     private final long replaceMs;
     private final Targets targets;
+    private final Supplier<Inventory> inventory;
     private int unevenSurveys;
 
-    PlacementPolicy(final long replaceMs, final Targets targets) {
+    PlacementPolicy(final long replaceMs, final Targets targets, final Supplier<Inventory> inventory) {
+        this.inventory = inventory;
         this.replaceMs = replaceMs;
         this.targets = targets;
     }
@@ -143,8 +147,13 @@ final class PlacementPolicy {
                     .filter(id -> marks.isSet(id) || missedMs.getOrDefault(id, -1L) >= replaceMs)
                     .collect(Collectors.toCollection(TreeSet::new));
             failures = targets.onSurvey(survey.groups().keySet());
-            faults = new Faults(
-                    survey, failures, missedMs.keySet(), id -> missedMs.containsKey(id) && !marks.isSet(id), replaceMs);
+            faults = new Faults(survey, failures, missedMs.keySet(), this::awaitsLearner, replaceMs);
+        }
+
+        private boolean awaitsLearner(final int groupId, final int hostId) {
+            return missedMs.containsKey(hostId)
+                    && !marks.isSet(hostId)
+                    && !inventory.get().isForMove(hostId, groupId);
         }
 
         BalancePlan plan(final boolean spreads, final Tolerance tolerance) {

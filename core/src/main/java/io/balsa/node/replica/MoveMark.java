@@ -18,6 +18,7 @@ public final class MoveMark implements Part {
     private @Nullable ReplicaState state;
     private @Nullable RaftStatus raft;
     private volatile boolean isSet;
+    private Runnable onCleared = () -> {};
 
     /** Reads the mark, also for a replica that then fails to start. */
     public void load(final ReplicaState stored) {
@@ -40,7 +41,12 @@ public final class MoveMark implements Part {
     public void clear() {
         if (isSet) {
             store(false);
+            onCleared.run();
         }
+    }
+
+    public void whenCleared(final Runnable action) {
+        onCleared = action;
     }
 
     /** Sets the mark in a group that is not loaded yet. */

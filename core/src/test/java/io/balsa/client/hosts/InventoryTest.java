@@ -20,6 +20,20 @@ class InventoryTest {
         assertThat(newer.hasReleased(1, 8)).isFalse();
     }
 
+    @Test
+    void shouldTellAMoveFromAReplicaAndSendItWithItsGroup() {
+        final IntStream keys = IntStream.of(0, 7, Integer.MAX_VALUE).flatMap(id -> Inventory.moveKey(id).stream());
+        final Inventory moving = Inventory.EMPTY.with(1, keys, true);
+
+        assertThat(moving.groupsOf(1)).isEmpty();
+        assertThat(moving.isSet(1, Inventory.DRAINED)).isFalse();
+        assertThat(IntStream.range(0, 9)
+                        .filter(id -> Inventory.decode(moving.encode()).isForMove(1, id)))
+                .containsExactly(0, 7);
+        final Inventory part = ask(moving, Inventory.EMPTY.firstCall(5, 30));
+        assertThat(IntStream.range(0, 9).filter(id -> part.isForMove(1, id))).containsExactly(7);
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3})
     void shouldAgreeWhenOneCopyReadsPagesAndTheOtherGetsCalls(final int seed) {
@@ -54,7 +68,7 @@ class InventoryTest {
     private static Inventory randomOf(final Random random) {
         Inventory inventory = Inventory.EMPTY;
         for (int i = 0; i < 9; i++) {
-            inventory = inventory.with(1 + i % 3, random.ints(1500, Inventory.DRAINED, 3000), i / 3 != 1);
+            inventory = inventory.with(1 + i % 3, random.ints(1500, -1000, 3000), i / 3 != 1);
         }
         return inventory;
     }

@@ -187,7 +187,8 @@ class RepairPlanTest {
     private BalancePlan plan(final boolean spreads, final Integer... leaving) {
         final HostSurvey survey =
                 new HostSurvey(hostIds.stream().map(this::status).toList(), List.of());
-        final Faults faults = new Faults(survey, Targets.Failures.NONE, Set.of(), id -> isAway, LASTING_MS);
+        final Faults faults =
+                new Faults(survey, Targets.Failures.NONE, Set.of(), (groupId, hostId) -> isAway, LASTING_MS);
         return new BalancePlan(survey, Set.of(leaving), spreads, new GroupWeights(), Tolerance.WIDE, faults);
     }
 

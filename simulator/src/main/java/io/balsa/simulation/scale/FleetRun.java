@@ -264,11 +264,7 @@ public final class FleetRun {
             final ReplicaReport leader = replicas.get(0);
             SimViolation.require(
                     leader.voters().size() == VOTERS, PLACES, "the number of voters has changed: %s", leader);
-            // A silent host cannot say who has added its learner, which therefore stays until the host is drained.
-            final long learners = leader.learners().stream()
-                    .filter(hostId -> survey.hosts().containsKey(hostId) || marks.isSet(hostId))
-                    .count();
-            if (replicas.size() != VOTERS + learners
+            if (replicas.size() != VOTERS + leader.learners().size()
                     || leader.voters().stream().anyMatch(marks::isSet)
                     || leader.voters().stream().map(this::zoneOf).distinct().count() != usedZones) {
                 return "not in place: " + replicas;
