@@ -168,7 +168,7 @@ public final class Inventory {
 
     /** Returns the groups whose rows of a host have changed since an older copy. */
     public IntStream changedGroups(final int hostId, final Inventory older) {
-        return newerThan(older, hostId).mapToInt(Inventory::keyOf).filter(key -> key >= 0);
+        return newerThan(older, hostId).mapToInt(row -> groupOf(keyOf(row))).filter(key -> key != DRAINED);
     }
 
     /** Returns only the rows of one host. Both copies share them. */

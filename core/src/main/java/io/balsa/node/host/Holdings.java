@@ -67,8 +67,11 @@ final class Holdings {
             inventory.onReplica(groupId, false);
         } else if (group != null) {
             inventory.onReplica(groupId, true);
-            inventory.onMove(groupId, group.move.isSet());
+            if (inventory.get().isForMove(nodeId, groupId)) {
+                group.move.recall();
+            }
             if (group.move.isSet()) {
+                inventory.onMove(groupId, true);
                 group.move.whenCleared(() -> inventory.onMove(groupId, false));
             }
         } else if (isListed(groupId)) {

@@ -38,6 +38,11 @@ public final class MoveMark implements Part {
         store(true);
     }
 
+    /** Takes back a mark that was lost with the disk. It is not stored, because the inventory has it. */
+    public void recall() {
+        isSet = state != null;
+    }
+
     public void clear() {
         if (isSet) {
             store(false);

@@ -27,6 +27,7 @@ class InventoryTest {
 
         assertThat(moving.groupsOf(1)).isEmpty();
         assertThat(moving.isSet(1, Inventory.DRAINED)).isFalse();
+        assertThat(moving.changedGroups(1, Inventory.EMPTY)).containsExactlyInAnyOrder(0, 7);
         assertThat(IntStream.range(0, 9)
                         .filter(id -> Inventory.decode(moving.encode()).isForMove(1, id)))
                 .containsExactly(0, 7);
