@@ -115,8 +115,8 @@ public final class NodePages {
         if (isRejoining(status)) {
             return HttpPage.plain(
                     UNAVAILABLE,
-                    "the node has lost entries, and does not vote before it has caught up: appliedIndex="
-                            + status.get(Figure.APPLIED_INDEX) + "; all other voters must run for that");
+                    "the node is new or has lost entries, and does not vote before it has caught up: appliedIndex="
+                            + status.get(Figure.APPLIED_INDEX) + "; if this lasts, start all other voters");
         }
         if (!hasCaughtUp(config, status)) {
             return HttpPage.plain(
