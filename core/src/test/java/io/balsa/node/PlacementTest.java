@@ -16,6 +16,7 @@ import io.balsa.tls.TlsMode;
 import io.balsa.tools.TestAuthority;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 
@@ -135,10 +136,10 @@ class PlacementTest extends AdministeredHosts {
     void shouldRemoveTheLearnerOfAMoveFromASilentHost() {
         start(3, settings -> placing(settings).adminUsers("*"));
         admin().pausePlacement(true);
-        admin().create(0, 2, 1, 2);
+        admin().create(0, 3, 1, 2);
         // A size marks the join of a move.
-        RawHostCalls.send(config(), 3, new HostCall(HostCall.Operation.JOIN, 0, 2, 0, 0, 1, List.of(1, 2)));
-        for (final int groupId : List.of(0, 1)) {
+        RawHostCalls.send(config(), 3, new HostCall(HostCall.Operation.JOIN, 0, 3, 0, 0, 1, List.of(1, 2)));
+        for (final int groupId : List.of(0, 1, 2)) {
             Spin.join(hosts.leader(groupId)
                     .changeMembership(MembershipChange.of(MembershipChange.Operation.ADD_LEARNER, 3)));
             Spin.poll(() -> hosts.inventory(1).isForMove(3, groupId)
@@ -146,12 +147,17 @@ class PlacementTest extends AdministeredHosts {
         }
         Spin.join(hosts.leader(1)
                 .changeMembership(MembershipChange.builder().addVoter(3).build()));
-        Spin.poll(() -> !hosts.inventory(1).isForMove(3, 1));
+        Spin.join(hosts.host(3).join(2, 1, 2));
+        Spin.poll(() ->
+                Stream.of(1, 2).map(hosts::inventory).noneMatch(rows -> rows.isForMove(3, 1) || rows.isForMove(3, 2)));
 
         hosts.stop(3);
         admin().pausePlacement(false);
 
         Spin.until(() -> !hosts.leader(0).status().membership().contains(3));
+        assertThat(hosts.leader(2).status().membership().learners())
+                .as("joined by an operator")
+                .containsExactly(3);
     }
 
     @Test

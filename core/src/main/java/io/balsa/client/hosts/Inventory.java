@@ -103,7 +103,9 @@ public final class Inventory {
 
     /** Returns the key of the row that is set while a move has chosen a replica as a voter. The highest group id has none. */
     public static OptionalInt moveKey(final int groupId) {
-        return groupId == Integer.MAX_VALUE ? OptionalInt.empty() : OptionalInt.of(DRAINED - 1 - groupId);
+        return groupId < 0 || groupId == Integer.MAX_VALUE
+                ? OptionalInt.empty()
+                : OptionalInt.of(DRAINED - 1 - groupId);
     }
 
     /** Returns whether a learner is known to come from a move. Its host need not answer for that. */
@@ -129,11 +131,15 @@ public final class Inventory {
         return hostIds().filter(hostId -> isSet(hostId, groupId));
     }
 
-    /** Sets or clears rows of a host. */
+    /** Sets or clears rows of a host. The row of a move ends with that of its replica. */
     public Inventory with(final int hostId, final IntStream keys, final boolean isSet) {
+        final IntStream all = isSet
+                ? keys
+                : keys.flatMap(key -> IntStream.concat(IntStream.of(key), moveKey(key).stream()))
+                        .distinct();
         return merge(of(
                 hostId,
-                keys.filter(key -> isSet(hostId, key) != isSet)
+                all.filter(key -> isSet(hostId, key) != isSet)
                         .mapToLong(key -> pair(key, counterOf(hostId, key) + 1))));
     }
 

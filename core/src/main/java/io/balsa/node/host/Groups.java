@@ -206,19 +206,29 @@ public final class Groups implements GroupAdmin, AutoCloseable {
 
     /**
      * @param origin number of the origin of the group's log, 0 if unknown. It tells the group from a dissolved one with its id
-     * @param isForMove whether the replica gets a {@link MoveMark}, even if it exists
+     * @param isForMove whether the replica gets a {@link MoveMark} or loses it, even if it exists
      */
     CompletableFuture<Void> join(
             final int groupId, final int[] firstMemberIds, final long origin, final boolean isForMove) {
         final Membership members = membership(groupId, firstMemberIds);
         return inTurn(groupId, () -> {
             final CompletableFuture<Void> added = add(groupId, members, true, origin);
-            return isForMove ? added.thenComposeAsync(none -> markMove(groupId), loopOf(groupId)) : added;
+            return added.thenComposeAsync(none -> markMove(groupId, isForMove), loopOf(groupId));
         });
     }
 
-    private CompletableFuture<Void> markMove(final int groupId) {
+    /** Like {@link #join}, for a member that was invited. It keeps the mark of a replica that this host has lost. */
+    CompletableFuture<Void> rejoin(final int groupId, final int[] firstMemberIds, final long origin) {
+        final Membership members = membership(groupId, firstMemberIds);
+        return inTurn(groupId, () -> add(groupId, members, true, origin));
+    }
+
+    private CompletableFuture<Void> markMove(final int groupId, final boolean isForMove) {
         final HostedGroup group = Objects.requireNonNull(listed.get(groupId));
+        if (!isForMove) {
+            group.move.clear();
+            return CompletableFuture.completedFuture(null);
+        }
         group.move.set();
         return group.loop.whenDurable();
     }

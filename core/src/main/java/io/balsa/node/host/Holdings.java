@@ -67,15 +67,20 @@ final class Holdings {
             inventory.onReplica(groupId, false);
         } else if (group != null) {
             inventory.onReplica(groupId, true);
-            if (inventory.get().isForMove(nodeId, groupId)) {
-                group.move.recall();
-            }
-            if (group.move.isSet()) {
-                inventory.onMove(groupId, true);
-                group.move.whenCleared(() -> inventory.onMove(groupId, false));
-            }
+            checkMove(group);
         } else if (isListed(groupId)) {
             hasFoundLoss.set(true);
+        }
+    }
+
+    private void checkMove(final HostedGroup group) {
+        final boolean hasRow = inventory.get().isForMove(nodeId, group.id);
+        if (hasRow) {
+            group.move.recall();
+        }
+        if (hasRow || group.move.isSet()) {
+            inventory.onMove(group.id, group.move.isSet());
+            group.move.whenCleared(() -> inventory.onMove(group.id, false));
         }
     }
 

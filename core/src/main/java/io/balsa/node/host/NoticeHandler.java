@@ -25,7 +25,7 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
                 && groups.takesGroups()) {
             // The sender repeats the invitation if this fails.
             final CompletableFuture<Void> unused =
-                    groups.join(groupId, invitation.firstMembers().voters(), invitation.origin(), false);
+                    groups.rejoin(groupId, invitation.firstMembers().voters(), invitation.origin());
         }
     }
 

@@ -77,9 +77,6 @@ public final class InventoryExchange {
     /** Reports that this host has stored or deleted a replica. Any thread may call this. */
     public void onReplica(final int groupId, final boolean isHeld) {
         changes.add(new Change(groupId, isHeld));
-        if (!isHeld) {
-            onMove(groupId, false);
-        }
     }
 
     /** Reports whether a move has chosen this host's replica, which is no voter yet. Any thread may call this. */

@@ -18,6 +18,7 @@ public final class MoveMark implements Part {
     private @Nullable ReplicaState state;
     private @Nullable RaftStatus raft;
     private volatile boolean isSet;
+    private boolean wasCleared;
     private Runnable onCleared = () -> {};
 
     /** Reads the mark, also for a replica that then fails to start. */
@@ -38,12 +39,13 @@ public final class MoveMark implements Part {
         store(true);
     }
 
-    /** Takes back a mark that was lost with the disk. It is not stored, because the inventory has it. */
+    /** Takes back a mark that was lost with the disk, unless it has been cleared since. It is not stored, because the inventory has it. */
     public void recall() {
-        isSet = state != null;
+        isSet = isSet || (state != null && !wasCleared);
     }
 
     public void clear() {
+        wasCleared = true;
         if (isSet) {
             store(false);
             onCleared.run();

@@ -31,6 +31,9 @@ class InventoryTest {
         assertThat(IntStream.range(0, 9)
                         .filter(id -> Inventory.decode(moving.encode()).isForMove(1, id)))
                 .containsExactly(0, 7);
+        assertThat(moving.with(1, IntStream.of(7), false).isForMove(1, 7)).isFalse();
+        assertThat(moving.with(1, IntStream.of(7, Inventory.DRAINED), false).isForMove(1, 0))
+                .isTrue();
         final Inventory part = ask(moving, Inventory.EMPTY.firstCall(5, 30));
         assertThat(IntStream.range(0, 9).filter(id -> part.isForMove(1, id))).containsExactly(7);
     }
