@@ -8,6 +8,7 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.client.hosts.HostDesk.Answer;
 import io.balsa.client.hosts.HostPage;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.client.hosts.PlacementMarks;
 import io.balsa.disk.FileDisk;
 import io.balsa.node.Member;
@@ -71,7 +72,7 @@ class ActingHostTest {
         calls = new PeerCalls(config, wire, watch::knownIds, loop::add, 0);
         calls.answerWith(
                 (callerId, call) -> CompletableFuture.completedFuture(new Answer(ResponseStatus.OK, answer(1, call))));
-        acting = new ActingHost(config, calls, watch, marks, loop::add, worker::add);
+        acting = new ActingHost(config, calls, watch, marks, () -> Inventory.EMPTY, loop::add, worker::add);
     }
 
     @Test
