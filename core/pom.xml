@@ -163,7 +163,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
-          <!-- These fixtures need the internals of this module or of consensus, so no jar that is built earlier can hold them. -->
+          <!-- These fixtures need the internals of consensus, so no jar that is built earlier can hold them. -->
           <execution>
             <id>fixtures</id>
             <goals>
@@ -171,14 +171,14 @@
             </goals>
             <configuration>
               <sources>
-                <source>src/fixtures/java</source>
                 <source>${project.basedir}/../consensus/src/fixtures/java</source>
                 <source>${project.basedir}/../consensus/src/test/shared</source>
               </sources>
             </configuration>
           </execution>
+          <!-- The fixtures of the simulator are in this jar, because two jars on the module path cannot share a package. -->
           <execution>
-            <id>sbe-sources</id>
+            <id>more-sources</id>
             <phase>generate-sources</phase>
             <goals>
               <goal>add-source</goal>
@@ -186,6 +186,7 @@
             <configuration>
               <sources>
                 <source>${sbe.output}</source>
+                <source>src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>
@@ -348,6 +349,7 @@
             <include>io/balsa/node/RaftGroup.java</include>
             <include>io/balsa/node/RaftHost.java</include>
             <include>io/balsa/node/RaftNode.java</include>
+            <include>io/balsa/node/SettingsFile.java</include>
             <include>io/balsa/node/ThreadingMode.java</include>
             <include>io/balsa/snapshot/SnapshotFile.java</include>
             <include>io/balsa/snapshot/SnapshotSink.java</include>

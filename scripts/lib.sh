@@ -14,6 +14,10 @@ RECENT_FLAGS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-U
 # Agrona needs this package to access memory.
 OPENED_PACKAGE=java.base/jdk.internal.misc=ALL-UNNAMED
 
+case $OSTYPE in
+  msys* | cygwin*) echo "$(basename "$0"): on Windows, the scripts need WSL: found=$OSTYPE; the libraries also build with mvn alone" >&2 && exit 2 ;;
+esac
+
 SCRIPTS=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 BALSA_HOME=${SCRIPTS%/*}
 
@@ -143,7 +147,7 @@ is_stale() {
   shift
   is_whole "$jar" || return 0
   for module in "$@" .; do
-    sources+=("$BALSA_HOME/$module/pom.xml" "$BALSA_HOME/$module/src/main")
+    sources+=("$BALSA_HOME/$module/pom.xml" "$BALSA_HOME/$module"/src/{main,fixtures})
   done
   [ -n "$(find "${sources[@]}" -newer "$jar" 2>/dev/null)" ]
 }

@@ -68,7 +68,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
-          <!-- The simulated disk, and the classes that reach the internals of core and consensus. -->
+          <!-- The classes that plant bugs. -->
           <execution>
             <id>fixtures</id>
             <goals>
@@ -76,7 +76,6 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../core/src/fixtures/java</source>
                 <source>${project.basedir}/../consensus/src/fixtures/java</source>
               </sources>
             </configuration>
@@ -116,14 +115,22 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.balsa.simulation</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
       <!-- Maven Central requires Javadoc. It describes the one class that the test kit calls. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <additionalOptions>
-            <additionalOption>--source-path '${project.build.sourceDirectory}${path.separator}${project.basedir}/../core/src/fixtures/java'</additionalOption>
-          </additionalOptions>
           <sourceFileIncludes>
             <include>io/balsa/simulation/run/ServiceRun.java</include>
           </sourceFileIncludes>

@@ -18,8 +18,38 @@ jobs:
       - id: list
         shell: bash # with pipefail
         run: |
-          names=$(.ci/full --list | jq -Rnc '[inputs]')
+          # The jobs windows and macos replace their stand-ins.
+          names=$(.ci/full --list | grep -v ^systems- | jq -Rnc '[inputs]')
           echo "names=$names" >> "$GITHUB_OUTPUT"
+
+  windows:
+    runs-on: windows-2025
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+      - shell: bash
+        run: dist/systems/windows
+
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: mvn -B -ntp verify
+      # With the system's own bash, which is 3.2.
+      - run: PATH=/bin:$PATH scripts/bench
 
   stage:
     name: ${{ matrix.stage }}

@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
 import io.balsa.apply.OwnedState;
 import io.balsa.apply.RightsGuard;
@@ -198,7 +199,7 @@ class ArchitectureTest {
 
     private static final JavaClasses BALSA = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .withImportOption(place -> !place.matches(LIBRARIES_OF_TESTS))
+            .withImportOption(place -> !place.matches(LIBRARIES_OF_TESTS) && !isFixture(place))
             .importPackages("io.balsa");
 
     @ParameterizedTest
@@ -483,6 +484,12 @@ class ArchitectureTest {
         int size(final int depth) {
             return depth == 0 ? 0 : size(depth - 1) + 1;
         }
+    }
+
+    /** The fixtures are in the jar, but only tests run them. */
+    private static boolean isFixture(final Location place) {
+        final String source = place.asURI().toString().replaceFirst(".*/(io/balsa/[^$.]*).*", "$1.java");
+        return new File("src/fixtures/java", source).exists();
     }
 
     private static String tree(final String name) {

@@ -8,6 +8,7 @@ import io.balsa.compare.build.Recipe;
 import io.balsa.compare.build.Workplace;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.flames.ProfileEvent;
+import io.balsa.compare.platform.OperatingSystem;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.scores.ResultFile;
 import io.balsa.compare.scores.ScoreComparison;
@@ -204,7 +205,7 @@ public final class CompareVerb implements Callable<Integer> {
 
     private @Nullable Recipe findRecipe() {
         if (options.build != null) {
-            return Recipe.ofJar(List.of("sh", "-c", options.build), String.valueOf(options.builtJar));
+            return Recipe.ofJar(OperatingSystem.CURRENT.shell(options.build), String.valueOf(options.builtJar));
         }
         if (Stream.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
                 .map(root::resolve)
@@ -213,7 +214,7 @@ public final class CompareVerb implements Callable<Integer> {
         }
         return Files.exists(root.resolve("pom.xml"))
                 ? Recipe.ofMaven(
-                        Stream.concat(Stream.of("mvn"), options.buildArguments.stream())
+                        Stream.concat(Stream.of(OperatingSystem.CURRENT.maven()), options.buildArguments.stream())
                                 .toList(),
                         Main.version())
                 : null;

@@ -135,6 +135,9 @@ final class ChannelFile implements DiskFile {
             throw new IOException("the 8-byte word is not aligned, or is outside the file: file=" + path + ", offset="
                     + position + ", size=" + channel.size());
         }
+        if (!Platform.CURRENT.syncsMappedStores()) {
+            return new WrittenWord(this, position);
+        }
         final MappedByteBuffer mapped;
         try {
             mapped = channel.map(FileChannel.MapMode.READ_WRITE, position, Long.BYTES);

@@ -57,7 +57,7 @@ public final class Damage {
         final Path parent = file.toAbsolutePath().getParent();
         if (parent != null && parent.endsWith(LOG_DIRECTORY)) {
             final boolean isShared = parent.resolve("../..").normalize().endsWith(LOOPS_DIRECTORY);
-            return "nothing was changed; the command scripts/log repair "
+            return "nothing was changed; the command " + PathText.command("log repair ")
                     + PathText.quoted(
                             parent.resolve(isShared ? "../../.." : "..").normalize())
                     + " removes the damaged part of the log and the entries after it."

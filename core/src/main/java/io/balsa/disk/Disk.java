@@ -110,6 +110,15 @@ public interface Disk {
     /** Renames a file atomically, so other processes see either the old or the new state. Replaces the target if it exists. */
     void rename(Path from, Path to) throws IOException;
 
+    /**
+     * Returns whether {@link #rename} can replace a file that is open or mapped.
+     *
+     * @hidden only the node uses it
+     */
+    default boolean replacesOpenFiles() {
+        return true;
+    }
+
     /** Makes all creations, renames and deletions in a directory durable. */
     void syncDirectory(Path directory) throws IOException;
 

@@ -41,9 +41,12 @@ public final class FileDisk implements Disk {
 
     /**
      * File offset of the byte that the next shared lock will cover. Each reader that protects a file locks a different byte. Java does not
-     * let a process hold two locks on the same byte, not even shared ones. The locked byte does not have to exist.
+     * let a process hold two locks on the same byte, not even shared ones. The locked byte lies beyond the end of every file,
+     * because a lock on Windows blocks writes.
      */
-    private static final AtomicLong NEXT_KEPT = new AtomicLong();
+    private static final AtomicLong NEXT_KEPT = new AtomicLong(1L << 62);
+
+    private static final FileNames NAMES = Platform.CURRENT.adapt(new SystemNames());
 
     /**
      * Prefix of the system properties that record which files this process has locked. The process must not open a locked file a second
@@ -105,9 +108,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public List<Path> list(final Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        }
+        return NAMES.list(directory);
     }
 
     @Override
@@ -138,14 +139,14 @@ public final class FileDisk implements Disk {
 
     @Override
     public void delete(final Path file) throws IOException {
-        Files.delete(file);
+        NAMES.delete(file);
     }
 
     @Override
     public void deleteInPieces(final Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             final boolean isAlone = otherNames(file) == 0;
-            Files.delete(file);
+            delete(file);
             syncDirectory(directoryOf(file));
             if (isAlone && tryLock(channel, 0, Long.MAX_VALUE, false)) {
                 for (long left = channel.size() - PIECE_LENGTH; left > 0; left -= PIECE_LENGTH) {
@@ -206,13 +207,21 @@ public final class FileDisk implements Disk {
 
     @Override
     public void rename(final Path from, final Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        NAMES.rename(from, to);
+    }
+
+    /** @hidden only the node uses it */
+    @Override
+    public boolean replacesOpenFiles() {
+        return Platform.CURRENT.replacesOpenFiles();
     }
 
     @Override
     public void syncDirectory(final Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            force(channel, directory);
+        if (Platform.CURRENT.syncsDirectories()) {
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                force(channel, directory);
+            }
         }
     }
 
@@ -259,7 +268,10 @@ public final class FileDisk implements Disk {
     @Override
     public void syncWayTo(final Path directory) throws IOException {
         final Path parent = directory.toRealPath().getParent();
-        if (parent != null && Files.isWritable(parent) && deviceOf(parent).equals(deviceOf(directory))) {
+        if (Platform.CURRENT.syncsDirectories()
+                && parent != null
+                && Files.isWritable(parent)
+                && deviceOf(parent).equals(deviceOf(directory))) {
             syncWayTo(parent);
             syncDirectory(parent);
         }
@@ -301,7 +313,8 @@ public final class FileDisk implements Disk {
         boolean taken = false;
         try {
             final ByteBuffer name = ByteBuffer.allocate(HOLDER_LENGTH);
-            if (channel.tryLock() == null) {
+            // The lock leaves out the name, because a lock on Windows blocks reads.
+            if (channel.tryLock(HOLDER_LENGTH, Long.MAX_VALUE - HOLDER_LENGTH, false) == null) {
                 channel.read(name, 0);
                 throw new DiskLockedException(file, new String(name.array(), StandardCharsets.UTF_8).trim());
             }
@@ -330,6 +343,30 @@ public final class FileDisk implements Disk {
             return OwnerOnly.open(file, options);
         } catch (final FileSystemException e) {
             throw ChannelFile.fullOr(e, file);
+        }
+    }
+
+    private static final class SystemNames implements FileNames {
+        @Override
+        public boolean isDirectory(final Path path) {
+            return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
+        }
+
+        @Override
+        public List<Path> list(final Path directory) throws IOException {
+            try (Stream<Path> entries = Files.list(directory)) {
+                return entries.sorted().toList();
+            }
+        }
+
+        @Override
+        public void delete(final Path path) throws IOException {
+            Files.delete(path);
+        }
+
+        @Override
+        public void rename(final Path from, final Path to) throws IOException {
+            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 }

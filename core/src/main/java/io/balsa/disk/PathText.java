@@ -1,5 +1,6 @@
 package io.balsa.disk;
 
+import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
@@ -23,9 +24,11 @@ public final class PathText {
             return Path.of(text);
         } catch (final InvalidPathException e) {
             throw new IllegalArgumentException(
-                    "Java cannot use a path with these characters: path=" + text + ", encoding of the locale="
-                            + System.getProperty("sun.jnu.encoding")
-                            + "; set LC_ALL=C.UTF-8 in the environment of the process",
+                    "Java cannot use a path with these characters: path=" + text
+                            + (Platform.CURRENT == Platform.WINDOWS
+                                    ? ", reason=" + e.getReason() + "; choose another name"
+                                    : ", encoding of the locale=" + System.getProperty("sun.jnu.encoding")
+                                            + "; set LC_ALL=C.UTF-8 in the environment of the process"),
                     e);
         }
     }
@@ -37,6 +40,15 @@ public final class PathText {
      */
     public static void checkWorkingDirectory() {
         parse(System.getProperty("user.dir", ""));
+    }
+
+    /**
+     * Returns a command of Balsa as the user types it, for a message: {@code scripts/log dump} if a script of a checkout has started this
+     * process, and otherwise {@code balsa log dump}.
+     */
+    public static String command(final String verbAndArguments) {
+        final String home = System.getProperty("balsa.home");
+        return (home != null && new File(home, "scripts/balsa").exists() ? "scripts/" : "balsa ") + verbAndArguments;
     }
 
     /** Formats a path as a shell argument, for a command in a message that the user may copy. */

@@ -1,6 +1,7 @@
 package io.balsa.disk;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -20,6 +21,11 @@ public final class WholeFile {
     public interface Content {
         /** Writes the content to an empty file, which is borrowed for the call. */
         void writeTo(DiskFile file) throws IOException;
+    }
+
+    /** Reads a file or a pipe of the machine to its end. */
+    public static byte[] read(final Path path) throws IOException {
+        return Files.readAllBytes(path);
     }
 
     /** Durably creates or replaces a file in an existing directory. */

@@ -5,7 +5,7 @@
  * The simulated disk can lose unsynced bytes, write only a part of them, or become full.
  *
  * <p>Only this package knows the differences between file systems. For example, a file can have several names, and some file systems need
- * free space to overwrite existing bytes.
+ * free space to overwrite existing bytes. {@link io.balsa.disk.Platform} decides what differs between operating systems.
  *
  * <p>This package also defines what all files of a data directory have in common: the node that owns them
  * ({@link io.balsa.disk.StorageIdentity}), their format version ({@link io.balsa.disk.StorageFormat}), and the errors for files that cannot

@@ -7,6 +7,7 @@ import io.balsa.client.StatusSource;
 import io.balsa.codec.BufferAccess;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.Platform;
 import io.balsa.gateway.ClientGateway;
 import io.balsa.gateway.GatewayConfig;
 import io.balsa.monitoring.HttpPage;
@@ -91,6 +92,7 @@ class MachineEnvironment implements Environment {
         try {
             BufferAccess.check();
             checkMemory(config, StateMemory.machineBytes());
+            checkPlatform(config, Platform.CURRENT);
             return new MachineEnvironment(config.tls());
         } catch (final Throwable e) {
             CloseHelper.quietClose(stateMachine);
@@ -107,6 +109,13 @@ class MachineEnvironment implements Environment {
         final long neededBytes = BASE_BYTES + SEGMENTS_IN_MEMORY * (long) config.getInt(NodeSetting.SEGMENT_BYTES);
         if (machineBytes < neededBytes) {
             NodeEvents.memoryLow(config.nodeId(), machineBytes, neededBytes);
+        }
+    }
+
+    static void checkPlatform(final NodeConfig config, final Platform platform) {
+        final String missing = platform.missingGuarantees();
+        if (missing != null) {
+            NodeEvents.guaranteesMissing(config.nodeId(), missing);
         }
     }
 

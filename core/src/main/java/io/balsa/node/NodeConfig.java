@@ -105,7 +105,7 @@ public final class NodeConfig {
     }
 
     /**
-     * Reads settings from properties.
+     * Reads settings from properties, such as those of {@link SettingsFile#read}.
      *
      * @throws IllegalArgumentException if a key is unknown, missing or out of range; the message names the key
      */
@@ -457,9 +457,12 @@ public final class NodeConfig {
          * @throws IllegalArgumentException if a key or a value is invalid
          */
         public Builder properties(final Properties properties) {
-            for (final String key : new TreeSet<>(properties.stringPropertyNames())) {
-                final String value = properties.getProperty(key).trim();
-                property(key, key.endsWith(".dir") ? value : SettingText.unquoted(value));
+            for (final String loaded : new TreeSet<>(properties.stringPropertyNames())) {
+                final String key = SettingsFile.withoutByteOrderMark(loaded);
+                final String value = properties.getProperty(loaded).trim();
+                if (key.equals(loaded) || !key.matches("|[#!].*")) {
+                    property(key, key.endsWith(".dir") ? value : SettingText.unquoted(value));
+                }
             }
             return this;
         }

@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.disk.PathText;
+import io.balsa.disk.Platform;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
@@ -26,18 +27,20 @@ final class SettingText {
     /** Formats a directory as the value of a setting. {@link #directory} parses that value. */
     static String of(final Path directory) {
         final String path = directory.toString();
-        return isForAShell(path) ? asItStands(path) : path;
+        return isForAShell(path, Platform.CURRENT) ? asItStands(path) : path;
     }
 
-    private static boolean isForAShell(final String path) {
-        return !path.startsWith("./")
-                && !path.startsWith("/./")
-                && FOR_A_SHELL.matcher(path).find();
+    static boolean isForAShell(final String path, final Platform platform) {
+        final String root = platform.rootOf(path);
+        final String rest = path.substring(root.length());
+        return !rest.startsWith("./")
+                && FOR_A_SHELL.matcher(root.isEmpty() ? rest : "/" + rest).find();
     }
 
-    /** Returns the same path with the prefix {@code ./} or {@code /.}. With this prefix, {@link #directory} takes the text literally. */
+    /** Returns the same path with {@code ./} after its root. {@link #directory} takes such a text literally. */
     private static String asItStands(final String path) {
-        return (path.startsWith("/") ? "/." : "./") + path;
+        final String root = Platform.CURRENT.rootOf(path);
+        return root + "./" + path.substring(root.length());
     }
 
     static String unquoted(final String value) {
@@ -56,10 +59,13 @@ final class SettingText {
             throw new IllegalArgumentException(
                     "setting is empty: " + key + "=; name a folder, or . for the working directory");
         }
-        if (isForAShell(value)) {
+        if (isForAShell(value, Platform.CURRENT)) {
             throw new IllegalArgumentException("not a plain path: " + key + "=" + value
-                    + "; write the full path. Do not use quotes, '~', 'file:', a drive letter,"
+                    + "; write the full path. Do not use quotes, '~', 'file:',"
                     + " variables, invisible characters or a trailing comment."
+                    + (Platform.CURRENT.hasBackslashesInPaths()
+                            ? " Properties.load drops single backslashes, so read the file with SettingsFile.read."
+                            : " Only Windows has drive letters.")
                     + " If an earlier start already created a folder with exactly this name, write "
                     + asItStands(value));
         }

@@ -2,6 +2,7 @@ package io.balsa.tools;
 
 import io.balsa.disk.PathText;
 import io.balsa.node.Member;
+import io.balsa.node.SettingsFile;
 import io.balsa.tls.TlsConfig;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package io.balsa.tools;
 
 import io.balsa.disk.PathText;
+import io.balsa.node.SettingsFile;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.balsa.tools;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.WholeFile;
+import io.balsa.node.SettingsFile;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;

@@ -1,6 +1,7 @@
 package io.balsa.tools;
 
 import io.balsa.node.NodeConfig;
+import io.balsa.node.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -80,11 +80,17 @@ final class FakeCheckout {
             program("scripts/" + script, "");
         }
         for (final String script : List.of(
-                "dist/try", "site/try", "examples/projects/try", "dist/rehearsal/run", "dist/rehearsal/from-etcd")) {
+                "dist/try",
+                "site/try",
+                "examples/projects/try",
+                "dist/rehearsal/run",
+                "dist/rehearsal/from-etcd",
+                "dist/systems/wine",
+                "dist/systems/like-macos")) {
             program(script, "");
         }
         for (final String tool :
-                "shellcheck actionlint gradle mkdocs python3 curl openssl kube-apiserver ip nft mkfs.ext4"
+                "shellcheck actionlint gradle mkdocs python3 curl openssl kube-apiserver ip nft mkfs.ext4 wine wineserver busybox cc"
                         .split(" ", -1)) {
             program("../tools/" + tool, "");
         }

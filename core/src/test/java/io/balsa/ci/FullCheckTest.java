@@ -3,14 +3,13 @@ package io.balsa.ci;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.ci.FakeCheckout.Outcome;
+import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -109,7 +108,7 @@ class FullCheckTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @OnlyOnLinux("flock")
     void shouldRefuseASecondRunInTheSameCheckout() throws Exception {
         checkout.program("scripts/bench", ".ci/full format; echo status=$?");
 

@@ -7,6 +7,7 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.node.TestHosts;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -19,8 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One name has several addresses, like a headless service of Kubernetes. */
@@ -50,7 +49,7 @@ class SeveralAddressesTest {
     /** The first address refuses, and the second one is silent. Only a new JVM can have its own hosts file. */
     @Test
     @Thorough
-    @EnabledOnOs(OS.LINUX)
+    @OnlyOnLinux("127.0.0.2")
     void shouldReachTheLastAddressWithEachKindOfClient(@TempDir final Path folder) throws IOException {
         final Path names =
                 Files.writeString(folder.resolve("names"), "127.0.0.3 a.test\n127.0.0.2 a.test\n127.0.0.1 a.test\n");

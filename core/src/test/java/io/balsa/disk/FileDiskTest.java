@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.OnlyOnLinux;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -41,6 +42,7 @@ class FileDiskTest {
 
     /** The file has holes, which are in no cache until they are read. */
     @Test
+    @OnlyOnLinux("this page cache")
     void shouldLoadOnlyTheWantedBlockOfAMapping() throws IOException {
         final int length = 40 * DiskMapping.BLOCK_BYTES + 4096;
         try (DiskFile file = new FileDisk().create(folder.resolve("file"))) {
@@ -60,6 +62,7 @@ class FileDiskTest {
 
     /** This happens on a machine whose second disk is not mounted. */
     @Test
+    @OnlyOnLinux("/dev/full")
     void shouldReportAFullDiskWhenItHasRoomAgainRightAfterTheError() throws IOException {
         final FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE);
         try (DiskFile file = new ChannelFile(folder.resolve("file"), full)) {
@@ -144,6 +147,7 @@ class FileDiskTest {
     }
 
     @Test
+    @OnlyOnLinux("/proc")
     void shouldNameFileAndOffsetWhenTheDiskCannotRead() throws IOException {
         // No memory is mapped at this address, so a read fails with an I/O error.
         final Path unreadable = Path.of("/proc/self/mem");
@@ -155,6 +159,7 @@ class FileDiskTest {
     }
 
     @Test
+    @OnlyOnLinux("/sys")
     void shouldAskForAnotherFileSystemWhenAFileCannotBeMapped() throws IOException {
         // Like some user-space file systems, sysfs maps no files.
         final Path path = Path.of("/sys/devices/system/cpu/online");
@@ -294,6 +299,7 @@ class FileDiskTest {
 
     /** The mount table of the system then contains no directory that the process can see. */
     @Test
+    @OnlyOnLinux("mount namespaces")
     void shouldWorkWhenTheProcessHasAnotherRoot() throws Exception {
         final Path root = Files.createDirectory(folder.resolve("root"));
         final String change = "cd \"$1\" && shift && for d in /*; do if [ -L $d ]; then cp -Pf $d .; "

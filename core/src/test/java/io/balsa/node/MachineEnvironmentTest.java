@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.disk.Platform;
 import io.balsa.testing.CapturedLog;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,15 @@ class MachineEnvironmentTest {
                 .contains(
                         "bytes=201326591, bytes needed by an empty node=201326592; give the machine or the container more"
                                 + " memory");
+    }
+
+    @Test
+    void shouldNameTheGuaranteesThatWindowsDoesNotGive() {
+        MachineEnvironment.checkPlatform(config(16), Platform.POSIX);
+        assertThat(events.linesWith("development")).isEmpty();
+
+        MachineEnvironment.checkPlatform(config(16), Platform.WINDOWS);
+        assertThat(events.linesWith("development")).singleElement().asString().contains("power cut", "use Linux");
     }
 
     private static NodeConfig config(final int segmentMegabytes) {

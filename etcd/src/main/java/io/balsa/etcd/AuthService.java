@@ -1,6 +1,7 @@
 package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
+import io.balsa.disk.PathText;
 import io.balsa.etcd.AuthMessages.AuthRequest;
 import io.balsa.etcd.AuthMessages.AuthResponse;
 import io.balsa.etcd.AuthMessages.AuthStatusResponse;
@@ -180,7 +181,7 @@ final class AuthService {
                         LOGGER.log(
                                 System.Logger.Level.WARNING,
                                 "users are enabled without the strict policy, because not all nodes know it;"
-                                        + " after the upgrade, run: scripts/cluster users strict");
+                                        + " after the upgrade, run: " + PathText.command("cluster users strict"));
                     }
                     return enabled;
                 },

@@ -5,6 +5,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.ReadMode;
 import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
+import io.balsa.disk.PathText;
 import io.balsa.etcd.call.Status;
 import io.balsa.etcd.call.StatusException;
 import io.balsa.kv.KvException;
@@ -141,7 +142,8 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                 throw Status.UNIMPLEMENTED
                         .withDescription(
                                 "balsa: the commands for clients of etcd are not active: a member is down, runs an old release,"
-                                        + " or sets max.command.version; scripts/cluster status names it")
+                                        + " or sets max.command.version; " + PathText.command("cluster status")
+                                        + " names it")
                         .asRuntimeException();
             }
             throw e.status() != KvStatus.USER_REQUIRED
@@ -149,7 +151,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                     : Status.FAILED_PRECONDITION
                             .withDescription("balsa: the store keeps no history, which clients of etcd need;"
                                     + " turn the history on as a user with the role root:"
-                                    + " scripts/cluster --user NAME:PASSWORD history --keep all")
+                                    + " " + PathText.command("cluster --user NAME:PASSWORD history --keep all"))
                             .asRuntimeException();
         }
     }

@@ -1,6 +1,7 @@
 package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
+import io.balsa.disk.PathText;
 import io.balsa.etcd.MaintenanceMessages.SnapshotRequest;
 import io.balsa.etcd.MaintenanceMessages.SnapshotResponse;
 import io.balsa.etcd.bolt.ScratchFile;
@@ -105,7 +106,8 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
                     .withDescription(
                             "balsa: this node has not applied its log since its start, so a snapshot would lack writes: appliedIndex="
                                     + status.appliedIndex() + ", lastIndex=" + status.lastIndex()
-                                    + "; wait for a leader, ask another node, or use scripts/backup recover")
+                                    + "; wait for a leader, ask another node, or use "
+                                    + PathText.command("backup recover"))
                     .asRuntimeException();
         }
         this.isNewest = isNewest;

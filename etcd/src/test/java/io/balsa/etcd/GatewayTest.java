@@ -9,6 +9,7 @@ import io.balsa.kv.KvPut;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvResponses;
+import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Spin;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -40,8 +41,6 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class GatewayTest {
@@ -354,7 +353,7 @@ final class GatewayTest {
 
     /** {@code etcdctl check datascale} needs this metric, without labels. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @OnlyOnLinux("/proc")
     void shouldReportTheResidentMemory() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder)) {
             assertThat(send(HttpRequest.newBuilder(uri(node, "/metrics")).build()))

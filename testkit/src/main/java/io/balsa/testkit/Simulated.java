@@ -1,5 +1,6 @@
 package io.balsa.testkit;
 
+import io.balsa.node.Internals;
 import io.balsa.simulation.run.ServiceRun;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.DiskStateMachine;
@@ -66,6 +67,11 @@ public final class Simulated<C, Q, R> {
     static final int USUAL_RUNS = 20;
     /** This field keeps the logger alive. Otherwise the garbage collector could remove it, and a new logger would have the default level. */
     private static final Logger NODE_EVENTS = Logger.getLogger("io.balsa");
+
+    static {
+        Internals.exportTo(Simulated.class.getModule());
+        Internals.exportTo(ServiceRun.class.getModule());
+    }
 
     private final Service<C, Q, R> service;
     private final int runs;

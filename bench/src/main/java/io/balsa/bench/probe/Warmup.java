@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Decides when a set of processes is warm. The caller sends load in slices, and reports each slice, until {@link #isOver}.
  *
  * <p>The processes are warm when their JIT compilers have been nearly idle for five slices, and the rate has stopped rising. The rate alone
- * is not enough: it can stay level for many seconds while the compiler works through its queue. For processes without a compiler, or
- * without known processor times, only the rate counts.
+ * is not enough: it can stay level for many seconds while the compiler works through its queue. For processes without a compiler, only
+ * the rate counts. If the processor times are unknown, the warm-up also ends by the rate, but the code does not count as warm.
  *
  * <p>Threading: one thread. This class reads no clock.
  */
@@ -65,9 +65,9 @@ public final class Warmup {
                 before);
     }
 
-    /** Returns whether a load ran on warm code, given the compiler's share in it. An unknown share counts as warm. */
-    public static boolean isWarm(final @Nullable Double compilerShare) {
-        return compilerShare == null || compilerShare <= WARM_COMPILER_SHARE;
+    /** Returns whether the compiler's share in a load proves that its code was cold. If shares are unknown, the {@link #result} says so. */
+    public static boolean isCold(final @Nullable Double compilerShare) {
+        return compilerShare != null && compilerShare > WARM_COMPILER_SHARE;
     }
 
     /** Also ends this warm-up when the command has no more time for it. Returns this object. */
@@ -137,6 +137,10 @@ public final class Warmup {
         final ProcessUse used = uses.get(rates.size()).since(uses.get(0));
         final Double compilerSeconds = used.cpuNs() == 0 ? null : used.compilerNs() / 1e9;
         final String reason = unsettled();
+        if (reason == null && compilerSeconds == null) {
+            return new WarmupRecord(
+                    seconds, null, null, "the code may be cold: only Linux reports the time of the JIT compiler");
+        }
         if (reason == null) {
             return new WarmupRecord(seconds, fullSpeedSeconds(), compilerSeconds, null);
         }

@@ -2,8 +2,8 @@ package io.balsa.bench.profile;
 
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.SettingsFile;
 import io.balsa.tools.ClusterException;
-import io.balsa.tools.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

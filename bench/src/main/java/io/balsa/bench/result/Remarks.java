@@ -51,7 +51,7 @@ public final class Remarks {
     /** Returns the marks of a load; empty if its figures are reliable. */
     public static String marks(final LoadRecord.Numbers load, final boolean wasWarmupTooShort) {
         return (atMost(load.refusedShare(), MOST_REFUSED) && atMost(load.othersShare(), MOST_OTHERS) ? "" : MARK)
-                + (Warmup.isWarm(load.compilerShare()) && !wasWarmupTooShort ? "" : COLD);
+                + (Warmup.isCold(load.compilerShare()) || wasWarmupTooShort ? COLD : "");
     }
 
     /** Returns whether a name has a mark. */
@@ -104,7 +104,7 @@ public final class Remarks {
         final List<String> cold = new ArrayList<>();
         for (final LoadRecord load : loads) {
             final LoadRecord.Numbers numbers = load.numbers();
-            if (numbers != null && !Warmup.isWarm(numbers.compilerShare())) {
+            if (numbers != null && Warmup.isCold(numbers.compilerShare())) {
                 name(cold, load.name(), numbers.compilerShare(), 0);
             }
         }

@@ -88,7 +88,7 @@ public final class WarmLoads {
         for (int attempt = 1; ; attempt++) {
             rehearse(load);
             final MeasuredLoad measured = measurement.take();
-            if (Warmup.isWarm(measured.processes().compilerShare())
+            if (!Warmup.isCold(measured.processes().compilerShare())
                     || measured.sent().shortfall() != null
                     || attempt == ATTEMPTS
                     || !trySpend(load.totalSeconds())) {
@@ -102,7 +102,7 @@ public final class WarmLoads {
         for (int i = 0; i < REHEARSALS && trySpend(REHEARSAL_SECONDS); i++) {
             final ProcessUse before = meter.get();
             send(load, REHEARSAL_SECONDS);
-            if (Warmup.isWarm(meter.get().since(before).compilerShare())) {
+            if (!Warmup.isCold(meter.get().since(before).compilerShare())) {
                 return;
             }
         }

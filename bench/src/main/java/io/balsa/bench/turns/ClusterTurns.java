@@ -128,7 +128,7 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
             remarks.add(cold.size() + " of " + warmups.size() + " clusters were not warm: " + cold.get(0));
         }
         final Double share = measured.compilerShare();
-        if (share != null && !Warmup.isWarm(share)) {
+        if (share != null && Warmup.isCold(share)) {
             remarks.add("the compiler used " + Format.share(share) + " of the processor time in the measured turns");
         }
         if (outcomes.values().stream().anyMatch(arm -> arm.rejected() > 0)) {

@@ -53,6 +53,19 @@ class WarmupTest {
     }
 
     @Test
+    void shouldNotCountAsWarmWhenTheTimesAreUnknown() {
+        final Warmup warmup = new Warmup(12, 0, ProcessUse.NONE);
+
+        while (!warmup.isOver()) {
+            warmup.onSlice(1_000, ProcessUse.NONE);
+        }
+
+        assertThat(warmup.result().seconds()).isEqualTo(12);
+        assertThat(warmup.result().fullSpeedSeconds()).isNull();
+        assertThat(warmup.result().remark()).contains("may be cold");
+    }
+
+    @Test
     void shouldEndColdWhenTheCommandHasNoMoreTime() {
         final Warmup warmup = new Warmup(12, 0, ProcessUse.NONE).until(() -> true);
 

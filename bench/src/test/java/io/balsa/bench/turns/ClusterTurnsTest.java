@@ -6,6 +6,7 @@ import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.compare.platform.Progress;
+import io.balsa.testing.OnlyOnLinux;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClusterTurnsTest {
@@ -24,7 +23,7 @@ class ClusterTurnsTest {
     private Path folder;
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @OnlyOnLinux("/proc")
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldPauseRestingArmsAndSurviveFailedOnes() throws Exception {
         final Profile profile = ColdProfile.with(Map.of("cluster.nodes", "1"));

@@ -3,6 +3,7 @@ package io.balsa.compare.build;
 import io.balsa.compare.platform.ForeignText;
 import io.balsa.compare.platform.Heartbeat;
 import io.balsa.compare.platform.Interruption;
+import io.balsa.compare.platform.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,8 @@ final class BuildProcess {
 
     /** Runs a command with more environment variables. If it fails, the exception has the end of its output. */
     void run(final List<String> command, final Map<String, String> variables) throws IOException, InterruptedException {
-        final ProcessBuilder builder = new ProcessBuilder(command)
+        final ProcessBuilder builder = OperatingSystem.CURRENT
+                .process(command)
                 .directory(project.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());

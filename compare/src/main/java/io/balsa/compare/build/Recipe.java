@@ -1,6 +1,7 @@
 package io.balsa.compare.build;
 
 import io.balsa.compare.fork.BenchmarkModule;
+import io.balsa.compare.platform.OperatingSystem;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,9 +79,9 @@ public final class Recipe {
                     && root.getParent() != null) {
                 root = root.getParent();
             }
-            final Path wrapper = root.resolve("gradlew");
-            final List<String> command =
-                    new ArrayList<>(List.of(Files.isExecutable(wrapper) ? wrapper.toString() : "gradle"));
+            final Path wrapper = root.resolve(OperatingSystem.CURRENT.gradle("gradlew"));
+            final List<String> command = new ArrayList<>(List.of(
+                    Files.isExecutable(wrapper) ? wrapper.toString() : OperatingSystem.CURRENT.gradle("gradle")));
             command.addAll(options);
             // A daemon would go on compiling itself beside the forks.
             command.addAll(List.of(

@@ -1,6 +1,7 @@
 package io.balsa.compare.fork;
 
 import io.balsa.compare.platform.ForeignText;
+import java.io.File;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -58,9 +59,10 @@ public final class ClassLog {
         final Matcher address = ADDRESS.matcher(source);
         // Some class loaders do not encode their addresses.
         return address.matches()
-                ? URLDecoder.decode(
-                        address.group(1).replace("+", "%2B").replaceAll("%(?!\\p{XDigit}{2})", "%25"),
-                        StandardCharsets.UTF_8)
+                ? new File(URLDecoder.decode(
+                                address.group(1).replace("+", "%2B").replaceAll("%(?!\\p{XDigit}{2})", "%25"),
+                                StandardCharsets.UTF_8))
+                        .getPath()
                 : source;
     }
 }

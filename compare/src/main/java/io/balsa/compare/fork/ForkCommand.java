@@ -1,6 +1,7 @@
 package io.balsa.compare.fork;
 
 import io.balsa.compare.platform.ForeignText;
+import io.balsa.compare.platform.OperatingSystem;
 import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -74,7 +75,8 @@ final class ForkCommand {
         command.addAll(List.of("-prof", TurnProfiler.class.getName() + ":" + plan.mostWarmups()));
         profilers.forEach(profiler -> command.addAll(List.of("-prof", profiler)));
         command.addAll(List.of("-rf", "json", "-rff", json.toString()));
-        final ProcessBuilder builder = new ProcessBuilder(command)
+        final ProcessBuilder builder = OperatingSystem.CURRENT
+                .process(command)
                 .directory(arm.site().root().resolve(placed.folder()).toFile());
         builder.environment().putAll(placed.environment());
         return builder;
@@ -207,7 +209,8 @@ final class ForkCommand {
                     .filter(flag -> flag.startsWith("-Djmh."))
                     .forEach(command::add);
             command.addAll(List.of("-cp", classPath(module), BenchmarkLister.class.getName(), file.toString()));
-            final Process process = new ProcessBuilder(command)
+            final Process process = OperatingSystem.CURRENT
+                    .process(command)
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();

@@ -110,9 +110,11 @@ public final class PressureProfiler implements InternalProfiler {
         start = end;
         final List<ScalarResult> results = new ArrayList<>();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
-        results.add(scalar(CPU, sum(given, 0) / operations));
-        results.add(scalar(QUEUED, sum(given, 1) / operations));
-        results.add(scalar(COMPILING, sum(given, 2)));
+        if (!given.isEmpty()) {
+            results.add(scalar(CPU, sum(given, 0) / operations));
+            results.add(scalar(QUEUED, sum(given, 1) / operations));
+            results.add(scalar(COMPILING, sum(given, 2)));
+        }
         results.add(scalar(SLEEPS, sleeps / operations));
         if (Arrays.stream(startTicks).anyMatch(ticks -> ticks > 0)) {
             results.add(scalar(STEAL, steal));

@@ -3,6 +3,7 @@ package io.balsa.compare.maven;
 import io.balsa.compare.CompareVerb;
 import io.balsa.compare.MavenProperties;
 import io.balsa.compare.build.Recipe;
+import io.balsa.compare.platform.OperatingSystem;
 import io.balsa.compare.report.comparison.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -126,8 +127,9 @@ public abstract class ProjectMojo extends AbstractMojo {
     private static List<String> command(final MavenSession here) {
         final MavenExecutionRequest request = here.getRequest();
         final String home = here.getSystemProperties().getProperty("maven.home");
+        final String launcher = OperatingSystem.CURRENT.maven();
         final List<String> command = new ArrayList<>(
-                List.of(home == null ? "mvn" : Path.of(home, "bin", "mvn").toString()));
+                List.of(home == null ? launcher : Path.of(home, "bin", launcher).toString()));
         if (request.isOffline()) {
             command.add("-o");
         }

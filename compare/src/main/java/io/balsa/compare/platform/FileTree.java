@@ -95,7 +95,7 @@ public final class FileTree {
             throw new IOException(e.getMessage(), e);
         }
         for (final Path path : paths) {
-            Files.deleteIfExists(path);
+            OperatingSystem.CURRENT.delete(path);
         }
     }
 }

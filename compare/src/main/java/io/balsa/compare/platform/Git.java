@@ -66,7 +66,7 @@ public final class Git {
         final List<String> command = new ArrayList<>(List.of("git", "-C", directory.toString()));
         SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting)));
         command.addAll(List.of(arguments));
-        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(keepErrors);
+        final ProcessBuilder builder = OperatingSystem.CURRENT.process(command).redirectErrorStream(keepErrors);
         if (!keepErrors) {
             builder.redirectError(ProcessBuilder.Redirect.DISCARD);
         }

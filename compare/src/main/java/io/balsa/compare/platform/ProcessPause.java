@@ -1,16 +1,12 @@
 package io.balsa.compare.platform;
 
-import java.io.File;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Stops processes with SIGSTOP, and continues them. Threading: one thread at a time. */
+/** Stops processes with SIGSTOP, and continues them. Does nothing on a system without signals. Threading: one thread at a time. */
 public final class ProcessPause {
-    /** Whether this system has the shell that sends the signals. */
-    public static final boolean IS_SUPPORTED = new File("/bin/sh").canExecute();
-
     private @Nullable Process pauser;
 
     /** Stops the given processes, or continues those that were stopped. */
@@ -29,7 +25,7 @@ public final class ProcessPause {
                 .filter(ProcessHandle::isAlive)
                 .map(process -> " " + process.pid())
                 .collect(Collectors.joining());
-        if (!pids.isEmpty()) {
+        if (!pids.isEmpty() && OperatingSystem.CURRENT.canPause()) {
             // A stopped process cannot notice that this JVM was killed. So a shell continues the processes when its
             // input ends.
             pauser = new ProcessBuilder(

@@ -1,5 +1,6 @@
 package io.balsa.kv.protocol;
 
+import io.balsa.disk.PathText;
 import io.balsa.kv.KvDelete;
 import io.balsa.kv.KvException;
 import io.balsa.kv.KvRecord;
@@ -57,7 +58,8 @@ public final class KvResponses {
                     case VALUE_TOO_LARGE -> "value too large: limit=" + KvRequestLayout.MAX_VALUE_LENGTH + " bytes";
                     case UNSUPPORTED ->
                         "not all nodes know this operation yet, and nothing was changed: status=" + status
-                                + "; run 'scripts/cluster status' to find the old nodes, and upgrade them. Then remove the"
+                                + "; run '" + PathText.command("cluster status")
+                                + "' to find the old nodes, and upgrade them. Then remove the"
                                 + " setting max.command.version from all nodes";
                     case COMPACTED ->
                         "the requested revision was compacted: oldest revision=" + revision

@@ -35,7 +35,8 @@ public record HostLayout(Disk disk, Path path, StorageIdentity identity, boolean
         final IdentityFile stored = identityIn(disk, path);
         if (!stored.isOfHost()) {
             throw new StorageException("data directory belongs to a node with one group: path=" + path
-                    + ", expected format 2, found format 1; start a RaftNode with it, or run scripts/log convert "
+                    + ", expected format 2, found format 1; start a RaftNode with it, or run "
+                    + PathText.command("log convert ")
                     + PathText.quoted(path));
         }
         if (!stored.complete()) {

@@ -8,6 +8,7 @@ import io.balsa.codec.sbe.storage.NodeIdentityEncoder;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.PathText;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageFormat;
 import io.balsa.disk.StorageIdentity;
@@ -76,7 +77,7 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
         if (stored.isOfHost()) {
             throw new StorageException("data directory belongs to a host with many groups: path=" + dataDirectory
                     + ", expected format 1, found format 2; start a RaftHost with it, or copy one group out of it"
-                    + " with scripts/log extract");
+                    + " with " + PathText.command("log extract"));
         }
         return stored;
     }

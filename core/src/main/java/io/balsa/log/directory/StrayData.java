@@ -9,6 +9,7 @@ import io.balsa.codec.sbe.storage.SnapshotHeadDecoder;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.PathText;
 import io.balsa.disk.StorageException;
 import io.balsa.log.state.StateFile;
 import java.io.IOException;
@@ -61,14 +62,15 @@ public final class StrayData {
     private static final Pattern BACKUP_PATH =
             Pattern.compile("(.*/)?(member|node-\\d+|host-\\d+|data|.*\\.(db|snap|snapshot|backup))");
 
-    private static final String RESTORE = "create the data directories from it with scripts/backup restore";
+    private static final String RESTORE =
+            "create the data directories from it with " + PathText.command("backup restore");
 
     private enum Kind {
         DIRECTORY("the data directory of a node or host", "set data.dir to the folder that contains node.id"),
         PART("a part of a node's data", "set data.dir to the whole data directory, which contains node.id"),
         BACKUP("a backup or snapshot", RESTORE),
         ARCHIVE("an archive of a log", RESTORE),
-        ETCD("data of etcd", "import a snapshot or member/snap/db with scripts/backup restore"),
+        ETCD("data of etcd", "import a snapshot or member/snap/db with " + PathText.command("backup restore")),
         PACKED("a packed file, which may be a backup", "unpack and restore it"),
         UNREADABLE("data that this user may not read", "correct its permissions");
 

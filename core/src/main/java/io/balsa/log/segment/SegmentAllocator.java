@@ -434,6 +434,9 @@ final class SegmentAllocator {
         if (made == null) {
             return;
         }
+        if (!disk.replacesOpenFiles()) {
+            releaseSpare();
+        }
         try {
             disk.rename(file.path(), made.path());
         } catch (final IOException e) {

@@ -4,6 +4,7 @@ import static io.balsa.node.events.EventLog.log;
 
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.PathText;
 import io.balsa.disk.StorageException;
 import io.balsa.log.segment.CutTail;
 import io.balsa.node.Member;
@@ -48,13 +49,22 @@ public final class NodeEvents {
                 neededBytes);
     }
 
+    public static void guaranteesMissing(final int nodeId, final String missing) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} runs on a system that is only for development: {1}; use Linux in production",
+                nodeId,
+                missing);
+    }
+
     public static void directoryShared(final int nodeId, final Path directory) {
         log(
                 System.Logger.Level.WARNING,
                 "node {0} has files that are hard-linked to a copy of its directory, so its writes also change that copy:"
-                        + " dir={1}; such a copy is not a backup: use scripts/backup",
+                        + " dir={1}; such a copy is not a backup: use {2}",
                 nodeId,
-                directory);
+                directory,
+                PathText.command("backup"));
     }
 
     /**

@@ -110,14 +110,13 @@ public final class BackupProgram {
                             paramLabel = "HOST:PORT",
                             description =
                                     "Client addresses of one or more nodes, separated by commas; nodes on this machine"
-                                            + " are preferred. Default: the nodes that scripts/cluster started.")
+                                            + " are preferred. Default: the nodes of 'cluster start'.")
                     final @Nullable String addresses,
             @Option(
                             names = "--dir",
                             paramLabel = "DIR",
-                            description =
-                                    "Folder of the cluster that scripts/cluster started; default: data/cluster in the"
-                                            + " work tree.")
+                            description = "Folder of the nodes of 'cluster start'; default: data/cluster in the"
+                                    + " work tree.")
                     final @Nullable Path folder,
             @Option(
                             names = "--timeout",
@@ -217,7 +216,7 @@ public final class BackupProgram {
                             defaultValue = "" + Long.MAX_VALUE,
                             showDefaultValue = CommandLine.Help.Visibility.NEVER,
                             description = "Leave out log entries after this index; default: keep all."
-                                    + " To see the indexes, run scripts/log dump.")
+                                    + " The command 'log dump' shows the indexes.")
                     final long lastIndex,
             @Option(
                             names = "--limit",
@@ -487,8 +486,8 @@ public final class BackupProgram {
             return CommandLine.ExitCode.OK;
         }
         directories.forEach((nodeId, data) -> out.println("node " + nodeId + "  data " + data));
-        out.println("restored: cluster=" + clusterId + ", index=" + index
-                + "; start it with: scripts/cluster start --dir " + PathText.quoted(target.path()));
+        out.println("restored: cluster=" + clusterId + ", index=" + index + "; start it with: "
+                + PathText.command("cluster start --dir ") + PathText.quoted(target.path()));
         return CommandLine.ExitCode.OK;
     }
 

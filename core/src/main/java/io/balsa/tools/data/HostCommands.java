@@ -2,6 +2,7 @@ package io.balsa.tools.data;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.balsa.disk.PathText;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.HostDirectory;
 import io.balsa.log.directory.HostLayout;
@@ -55,7 +56,8 @@ record HostCommands(
         }
         throw new IllegalArgumentException(
                 (groupId == null ? "the directory holds many groups" : "the host has no group " + groupId) + ": dir="
-                        + layout.path() + "; choose a group with --group, from the list of scripts/log inspect");
+                        + layout.path() + "; choose a group with --group, from the list of "
+                        + PathText.command("log inspect"));
     }
 
     void extract(final Path to) {
@@ -89,7 +91,7 @@ record HostCommands(
         }
         if (loops.isEmpty()) {
             throw new StorageException("log needs no repair: directory=" + layout.path()
-                    + "; to check the snapshots, run scripts/log verify");
+                    + "; to check the snapshots, run " + PathText.command("log verify"));
         }
         out.println(
                 asJson

@@ -52,8 +52,8 @@ record HostReport(HostLayout layout, List<StoredLog> logs, List<Group> groups) {
             }
         }
         if (only != null && groups.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the host has no such group: --group=" + only + "; scripts/log inspect lists its groups");
+            throw new IllegalArgumentException("the host has no such group: --group=" + only + "; "
+                    + PathText.command("log inspect") + " lists its groups");
         }
         groups.sort(Comparator.comparingInt(group -> group.state().id()));
         return new HostReport(layout, logs, groups);
@@ -90,7 +90,8 @@ record HostReport(HostLayout layout, List<StoredLog> logs, List<Group> groups) {
             if (!log.isSound()) {
                 problems.add("groups that may have lost data: "
                         + (log.harmedIds().size() + log.lostIds().size())
-                        + "; for details, run scripts/log repair --dry-run " + PathText.quoted(layout.path()));
+                        + "; for details, run " + PathText.command("log repair --dry-run ")
+                        + PathText.quoted(layout.path()));
             }
         }
         for (final Group group : groups) {

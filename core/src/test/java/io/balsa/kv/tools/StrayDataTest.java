@@ -15,6 +15,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeRestore;
 import io.balsa.node.RaftHost;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.SmallNode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,8 +28,6 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -137,7 +136,7 @@ class StrayDataTest {
 
     /** Closing such a file would release the application's locks on it. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @OnlyOnLinux("/proc")
     void shouldNotOpenAFileThatTheApplicationHasOpen() throws IOException {
         final Path database = Files.copy(root.resolve("saved/any-name"), place("application/own.db"));
         try (FileChannel channel = FileChannel.open(database, StandardOpenOption.WRITE)) {

@@ -233,7 +233,7 @@ class LogManifestTest {
         disk.wearOut(FILE, 0);
         disk.wearOut(FILE, TwoSlotFile.SLOT_LENGTH);
 
-        assertThat(messageOf(() -> open(disk))).contains("the disk cannot read it", "scripts/log repair");
+        assertThat(messageOf(() -> open(disk))).contains("the disk cannot read it", "balsa log repair");
     }
 
     @Test

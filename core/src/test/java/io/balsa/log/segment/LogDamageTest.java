@@ -118,7 +118,7 @@ class LogDamageTest {
 
             assertThatThrownBy(() -> log.map(firstIndex, 1, Integer.MAX_VALUE, range))
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContainingAll("entry " + firstIndex, segment(2).toString(), "scripts/log repair");
+                    .hasMessageContainingAll("entry " + firstIndex, segment(2).toString(), "balsa log repair");
         }
     }
 

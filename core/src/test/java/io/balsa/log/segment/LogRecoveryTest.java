@@ -24,6 +24,7 @@ import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.SegmentHeader;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.format.SegmentScan;
+import io.balsa.testing.OnlyOnLinux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -397,6 +398,7 @@ class LogRecoveryTest {
 
     /** A process may try again many times. */
     @Test
+    @OnlyOnLinux("/proc")
     void shouldLeaveNoFileOpenWhenItDoesNotOpen(@TempDir final Path folder) throws IOException {
         final FileDisk files = new FileDisk();
         final Path directory = folder.resolve("log");

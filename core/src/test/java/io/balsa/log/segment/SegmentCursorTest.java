@@ -62,7 +62,7 @@ class SegmentCursorTest {
             disk.damage(segment(1), SegmentLayout.FRAMES_OFFSET + 128 * 4 + damagedByte, new byte[] {64});
 
             assertThat(messageOf(() -> log.truncateSuffix(fromIndex)))
-                    .contains("storage is damaged: file=" + segment(1), "expected=entry ", "scripts/log repair");
+                    .contains("storage is damaged: file=" + segment(1), "expected=entry ", "balsa log repair");
         }
     }
 

@@ -79,7 +79,7 @@ class LogRewritesTest {
     @Test
     void shouldRefuseTheOtherFormat() throws IOException {
         writeNode();
-        assertThatThrownBy(() -> new TestLog(disk)).hasMessageContaining("scripts/log convert");
+        assertThatThrownBy(() -> new TestLog(disk)).hasMessageContaining("balsa log convert");
         convert(disk);
         assertThatThrownBy(() -> readNode(disk, ROOT)).hasMessageContaining("start a RaftHost");
     }
@@ -182,7 +182,7 @@ class LogRewritesTest {
     void shouldRepairDespiteACrashAtEachStep() {
         final List<GroupImage> history = writeGroups();
         disk.damage(disk.list(HostLayout.read(disk, ROOT).logOf(0)).get(0), 9_000, CONTENT);
-        assertThatThrownBy(() -> new TestLog(disk)).hasMessageContaining("scripts/log repair /data ");
+        assertThatThrownBy(() -> new TestLog(disk)).hasMessageContaining("balsa log repair /data ");
 
         crashAtEachStep(LogRewritesTest::repair, found -> {
             repair(found);

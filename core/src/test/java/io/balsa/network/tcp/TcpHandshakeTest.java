@@ -12,6 +12,7 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.TransportException;
 import io.balsa.rig.Ports;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Seeds;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,8 +22,6 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests which connections are accepted. Node 1 listens, and nodes with higher ids connect to it. */
@@ -196,7 +195,7 @@ class TcpHandshakeTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @OnlyOnLinux("127.0.0.2")
     void shouldAcceptAnotherMachineOnlyWhenTheFirstIsGone() throws IOException {
         final RawPeer original = opened(RawPeer.connectAs(2, 5, node1, 1));
 

@@ -95,7 +95,7 @@ class BackupProgramTest {
         }
         assertThat(printed("verify " + backup())).startsWith("whole: file=" + backup());
 
-        assertThat(restored(3)).contains("scripts/cluster start --dir " + target());
+        assertThat(restored(3)).contains("balsa cluster start --dir " + target());
 
         assertThat(ClusterProcesses.find(target()).orElseThrow().nodes()).hasSize(3);
         try (InProcessNodes renewed = new InProcessNodes(target(), NEW_CLUSTER, 3);

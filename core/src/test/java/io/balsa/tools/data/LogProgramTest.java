@@ -247,8 +247,8 @@ class LogProgramTest {
 
         assertThat(printed(1, "verify"))
                 .contains("file=" + segment(2) + ", offset=")
-                .contains("scripts/log repair " + data);
-        assertThat(printed(1, "inspect")).contains("scripts/log repair " + data);
+                .contains("balsa log repair " + data);
+        assertThat(printed(1, "inspect")).contains("balsa log repair " + data);
         final Map<Path, List<Byte>> before = contents();
         final String planned = printed(0, "repair --dry-run");
         assertThat(planned)
@@ -354,7 +354,7 @@ class LogProgramTest {
         damage(hardState, 30);
         assertThat(printed(0, "verify")).as("one slot is enough").startsWith("sound");
         damage(hardState, 4096 + 30);
-        assertThat(printed(1, "verify")).contains("hard state is damaged").doesNotContain("scripts/log repair");
+        assertThat(printed(1, "verify")).contains("hard state is damaged").doesNotContain("balsa log repair");
         damage(segment(2), 6_000);
         assertThat(printed(1, "repair")).isEmpty();
         assertThat(errors.toString())

@@ -1,6 +1,6 @@
 package io.balsa.etcd.flags;
 
-import io.balsa.tools.SettingsFile;
+import io.balsa.node.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.balsa.etcd.flags;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.tools.server.ServerProgram;
+import io.balsa.node.SettingsFile;
 import io.balsa.tools.CommandLines;
-import io.balsa.tools.SettingsFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

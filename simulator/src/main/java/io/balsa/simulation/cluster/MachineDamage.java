@@ -1,5 +1,6 @@
 package io.balsa.simulation.cluster;
 
+import io.balsa.disk.PathText;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.node.SteppedNode;
@@ -266,7 +267,7 @@ public final class MachineDamage {
         if (!damaged.isNamedBy(advice)) {
             return false;
         }
-        if (advice.contains("scripts/log repair")) {
+        if (advice.contains(PathText.command("log repair"))) {
             repair(damaged, complaint);
         } else if (advice.contains("replace this node") || advice.contains("check that the disk works")) {
             machine.replace();

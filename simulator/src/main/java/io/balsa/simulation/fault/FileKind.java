@@ -2,6 +2,7 @@ package io.balsa.simulation.fault;
 
 import io.balsa.simulation.Moment;
 import io.balsa.simulation.settings.SimSettings;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -37,7 +38,8 @@ public enum FileKind {
 
     FileKind(final String nameInDirectory) {
         this.nameInDirectory = nameInDirectory;
-        name = Pattern.compile(SimSettings.DIRECTORIES + "\\d+(/loops/\\d+|/groups/\\d+)?" + nameInDirectory);
+        name = Pattern.compile(
+                "(\\w:)?" + SimSettings.DIRECTORIES + "\\d+(/loops/\\d+|/groups/\\d+)?" + nameInDirectory);
     }
 
     /** Returns the kind of a file or directory. Others, such as a lock file, have the kind of their directory. */
@@ -50,7 +52,7 @@ public enum FileKind {
 
     /** Returns whether a file or directory of any node has this kind. */
     public boolean includes(final Path path) {
-        return name.matcher(path.toString()).matches();
+        return name.matcher(path.toString().replace(File.separatorChar, '/')).matches();
     }
 
     /**

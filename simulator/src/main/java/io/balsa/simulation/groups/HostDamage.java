@@ -1,5 +1,6 @@
 package io.balsa.simulation.groups;
 
+import io.balsa.disk.PathText;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
 import io.balsa.log.directory.HostLayout;
@@ -60,7 +61,7 @@ public final class HostDamage {
         if (!hasStruck(machine) || !(complaint instanceof StorageException)) {
             return false;
         }
-        if (advice.contains("scripts/log repair")) {
+        if (advice.contains(PathText.command("log repair"))) {
             machine.cutPower(Survival.ALL, 0);
             repair(HostLayout.read(machine.disk(), SimSettings.directoryOf(machine.nodeId())));
             cluster.effects().on(Effect.SHARED_LOG_REPAIRED);

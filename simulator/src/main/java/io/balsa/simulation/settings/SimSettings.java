@@ -471,7 +471,8 @@ public final class SimSettings {
 
     /** Returns the directory of a node. */
     public static Path directoryOf(final int nodeId) {
-        return Path.of(DIRECTORIES + nodeId);
+        // On Windows, this adds a drive letter. A simulated disk would take the two spellings for two directories.
+        return Path.of(DIRECTORIES + nodeId).toAbsolutePath();
     }
 
     /** Returns the settings of a node. Settings that may differ between nodes or change at a restart are random. */

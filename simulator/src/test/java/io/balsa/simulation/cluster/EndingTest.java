@@ -11,7 +11,7 @@ import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
-import io.balsa.testing.SmallNode;
+import io.balsa.node.NodeSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,8 @@ class EndingTest {
 
     @Test
     void shouldAcceptAFullDiskAtAStartOnlyWhenTheNodeIsNew() {
-        final NodeConfig config = SmallNode.config()
+        final NodeConfig config = NodeConfig.builder()
+                .set(NodeSetting.SEGMENT_BYTES, 1 << 20)
                 .clusterId(1)
                 .nodeId(1)
                 .members(new Member(1, "127.0.0.1", 1, 2))

@@ -9,6 +9,7 @@ import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Shell;
 import io.balsa.rig.limits.ControlGroup.Controller;
+import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -19,11 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledOnOs(OS.LINUX)
+@OnlyOnLinux("control groups")
 class ContainerTest {
     private static final Duration PATIENCE = Spin.LIMIT;
     private static final long MEMORY_BYTES = 96 << 20;

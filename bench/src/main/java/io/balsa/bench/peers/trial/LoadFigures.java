@@ -49,7 +49,7 @@ public record LoadFigures(
                 && !load.kills()
                 && load.groupCase() == null
                 && load.event() == null
-                && !Warmup.isWarm(compilerShare);
+                && Warmup.isCold(compilerShare);
     }
 
     /**

@@ -73,7 +73,7 @@ final class PeerFigures {
 
     /** Returns the mark of a doubted figure if the compiler was still working in any round; otherwise nothing. */
     String mark(final String system, final PeerLoad load) {
-        return of(system, load).stream().allMatch(round -> Warmup.isWarm(round.compilerShare())) ? "" : Remarks.COLD;
+        return of(system, load).stream().noneMatch(round -> Warmup.isCold(round.compilerShare())) ? "" : Remarks.COLD;
     }
 
     /** Returns the sentence that explains the mark, after a space; empty if no figure has it. */

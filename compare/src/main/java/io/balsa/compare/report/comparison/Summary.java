@@ -155,7 +155,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
         final long close = having(record, Outcome.INCONCLUSIVE).count() - more;
         if (close > 0 && record.kind() == ComparisonRecord.Kind.BASELINE) {
             next.add("Run both builds in turns. This finds much smaller changes than a"
-                    + " comparison with saved results: scripts/bench compare --base "
+                    + " comparison with saved results: compare --base "
                     + record.armA().environment().commit7());
         } else if (close > 0) {
             next.add("Use a quieter machine or a different margin: it would take too many forks to decide " + close

@@ -1,4 +1,4 @@
-package io.balsa.tools;
+package io.balsa.node;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
@@ -7,15 +7,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.disk.Platform;
 import io.balsa.testing.CapturedLog;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests files as editors and shells of different systems save them. */
 class SettingsFileTest {
@@ -78,12 +88,72 @@ class SettingsFileTest {
 
     @Test
     void shouldNameTheFileWhenABackslashMakesItInvalid() throws IOException {
-        final Path windows = file("data.dir=C:\\users\\balsa\n", UTF_8);
+        final Path windows = file("data.dir=/srv\\users\\balsa\n", UTF_8);
 
-        assertThatThrownBy(() -> SettingsFile.read(windows))
+        assertThatThrownBy(() -> SettingsFile.read(windows, Platform.POSIX))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("file=" + windows)
                 .hasMessageContaining("backslash");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "C:\\data",
+                "c:\\users\\new\\temp\\",
+                "D:\\My Data\\u0041",
+                "data\\node1",
+                ".\\data",
+                "\\\\server\\share\\a"
+            })
+    void shouldReadAPathOfWindowsWithSingleOrEscapedBackslashes(final String path) throws IOException {
+        final Properties meant = new Properties();
+        meant.putAll(Map.of("data.dir", path, "node.id", "1"));
+        final StringWriter escaped = new StringWriter();
+        meant.store(escaped, null);
+
+        for (final String text : List.of(
+                "\uFEFFdata.dir = " + path + "\r\nnode.id=1\r\n",
+                "data.dir=" + path.replace("\\", "\\\\") + "\nnode.id=1",
+                escaped.toString())) {
+            assertThat(SettingsFile.read(file(text, UTF_8), Platform.WINDOWS))
+                    .as(text)
+                    .isEqualTo(meant);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Platform.class)
+    void shouldKeepEscapesAndContinuedLines(final Platform platform) throws IOException {
+        assertThat(SettingsFile.read(file("a=f\\u00FCr\nb=1,\\\n  2\nc=x\\ y\nd=C:\\data", UTF_8), platform))
+                .isEqualTo(Map.of("a", "für", "b", "1,2", "c", "x y", "d", "C:\\data"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "C:\\data, false",
+        "c:/data, false",
+        "C:\\.//~x, false",
+        "C:data, true",
+        "C:\\a #b, true",
+        "C:\\./a #b, false"
+    })
+    void shouldAcceptADriveLetterOnlyOnWindows(final String path, final boolean isRefusedOnWindows) {
+        assertThat(SettingText.isForAShell(path, Platform.WINDOWS)).isEqualTo(isRefusedOnWindows);
+        assertThat(SettingText.isForAShell(path, Platform.POSIX)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "# a comment\r\n", "#\r\n", "\r\n"})
+    void shouldIgnoreAByteOrderMarkThatPropertiesHasLoaded(final String firstLine) throws IOException {
+        final String text = "\uFEFF" + firstLine + "cluster.id=7\r\nnode.id=1\r\ndata.dir=d\r\nmembers=1=a:1:2\r\n";
+        final Properties fromReader = new Properties();
+        fromReader.load(new StringReader(text));
+        final Properties fromStream = new Properties();
+        fromStream.load(new ByteArrayInputStream(text.getBytes(UTF_8)));
+
+        assertThat(NodeConfig.fromProperties(fromReader).clusterId()).isEqualTo(7);
+        assertThat(NodeConfig.fromProperties(fromStream).clusterId()).isEqualTo(7);
     }
 
     @Test

@@ -1,23 +1,27 @@
-package io.balsa.tools;
+package io.balsa.node;
 
+import io.balsa.disk.Platform;
+import io.balsa.disk.WholeFile;
 import io.balsa.monitoring.Logs;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads files that users write: settings of nodes and profiles, and JVM flags.
+ * Reads a file of settings as people save it, for {@link NodeConfig#fromProperties}.
  *
  * <p>A file may be UTF-8, with or without a byte order mark. It may also be UTF-16 with a byte order mark, as some shells and editors write
  * it. The line ends of all systems are accepted. All kinds of spaces around keys and values are ignored. Comments may contain bytes in
  * another encoding. Outside comments, such bytes are an error, because their meaning is unknown.
+ *
+ * <p>The format is that of {@link Properties#load}, but a path of Windows such as {@code C:\data} may have single backslashes.
  *
  * <p>Threading: stateless.
  */
@@ -28,6 +32,12 @@ public final class SettingsFile {
     /** Character that a decoder returns for bytes that it cannot decode. */
     private static final char UNREADABLE = '\uFFFD';
 
+    /** A value that starts with a drive letter and a single backslash. */
+    private static final Pattern DRIVE = Pattern.compile("^[\\w.-]+\\h*[=:]\\h*[\"']?[A-Za-z]:\\\\(?!\\\\)");
+    /** A value whose first backslash stands before a name, as in {@code data\node1}, or that names a network share. */
+    private static final Pattern NAMES = Pattern.compile(
+            "^[\\w.-]+\\h*[=:]\\h*([^\\\\]*\\\\(?!u\\p{XDigit}{4})|\\\\\\\\[\\w.-]+\\\\)[\\p{L}\\p{N}._]");
+
     private SettingsFile() {}
 
     /**
@@ -36,9 +46,17 @@ public final class SettingsFile {
      * @throws IllegalArgumentException when the file is malformed or has another encoding
      */
     public static Properties read(final Path file) throws IOException {
+        return read(file, Platform.CURRENT);
+    }
+
+    static Properties read(final Path file, final Platform platform) throws IOException {
         final Entries entries = new Entries(file);
         // The class Properties skips only ASCII spaces, and would treat other leading spaces as part of a key.
-        final String text = text(file).lines().map(SettingsFile::stripLeading).collect(Collectors.joining("\n"));
+        final String text = text(file)
+                .lines()
+                .map(SettingsFile::stripLeading)
+                .map(line -> isWindowsPath(line, platform) ? line.replace("\\", "\\\\") : line)
+                .collect(Collectors.joining("\n"));
         try {
             entries.load(new StringReader(text));
         } catch (final IllegalArgumentException e) {
@@ -54,10 +72,21 @@ public final class SettingsFile {
         return properties;
     }
 
+    private static boolean isWindowsPath(final String line, final Platform platform) {
+        return DRIVE.matcher(line).find()
+                || (platform.hasBackslashesInPaths() && NAMES.matcher(line).find());
+    }
+
+    /** {@link Properties#load} takes a byte order mark for a part of the first key. It reads a stream as Latin-1. */
+    static String withoutByteOrderMark(final String key) {
+        return key.replaceFirst("^(\uFEFF|\u00EF\u00BB\u00BF)", "");
+    }
+
     /**
      * Reads the lines that are neither empty nor comments, without leading and trailing spaces.
      *
      * @throws IllegalArgumentException when a line has another encoding
+     * @hidden only the commands use it
      */
     public static List<String> lines(final Path file) throws IOException {
         return text(file)
@@ -68,16 +97,24 @@ public final class SettingsFile {
                 .toList();
     }
 
-    /** Returns the text of a file. Use {@link #isReadable} to detect parts that are in another encoding. */
+    /**
+     * Returns the text of a file. Use {@link #isReadable} to detect parts that are in another encoding.
+     *
+     * @hidden only the commands use it
+     */
     public static String text(final Path file) throws IOException {
-        final byte[] bytes = Files.readAllBytes(file);
+        final byte[] bytes = WholeFile.read(file);
         final int first = bytes.length < 2 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
         final boolean isUtf16 = first == 0xFEFF || first == 0xFFFE;
         return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
                 .replace(BYTE_ORDER_MARK, "");
     }
 
-    /** Returns whether text from a file shows no sign of a wrong encoding: no replacement character and no zero character. */
+    /**
+     * Returns whether text from a file shows no sign of a wrong encoding: no replacement character and no zero character.
+     *
+     * @hidden only the commands use it
+     */
     public static boolean isReadable(final String text) {
         // A UTF-16 file without a byte order mark is wrongly decoded as UTF-8. Its text then has a zero character next
         // to each letter.
