@@ -1,26 +1,28 @@
-/* Hides the files that only Linux has from Java and bash, with LD_PRELOAD. A mount would also break the JDK's own process handles, which
-   work on macOS without /proc. Those and HotSpot read through fopen and list /proc itself, which stays as it is. */
+/* Hides the files that only Linux has from Java code and from bash, with LD_PRELOAD. A mount would also break what has another
+   implementation on macOS: HotSpot, native libraries, and the JDK's process handles, which read through fopen. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <netinet/in.h>
 #include <string.h>
 
-static const char *shown(const char *path) {
+static const char *shown(const char *path, void *caller) {
     static const char *const hidden[] = {"/proc/", "/sys/", "/dev/full", "/dev/shm"};
-    const char *program = program_invocation_short_name;
-    if (path && (!strcmp(program, "java") || !strcmp(program, "bash")))
-        for (unsigned i = 0; i < sizeof hidden / sizeof *hidden; i++)
-            if (!strncmp(path, hidden[i], strlen(hidden[i]))) return "/hidden/from/this/process";
+    Dl_info code;
+    for (unsigned i = 0; path && i < sizeof hidden / sizeof *hidden; i++)
+        if (!strncmp(path, hidden[i], strlen(hidden[i])) && dladdr(caller, &code) &&
+            (strstr(code.dli_fname, "/libnio.so") || strstr(code.dli_fname, "/libjava.so") || strstr(code.dli_fname, "bash")))
+            return "/hidden/from/this/process";
     return path;
 }
 
 /* Each of these functions takes at most five words. */
 #define NEXT(name) ((long (*)(long, long, long, long, long)) dlsym(RTLD_NEXT, #name))
+#define SHOWN shown(path, __builtin_return_address(0))
 #define PATH_FIRST(name) \
-    long name(const char *path, long b, long c, long d, long e) { return NEXT(name)((long) shown(path), b, c, d, e); }
+    long name(const char *path, long b, long c, long d, long e) { return NEXT(name)((long) SHOWN, b, c, d, e); }
 #define PATH_SECOND(name) \
-    long name(long a, const char *path, long c, long d, long e) { return NEXT(name)(a, (long) shown(path), c, d, e); }
+    long name(long a, const char *path, long c, long d, long e) { return NEXT(name)(a, (long) SHOWN, c, d, e); }
 
 PATH_FIRST(open) PATH_FIRST(open64) PATH_FIRST(opendir) PATH_FIRST(access) PATH_FIRST(realpath)
 PATH_FIRST(stat) PATH_FIRST(stat64) PATH_FIRST(lstat) PATH_FIRST(lstat64) PATH_FIRST(statvfs64)
