@@ -3,12 +3,14 @@
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <netinet/in.h>
 #include <string.h>
 
 static const char *shown(const char *path, void *caller) {
     static const char *const hidden[] = {"/proc/", "/sys/", "/dev/full", "/dev/shm"};
     Dl_info code;
+    if (path && !fnmatch("/proc/[0-9]*/cmdline", path, 0)) return path; /* for ProcessHandle.info */
     for (unsigned i = 0; path && i < sizeof hidden / sizeof *hidden; i++)
         if (!strncmp(path, hidden[i], strlen(hidden[i])) && dladdr(caller, &code) &&
             (strstr(code.dli_fname, "/libnio.so") || strstr(code.dli_fname, "/libjava.so") || strstr(code.dli_fname, "bash")))

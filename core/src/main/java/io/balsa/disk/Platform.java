@@ -21,8 +21,8 @@ public enum Platform {
     public @Nullable String missingGuarantees() {
         return this == POSIX
                 ? null
-                : "Java cannot sync a folder on Windows, so a power cut may lose acknowledged commands; and every user who may"
-                        + " read the parent of the data directory can read the data";
+                : "on Windows, Java syncs neither folders nor files that it only reads, so a power cut may lose acknowledged"
+                        + " commands; and every user who may read the parent of the data directory can read the data";
     }
 
     /** Returns the start of a text that makes it an absolute path, such as {@code /} or {@code C:\}; empty if there is none. */

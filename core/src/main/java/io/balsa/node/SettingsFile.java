@@ -32,11 +32,13 @@ public final class SettingsFile {
     /** Character that a decoder returns for bytes that it cannot decode. */
     private static final char UNREADABLE = '\uFFFD';
 
-    /** A value that starts with a drive letter and a single backslash. */
-    private static final Pattern DRIVE = Pattern.compile("^[\\w.-]+\\h*[=:]\\h*[\"']?[A-Za-z]:\\\\(?!\\\\)");
-    /** A value whose first backslash stands before a name, as in {@code data\node1}, or that names a network share. */
-    private static final Pattern NAMES = Pattern.compile(
-            "^[\\w.-]+\\h*[=:]\\h*([^\\\\]*\\\\(?!u\\p{XDigit}{4})|\\\\\\\\[\\w.-]+\\\\)[\\p{L}\\p{N}._]");
+    /** The value starts with a drive letter and a single backslash. */
+    private static final Pattern DRIVE = Pattern.compile("^[\\w.-]+[\\h=:]+[\"']?[A-Za-z]:\\\\(?!\\\\)");
+
+    private static final Pattern PATH_KEY =
+            Pattern.compile("^[\\w.-]*(\\.dir|tls\\.(certificate|key|authorities))[\\h=:]");
+    /** The escapes that {@link Properties#store} writes for a path. */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([\\\\:= #!]|u\\p{XDigit}{4})");
 
     private SettingsFile() {}
 
@@ -74,7 +76,9 @@ public final class SettingsFile {
 
     private static boolean isWindowsPath(final String line, final Platform platform) {
         return DRIVE.matcher(line).find()
-                || (platform.hasBackslashesInPaths() && NAMES.matcher(line).find());
+                || (platform.hasBackslashesInPaths()
+                        && PATH_KEY.matcher(line).find()
+                        && ESCAPE.matcher(line).replaceAll("").contains("\\"));
     }
 
     /** {@link Properties#load} takes a byte order mark for a part of the first key. It reads a stream as Latin-1. */

@@ -103,6 +103,9 @@ class SettingsFileTest {
                 "c:\\users\\new\\temp\\",
                 "D:\\My Data\\u0041",
                 "data\\node1",
+                "data\\",
+                "data\\-1",
+                "\\\\?\\C:\\data",
                 ".\\data",
                 "\\\\server\\share\\a"
             })
@@ -114,6 +117,7 @@ class SettingsFileTest {
 
         for (final String text : List.of(
                 "\uFEFFdata.dir = " + path + "\r\nnode.id=1\r\n",
+                "data.dir " + path + "\nnode.id 1",
                 "data.dir=" + path.replace("\\", "\\\\") + "\nnode.id=1",
                 escaped.toString())) {
             assertThat(SettingsFile.read(file(text, UTF_8), Platform.WINDOWS))

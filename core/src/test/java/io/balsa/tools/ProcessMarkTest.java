@@ -2,6 +2,7 @@ package io.balsa.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.OnlyOnLinux;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +26,7 @@ class ProcessMarkTest {
     }
 
     @Test
+    @OnlyOnLinux("a start time that no clock changes")
     void shouldRecognizeAProcessWhenTheClockWasCorrected() {
         final ProcessMark mark = mark();
         final ProcessMark before = new ProcessMark(mark.pid(), mark.bootedStart(), mark.startEpochMs() - HOUR_MS, "");

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.rocksdb.NativeLibraryLoader;
@@ -15,6 +17,8 @@ import org.rocksdb.RocksDB;
 
 /** Handles the files of RocksDB. Tables never change, so a database shares them with its checkpoints. The other files are small, and are copied. */
 final class DatabaseFiles {
+    private static final String COPY_PREFIX = "balsa-rocksdb";
+
     private DatabaseFiles() {}
 
     /** Loads the native library. */
@@ -36,11 +40,26 @@ final class DatabaseFiles {
 
     /** RocksDB itself would leave a copy in the temporary folder each time the process is killed. */
     private static void loadTemporaryCopy() throws IOException {
-        final Path unpacked = Files.createTempDirectory("balsa-rocksdb");
+        final Path unpacked = Files.createTempDirectory(COPY_PREFIX);
         try {
             NativeLibraryLoader.getInstance().loadLibrary(unpacked.toString());
         } finally {
             IoUtil.delete(unpacked.toFile(), true);
+        }
+        if (Files.exists(unpacked)) {
+            deleteEarlierCopies(unpacked.resolveSibling(""));
+        }
+    }
+
+    /** Windows keeps a library while any process has loaded it, so only a later process can delete it. A young copy may not be loaded yet. */
+    static void deleteEarlierCopies(final Path temporaryFolder) throws IOException {
+        final long untilMs = System.currentTimeMillis() - TimeUnit.MINUTES.toMillis(1);
+        for (final Path copy : list(temporaryFolder)) {
+            if (copy.getFileName().toString().matches(COPY_PREFIX + "\\d+")
+                    && Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS)
+                    && copy.toFile().lastModified() < untilMs) {
+                IoUtil.delete(copy.toFile(), true);
+            }
         }
     }
 

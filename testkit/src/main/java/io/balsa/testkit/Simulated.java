@@ -399,6 +399,8 @@ public final class Simulated<C, Q, R> {
             return page.toString();
         } catch (final IOException e) {
             return "not written: " + e;
+        } catch (final NoClassDefFoundError e) {
+            return "not written: " + e + "; on the module path, require com.fasterxml.jackson.databind";
         }
     }
 }

@@ -10,6 +10,7 @@ import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.turns.ClusterTurns;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.platform.Progress;
+import io.balsa.disk.PathText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -232,7 +233,8 @@ public final class TuneRun {
 
     /** Returns a phrase that names the command, machine, JVM and commit of the search. It fits at the end of a sentence. */
     private String circumstances() {
-        return "tuned by `scripts/bench tune --objective " + request.objective().word() + "` on "
+        return "tuned by `" + PathText.command("bench tune --objective ")
+                + request.objective().word() + "` on "
                 + environment.cpuModel() + ", " + environment.cores() + " cores, "
                 + environment.dataDisk().fileSystem() + ", JVM "
                 + environment.jvm().version() + ", commit " + environment.commit7() + ", search `" + directory.id()

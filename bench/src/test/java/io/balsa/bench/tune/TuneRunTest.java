@@ -56,7 +56,7 @@ class TuneRunTest {
 
         assertThat(Files.readString(folder.resolve("README.md")))
                 .startsWith("# tuned\n\nThis is the profile `default`, tuned by"
-                        + " `scripts/bench tune --objective balanced` on Xeon, 2 cores")
+                        + " `balsa bench tune --objective balanced` on Xeon, 2 cores")
                 .contains("| batch: requests and entries per duty cycle | 1024 | 128 |")
                 .contains("- mean of all three -");
         assertThat(Files.readAllLines(folder.resolve("node.properties")))

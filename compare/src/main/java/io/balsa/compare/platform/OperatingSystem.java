@@ -2,9 +2,11 @@ package io.balsa.compare.platform;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
@@ -17,6 +19,9 @@ public enum OperatingSystem {
 
     /** The system of this process. */
     public static final OperatingSystem CURRENT = File.separatorChar == '\\' ? WINDOWS : POSIX;
+
+    /** A command line of Windows has at most 32,767 characters. */
+    private static final int MOST_CLASS_PATH_LENGTH = 16_000;
 
     /** Returns the file name of Maven's launcher. */
     public String maven() {
@@ -50,7 +55,11 @@ public enum OperatingSystem {
             return new ProcessBuilder(command);
         }
         final boolean isBatch = program.matches("(?i).*\\.(cmd|bat)");
-        final List<String> arguments = command.subList(1, command.size());
+        final List<String> arguments = new ArrayList<>(command.subList(1, command.size()));
+        final int classPath = arguments.indexOf("-cp") + 1;
+        if (!isBatch && classPath > 0 && arguments.get(classPath).length() > MOST_CLASS_PATH_LENGTH) {
+            arguments.set(classPath, "@" + argumentFile(arguments.get(classPath)));
+        }
         for (final String argument : arguments) {
             if (isBatch && argument.matches("(?s).*([\"\r\n]|%.*%).*")) {
                 throw new IOException("Windows cannot pass quotes, line ends or two percent signs to " + program
@@ -60,6 +69,16 @@ public enum OperatingSystem {
         return new ProcessBuilder(
                 Stream.concat(Stream.of(program), arguments.stream().map(OperatingSystem::quoted))
                         .toList());
+    }
+
+    /** Writes one argument of Java's launcher to a file, which lasts until this process ends. */
+    private static Path argumentFile(final String argument) throws IOException {
+        final Path file = Files.createTempFile("versus-", ".args");
+        file.toFile().deleteOnExit();
+        return Files.writeString(
+                file,
+                '"' + argument.replace("\\", "\\\\") + '"',
+                Charset.forName(System.getProperty("native.encoding")));
     }
 
     /** Backslashes are special only before a quote. The quotes also keep Java's launcher from expanding wildcards. */

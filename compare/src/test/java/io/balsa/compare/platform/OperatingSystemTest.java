@@ -5,6 +5,7 @@ import static io.balsa.compare.platform.OperatingSystem.WINDOWS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,11 +29,11 @@ class OperatingSystemTest {
     }
 
     @Test
-    void shouldPassEachArgumentUnchanged() throws IOException {
+    void shouldPassEachArgumentUnchangedAfterALongClassPath() throws IOException {
         final List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
-                System.getProperty("java.class.path"),
+                ("missing library.jar" + File.pathSeparator).repeat(2_000) + System.getProperty("java.class.path"),
                 Echo.class.getName()));
         command.addAll(ARGUMENTS);
 
@@ -47,6 +48,17 @@ class OperatingSystemTest {
 
         assertThat(WINDOWS.process(command).command()).containsExactly("mvn.cmd", "-B", "\"-Dname=a&b\"");
         assertThat(POSIX.process(command).command()).isEqualTo(command);
+    }
+
+    @Test
+    void shouldMoveALongClassPathIntoAFileOnWindows() throws IOException {
+        final String argument = WINDOWS.process(List.of("java", "-cp", "C:\\a b;".repeat(5_000), "Main"))
+                .command()
+                .get(2);
+
+        assertThat(argument).startsWith("\"@").endsWith(".args\"");
+        assertThat(Path.of(argument.substring(2, argument.length() - 1)))
+                .hasContent('"' + "C:\\\\a b;".repeat(5_000) + '"');
     }
 
     @ParameterizedTest

@@ -59,7 +59,7 @@ public final class NetworkNamespace {
         for (final NetworkInterface link : Collections.list(NetworkInterface.getNetworkInterfaces())) {
             if (link.isUp() && !link.isLoopback()) {
                 throw new IllegalStateException("the system would listen on a network: interface=" + link.getName()
-                        + "; start it with scripts/bench peers, which creates a network namespace");
+                        + "; start it with the command 'bench peers', which creates a network namespace");
             }
         }
     }

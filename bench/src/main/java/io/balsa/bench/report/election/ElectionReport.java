@@ -12,6 +12,7 @@ import io.balsa.compare.report.MarkdownTables;
 import io.balsa.compare.report.Page;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.result.Json;
+import io.balsa.disk.PathText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,7 +156,8 @@ public final class ElectionReport {
                 .append(" know the next leader? ")
                 .append(headline())
                 .append(".\n"
-                        + "`scripts/bench elections` writes this file and the page index.html. The same seed gives"
+                        + "`" + PathText.command("bench elections")
+                        + "` writes this file and the page index.html. The same seed gives"
                         + " the same results.\n");
         for (final Table table : List.of(tables.keyFigures(), tables.lines(), sources())) {
             text.append("\n## ").append(table.title()).append("\n\n").append(MarkdownTables.render(table));

@@ -9,6 +9,7 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.MarkdownTables;
 import io.balsa.compare.report.Table;
+import io.balsa.disk.PathText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -100,7 +101,7 @@ public final class HeadlineTable {
     /** Returns the table as Markdown, with its caption, the machine and the commit. */
     public String markdown(final Environment environment) {
         return tables().stream().map(MarkdownTables::render).collect(Collectors.joining("\n")) + "\n" + caption()
-                + " Measured with `scripts/bench peers " + option()
+                + " Measured with `" + PathText.command("bench peers ") + option()
                 + "` at commit " + environment.commit7()
                 + (environment.dirty() ? " with local changes" : "") + " on " + MachineFacts.sentence(run, environment)
                 + "\n";

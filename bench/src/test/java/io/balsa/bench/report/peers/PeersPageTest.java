@@ -72,7 +72,7 @@ class PeersPageTest {
         assertThat(new HeadlineTable(directory.read()).markdown(directory.readEnvironment()))
                 .contains("| Balsa | Slower <1> | Faster 2 |")
                 .contains("(3.0×)")
-                .contains("`scripts/bench peers --mode durable` at commit", "Xeon", "withheld 10%")
+                .contains("`balsa bench peers --mode durable` at commit", "Xeon", "withheld 10%")
                 .contains(
                         "busy cores were paused 12% of the time, for up to 25 ms, because the hypervisor limits processor");
     }
