@@ -4,6 +4,7 @@ import static io.balsa.ci.FakeCheckout.REAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.ci.FakeCheckout.Outcome;
+import io.balsa.testing.OnlyOnLinux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code .ci/full} on the real tests and planted bugs with a fake Maven, and checks what it asks for. */
+@OnlyOnLinux("the GNU tools that the scripts in .ci need")
 class CoverageTest {
     private static final Pattern HAS_TESTS =
             Pattern.compile("^ *@(Test|ParameterizedTest|TestFactory|RepeatedTest|UnderFaults)\\b", Pattern.MULTILINE);

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code .ci/full} passes a stage only on proof, and remembers that proof. */
+@OnlyOnLinux("the GNU tools that the scripts in .ci need")
 class FullCheckTest {
     private static final String LOG_TEST = "core/src/test/java/io/balsa/log/LogTest.java";
 
@@ -108,7 +109,6 @@ class FullCheckTest {
     }
 
     @Test
-    @OnlyOnLinux("flock")
     void shouldRefuseASecondRunInTheSameCheckout() throws Exception {
         checkout.program("scripts/bench", ".ci/full format; echo status=$?");
 
