@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.SamplePeers;
+import io.balsa.testing.OnlyOnLinux;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -171,6 +172,7 @@ class PeersCommandTest {
     }
 
     @Test
+    @OnlyOnLinux("/dev/shm")
     void shouldRefuseAPlaceThatBreaksThePromise() {
         assertThat(run("peers", "--output", place.toString(), "--data-dir", "/dev/shm"))
                 .isEqualTo(Main.EXIT_USAGE);

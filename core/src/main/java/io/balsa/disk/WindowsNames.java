@@ -66,7 +66,7 @@ final class WindowsNames implements FileNames {
     @Override
     public void delete(final Path path) throws IOException {
         if (!isDirectory(path)) {
-            repeat(() -> discard(path, path));
+            repeat(() -> discardOrDelete(path));
             list(path.resolveSibling(""));
         } else if (list(path).isEmpty()) {
             moveWasteOut(path, path);
@@ -95,6 +95,15 @@ final class WindowsNames implements FileNames {
             } else if (isWaste(entry)) {
                 tryOnce(() -> discard(entry, top));
             }
+        }
+    }
+
+    /** A full disk may have no room for a waste name. */
+    private void discardOrDelete(final Path file) throws IOException {
+        try {
+            discard(file, file);
+        } catch (final IOException e) {
+            system.delete(file);
         }
     }
 

@@ -57,6 +57,15 @@ class WindowsNamesTest {
     }
 
     @Test
+    void shouldDeleteAFileWhenTheDiskTakesNoNewName() throws IOException {
+        disk.failWriteIf(path -> !disk.exists(path));
+
+        disk.delete(FILE);
+
+        assertThat(disk.files()).isEmpty();
+    }
+
+    @Test
     void shouldDeleteAFolderWhileItsFileIsRead() throws IOException {
         assertThatThrownBy(() -> disk.delete(FOLDER)).isInstanceOf(DirectoryNotEmptyException.class);
         try (DiskFile reader = disk.openToKeep(FILE)) {
