@@ -2,6 +2,7 @@ package io.balsa.compare.build;
 
 import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.platform.FileTree;
+import io.balsa.compare.platform.OperatingSystem;
 import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
@@ -277,7 +278,7 @@ public final class BuildStore {
     /** Deletes a build, if it exists. */
     public void remove(final String name) throws IOException {
         final Path copies = copiesOf(name);
-        Files.deleteIfExists(jarOf(name));
+        OperatingSystem.CURRENT.delete(jarOf(name));
         if (copies != null) {
             FileTree.delete(copies);
         }

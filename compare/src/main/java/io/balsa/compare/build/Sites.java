@@ -5,6 +5,7 @@ import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.Site;
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.Heartbeat;
+import io.balsa.compare.platform.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +144,7 @@ public final class Sites {
         linkEntries(top.resolve("..").normalize(), parent);
         final Path origin = trees.get(0).origin();
         if (origin.toFile().getCanonicalFile().toPath().startsWith(workplace) && Files.notExists(origin)) {
-            Files.deleteIfExists(origin); // The link of an earlier run.
+            OperatingSystem.CURRENT.delete(origin); // The link of an earlier run.
             link(origin, root);
             origin.toFile().deleteOnExit();
         }

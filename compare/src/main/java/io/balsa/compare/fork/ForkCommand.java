@@ -230,8 +230,8 @@ final class ForkCommand {
                 return withHints(ArmListing.read(in), module);
             }
         } finally {
-            Files.deleteIfExists(file);
-            Files.deleteIfExists(log);
+            OperatingSystem.CURRENT.delete(file);
+            OperatingSystem.CURRENT.delete(log);
         }
     }
 

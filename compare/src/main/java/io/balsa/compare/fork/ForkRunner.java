@@ -3,6 +3,7 @@ package io.balsa.compare.fork;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.ForeignText;
 import io.balsa.compare.platform.Interruption;
+import io.balsa.compare.platform.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -225,8 +226,8 @@ public final class ForkRunner {
 
     /** Deletes the files of the last fork that ran with a profiler. */
     public void deleteScratch() throws IOException {
-        Files.deleteIfExists(json(0));
-        Files.deleteIfExists(log(0));
+        OperatingSystem.CURRENT.delete(json(0));
+        OperatingSystem.CURRENT.delete(log(0));
     }
 
     private List<ForkRecord> run(
@@ -298,7 +299,7 @@ public final class ForkRunner {
     private void reportClasses(final Contest contest, final int number, final boolean hasSucceeded)
             throws IOException, InterruptedException {
         final List<ClassLog.Load> loads = ClassLog.read(classLog(number));
-        Files.deleteIfExists(classLog(number));
+        OperatingSystem.CURRENT.delete(classLog(number));
         if (listener != null && hasSucceeded) {
             final Arm arm = contest.arms().get(number);
             listener.onFork(arm, contest.plan(), module(arm, contest.plan()), loads);
@@ -335,7 +336,7 @@ public final class ForkRunner {
 
     private Process start(final Contest contest, final int number, final String seat, final List<String> profilers)
             throws IOException, InterruptedException {
-        Files.deleteIfExists(json(number));
+        OperatingSystem.CURRENT.delete(json(number));
         final List<String> flags = listener == null ? List.of(seat) : List.of(seat, ClassLog.flag(classLog(number)));
         return command.of(contest.arms().get(number), contest.plan(), flags, json(number), profilers)
                 .redirectErrorStream(true)

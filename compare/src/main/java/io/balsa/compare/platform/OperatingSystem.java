@@ -3,11 +3,12 @@ package io.balsa.compare.platform;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
@@ -22,6 +23,9 @@ public enum OperatingSystem {
 
     /** A command line of Windows has at most 32,767 characters. */
     private static final int MOST_CLASS_PATH_LENGTH = 16_000;
+
+    private static final int MOST_DELETIONS = 50;
+    private static final long PAUSE_NS = 100_000_000;
 
     /** Returns the file name of Maven's launcher. */
     public String maven() {
@@ -91,15 +95,23 @@ public enum OperatingSystem {
                         + '"';
     }
 
-    /** Deletes a file or an empty folder, if it exists. Windows refuses this for a read-only file, such as an object of git. */
+    /**
+     * Deletes a file or an empty folder, if it exists. Windows refuses this for a read-only file, such as an object of git. It also refuses
+     * it for a moment if a virus scanner, or a process that has just ended, still has the file open.
+     */
     public void delete(final Path path) throws IOException {
-        try {
-            Files.deleteIfExists(path);
-        } catch (final AccessDeniedException e) {
-            if (this == POSIX || !path.toFile().setWritable(true)) {
-                throw e;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                Files.deleteIfExists(path);
+                return;
+            } catch (final FileSystemException e) {
+                if (this == POSIX || attempt == MOST_DELETIONS) {
+                    throw e;
+                }
+                if (Files.isWritable(path) || !path.toFile().setWritable(true)) {
+                    LockSupport.parkNanos(PAUSE_NS);
+                }
             }
-            Files.deleteIfExists(path);
         }
     }
 }

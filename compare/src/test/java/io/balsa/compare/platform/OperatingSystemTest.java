@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,5 +79,18 @@ class OperatingSystemTest {
         FileTree.delete(tree);
 
         assertThat(tree).doesNotExist();
+    }
+
+    /** On every system, a folder with a file stands in for a file that another process has open. */
+    @Test
+    void shouldRepeatARefusedDeletionOnlyOnWindows(@TempDir final Path folder) throws IOException {
+        final Path busy = Files.createDirectory(folder.resolve("busy"));
+        final File file = Files.createFile(busy.resolve("file")).toFile();
+        assertThatThrownBy(() -> POSIX.delete(busy)).isInstanceOf(DirectoryNotEmptyException.class);
+        CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS).execute(file::delete);
+
+        WINDOWS.delete(busy);
+
+        assertThat(busy).doesNotExist();
     }
 }
