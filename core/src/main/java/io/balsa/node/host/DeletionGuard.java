@@ -64,7 +64,18 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
                                         .exceptionally(error -> Standing.of(Kind.UNSURE))
                                         .thenAccept(answer -> answers.put(id, answer)))
                                 .toArray(CompletableFuture<?>[]::new))
-                .thenCompose(none -> groups.remove(groupId, found -> check(found, answers, asksAll)));
+                .thenCompose(none -> groups.remove(groupId, found -> {
+                    requireSame(group, found);
+                    check(found, answers, asksAll);
+                }));
+    }
+
+    /** While a silent host delays the answers, another request may delete the replica, and an operator may join the group again. */
+    private static void requireSame(final HostedGroup asked, final HostedGroup found) {
+        if (found != asked) {
+            throw new IllegalStateException(
+                    "the replica is kept, because it was created after this request: groupId=" + found.id);
+        }
     }
 
     /** Runs right before the replica stops. To become a voter after the answers, it would have needed later entries. */
