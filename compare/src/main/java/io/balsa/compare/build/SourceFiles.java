@@ -148,7 +148,9 @@ final class SourceFiles {
     private boolean isOutput(final Path path) {
         return OUTPUT.contains(path.getFileName().toString())
                 && isFolder(path)
-                && !("/" + top.relativize(path)).replace(File.separatorChar, '/').contains("/src/")
+                && !("/" + top.relativize(path))
+                        .replace(File.separatorChar, '/')
+                        .contains("/src/")
                 && git.ask("ls-files", "--", path.toString()).orElse("").isEmpty();
     }
 }
