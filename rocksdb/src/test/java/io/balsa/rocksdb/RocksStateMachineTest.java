@@ -401,15 +401,16 @@ class RocksStateMachineTest {
                 Scripted slow = new Scripted()) {
             slow.tuning = options -> options.setRateLimiter(speed);
             slow.open(checkpoint);
-            long beforeBytes = 0;
-            for (int index = 1; index <= 300; index++) {
-                if (index == 100) {
-                    beforeBytes = threads.getCurrentThreadAllocatedBytes();
+            // The JVM creates the strings of a class on this thread when it first optimizes one of its methods.
+            long roundBytes = Long.MAX_VALUE;
+            for (int round = 0; round < 8 && roundBytes > 0; round++) {
+                final long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+                for (int write = 1; write <= 200; write++) {
+                    slow.writeBatch(200 * round + write, record, 0, 4000);
                 }
-                slow.writeBatch(index, record, 0, 4000);
+                roundBytes = threads.getCurrentThreadAllocatedBytes() - beforeBytes;
             }
-            assertThat((threads.getCurrentThreadAllocatedBytes() - beforeBytes) / 200)
-                    .isZero();
+            assertThat(roundBytes).isZero();
         }
     }
 
