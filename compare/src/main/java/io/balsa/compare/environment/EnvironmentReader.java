@@ -1,5 +1,6 @@
 package io.balsa.compare.environment;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.balsa.compare.environment.Environment.DataDisk;
 import io.balsa.compare.environment.Environment.Jvm;
 import io.balsa.compare.platform.ForeignText;
@@ -159,7 +160,8 @@ public final class EnvironmentReader {
     private static long memoryBytes() {
         final Optional<String> total = field(MEMORY_INFO, "MemTotal");
         return total.map(s -> Long.parseLong(s.replace("kB", "").strip()) * 1024)
-                .orElse(0L);
+                .orElseGet(() -> ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                        .getTotalMemorySize());
     }
 
     private static String operatingSystem() {
