@@ -1,6 +1,7 @@
 package io.balsa.disk;
 
 import java.io.File;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +12,17 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Platform {
     /** Linux, macOS and other systems with the file rules of POSIX. */
-    POSIX,
-    WINDOWS;
+    POSIX("/"),
+    WINDOWS("([A-Za-z]:)?[/\\\\]");
 
     /** The system of this process. */
     public static final Platform CURRENT = File.separatorChar == '\\' ? WINDOWS : POSIX;
+
+    private final Pattern root;
+
+    Platform(final String root) {
+        this.root = Pattern.compile(root);
+    }
 
     /** Returns which guarantees of Balsa this system does not give, or null if it gives all. */
     public @Nullable String missingGuarantees() {
@@ -27,12 +34,8 @@ public enum Platform {
 
     /** Returns the start of a text that makes it an absolute path, such as {@code /} or {@code C:\}; empty if there is none. */
     public String rootOf(final String path) {
-        return Pattern.compile(this == POSIX ? "^/" : "^([A-Za-z]:)?[/\\\\]")
-                .matcher(path)
-                .results()
-                .findFirst()
-                .map(root -> root.group())
-                .orElse("");
+        final Matcher found = root.matcher(path);
+        return found.lookingAt() ? found.group() : "";
     }
 
     /** Returns whether a backslash separates the names in a path. */

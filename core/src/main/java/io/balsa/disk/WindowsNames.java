@@ -7,6 +7,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -20,8 +22,8 @@ import java.util.concurrent.locks.LockSupport;
  *   <li>A file can be renamed at any time if all its handles allow deletion. The JDK opens each {@code FileChannel} in this way.
  * </ul>
  *
- * <p>So a deleted file first gets a <i>waste name</i>, which frees its own name at once. Listings leave out waste names. Each listing and
- * each deletion tries to remove the waste of its directory, also that of an earlier process.
+ * <p>So a deleted file first gets a <i>waste name</i>, which frees its own name at once. Listings leave out waste names. Each listing
+ * tries to remove the waste of its directory, also that of an earlier process. Each deletion tries to remove the waste of this process.
  *
  * <p>Threading: safe for all threads.
  */
@@ -36,6 +38,8 @@ final class WindowsNames implements FileNames {
     private final FileNames system;
     /** If another process has the same waste name in use, the rename fails, and the next attempt takes the next number. */
     private final AtomicLong wasteCount = new AtomicLong();
+
+    private final Set<Path> waste = ConcurrentHashMap.newKeySet();
 
     private interface Change {
         void run() throws IOException;
@@ -55,7 +59,7 @@ final class WindowsNames implements FileNames {
         final List<Path> entries = new ArrayList<>();
         for (final Path entry : system.list(directory)) {
             if (isWaste(entry)) {
-                tryOnce(() -> system.delete(entry));
+                tryToRemove(entry);
             } else {
                 entries.add(entry);
             }
@@ -67,7 +71,7 @@ final class WindowsNames implements FileNames {
     public void delete(final Path path) throws IOException {
         if (!isDirectory(path)) {
             repeat(() -> discardOrDelete(path));
-            list(path.resolveSibling(""));
+            waste.removeIf(this::tryToRemove);
         } else if (list(path).isEmpty()) {
             moveWasteOut(path, path);
             repeat(() -> system.delete(path));
@@ -108,19 +112,26 @@ final class WindowsNames implements FileNames {
     }
 
     private void discard(final Path file, final Path beside) throws IOException {
-        system.rename(file, beside.resolveSibling(WASTE + wasteCount.incrementAndGet()));
+        final Path name = beside.resolveSibling(WASTE + wasteCount.incrementAndGet());
+        system.rename(file, name);
+        waste.add(name);
+    }
+
+    private boolean tryToRemove(final Path name) {
+        return tryOnce(() -> system.delete(name));
     }
 
     private static boolean isWaste(final Path path) {
         return String.valueOf(path.getFileName()).startsWith(WASTE);
     }
 
-    private static void tryOnce(final Change changeOfWaste) {
+    /** Returns false if the file is still in use. */
+    private static boolean tryOnce(final Change changeOfWaste) {
         try {
             changeOfWaste.run();
+            return true;
         } catch (final IOException e) {
-            // The file is still in use, or another thread has deleted it.
-            return;
+            return e instanceof NoSuchFileException;
         }
     }
 

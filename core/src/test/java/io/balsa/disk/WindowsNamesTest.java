@@ -57,6 +57,19 @@ class WindowsNamesTest {
     }
 
     @Test
+    void shouldRemoveEarlierWasteWithTheNextDeletion() throws IOException {
+        final Path other = DATA.resolve("other");
+        disk.replace(other, new byte[] {8});
+        final DiskMapping mapping = map();
+        disk.delete(FILE);
+        mapping.close();
+
+        disk.delete(other);
+
+        assertThat(disk.files()).isEmpty();
+    }
+
+    @Test
     void shouldDeleteAFileWhenTheDiskTakesNoNewName() throws IOException {
         disk.failWriteIf(path -> !disk.exists(path));
 

@@ -14,6 +14,7 @@ import io.balsa.statemachine.DiskStateMachine.Checkpoint;
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.Timers;
+import io.balsa.testing.Allocation;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -30,6 +31,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -394,22 +396,18 @@ class RocksStateMachineTest {
     }
 
     @Test
-    void shouldWaitForSlowFlushesWithoutAllocation() throws IOException {
-        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    void shouldWaitForSlowFlushesWithoutAllocation() throws Exception {
         new Random(1).nextBytes(record.byteArray());
         try (RateLimiter speed = new RateLimiter(1 << 20, 10_000);
                 Scripted slow = new Scripted()) {
             slow.tuning = options -> options.setRateLimiter(speed);
             slow.open(checkpoint);
-            // The JVM creates the strings of a class on this thread when it first optimizes one of its methods.
-            long roundBytes = Long.MAX_VALUE;
-            for (int round = 0; round < 8 && roundBytes > 0; round++) {
-                final long beforeBytes = threads.getCurrentThreadAllocatedBytes();
-                for (int write = 1; write <= 200; write++) {
-                    slow.writeBatch(200 * round + write, record, 0, 4000);
+            final AtomicLong index = new AtomicLong();
+            final long roundBytes = Allocation.leastBytesPerRound(() -> {
+                for (int write = 0; write < 200; write++) {
+                    slow.writeBatch(index.incrementAndGet(), record, 0, 4000);
                 }
-                roundBytes = threads.getCurrentThreadAllocatedBytes() - beforeBytes;
-            }
+            });
             assertThat(roundBytes).isZero();
         }
     }

@@ -122,7 +122,7 @@ final class Turns implements AutoCloseable {
      */
     private int turn(final Seat fork, final List<Seat> waiting, final int message) throws IOException {
         final ProcessPause following = new ProcessPause();
-        if (waiting.size() > 1) {
+        if (ProcessPause.IS_POSSIBLE && waiting.size() > 1) {
             following.prepare(Stream.concat(
                     Stream.of(fork.process().toHandle()), fork.process().descendants()));
         }

@@ -43,7 +43,7 @@ public enum OperatingSystem {
     }
 
     /** Returns whether a process can be stopped and continued. */
-    public boolean canPause() {
+    boolean canPause() {
         return this == POSIX && new File("/bin/sh").canExecute();
     }
 

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Stops processes with SIGSTOP, and continues them. Does nothing on a system without signals. Threading: one thread at a time. */
 public final class ProcessPause {
+    /** Whether this system can stop processes. */
+    public static final boolean IS_POSSIBLE = OperatingSystem.CURRENT.canPause();
+
     private @Nullable Process pauser;
 
     /** Stops the given processes, or continues those that were stopped. */
@@ -25,7 +28,7 @@ public final class ProcessPause {
                 .filter(ProcessHandle::isAlive)
                 .map(process -> " " + process.pid())
                 .collect(Collectors.joining());
-        if (!pids.isEmpty() && OperatingSystem.CURRENT.canPause()) {
+        if (!pids.isEmpty() && IS_POSSIBLE) {
             // A stopped process cannot notice that this JVM was killed. So a shell continues the processes when its
             // input ends.
             pauser = new ProcessBuilder(

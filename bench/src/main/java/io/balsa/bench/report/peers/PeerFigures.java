@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The measured values of a run by system, load and round. A load has no values for a round in which it failed. For example, a load fails if
@@ -71,9 +72,15 @@ final class PeerFigures {
                 .toList();
     }
 
-    /** Returns the mark of a doubted figure if the compiler was still working in any round; otherwise nothing. */
+    /** Returns the mark of a doubted figure if the compiler was still working in any round, or may have been; otherwise nothing. */
     String mark(final String system, final PeerLoad load) {
-        return of(system, load).stream().noneMatch(round -> Warmup.isCold(round.compilerShare())) ? "" : Remarks.COLD;
+        final boolean isUnknown = run.trials().stream()
+                .filter(trial -> trial.system().equals(system))
+                .flatMap(trial -> Stream.ofNullable(trial.warmup()))
+                .anyMatch(warmup -> warmup.compilerSeconds() == null);
+        return isUnknown || of(system, load).stream().anyMatch(round -> Warmup.isCold(round.compilerShare()))
+                ? Remarks.COLD
+                : "";
     }
 
     /** Returns the sentence that explains the mark, after a space; empty if no figure has it. */
@@ -81,7 +88,8 @@ final class PeerFigures {
         return titles.keySet().stream().allMatch(system -> loads().stream()
                         .allMatch(load -> mark(system, load).isEmpty()))
                 ? ""
-                : " Figures with" + Remarks.COLD + " had not settled: the compiler was still working in a round.";
+                : " Figures with" + Remarks.COLD
+                        + " had not settled: the compiler was still working in a round, or its time is unknown.";
     }
 
     /** Returns the median over the rounds; empty if the load failed in all of them. */

@@ -8,6 +8,7 @@ import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.SamplePeers;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerTrial;
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,8 +92,22 @@ class PeersPageTest {
         assertThat(MachineFacts.disturbances(runOf(unknown, known))).anyMatch(fact -> fact.contains("withheld 10%"));
     }
 
+    @Test
+    void shouldNotTakeAnUnknownCompilerTimeForWarmCode() throws IOException {
+        final LoadFigures unknown =
+                new LoadFigures(SamplePeers.ONE, null, 1, null, 1, 1, null, null, 0, "", null, null, Map.of());
+        final PeerFigures figures = new PeerFigures(runAfter(new WarmupRecord(10, null, null, "unknown"), unknown));
+
+        assertThat(figures.mark("balsa", SamplePeers.ONE)).contains("(cold)");
+    }
+
     private static PeersRecord runOf(final LoadFigures... loads) throws IOException {
-        final PeerTrial trial = new PeerTrial("balsa", "Balsa", 1, null, List.of(loads), null);
+        return runAfter(null, loads);
+    }
+
+    private static PeersRecord runAfter(final @Nullable WarmupRecord warmup, final LoadFigures... loads)
+            throws IOException {
+        final PeerTrial trial = new PeerTrial("balsa", "Balsa", 1, null, List.of(loads), warmup);
         return new PeersRecord(
                 PeersRecord.SCHEMA_VERSION, "", directory.read().plan(), List.of(), List.of(), null, List.of(trial));
     }
