@@ -97,10 +97,9 @@ final class Deliveries {
         return entries;
     }
 
-    /** Handles the end of a {@link Ready} with these entries. */
+    /** Handles the end of a {@link Ready} with these entries, at least one. */
     void onAdvanced(final List<Entry> entries, final boolean areApplied) {
-        final long lastIndex =
-                entries.isEmpty() ? 0 : entries.get(entries.size() - 1).index();
+        final long lastIndex = entries.get(entries.size() - 1).index();
         if (areApplied || maxUnappliedBytes == Long.MAX_VALUE) {
             release(lastIndex);
         } else if (lastIndex > appliedIndex) {

@@ -1,7 +1,9 @@
 package io.balsa.consensus.raw;
 
 import java.util.AbstractList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.RandomAccess;
 
@@ -33,6 +35,27 @@ final class EntrySlice extends AbstractList<Entry> implements RandomAccess {
     @Override
     public int size() {
         return size;
+    }
+
+    /** The inherited iterator serves all kinds of lists, so the JIT compiler often cannot inline its calls. */
+    @Override
+    public Iterator<Entry> iterator() {
+        return new Iterator<>() {
+            private int next;
+
+            @Override
+            public boolean hasNext() {
+                return next < size;
+            }
+
+            @Override
+            public Entry next() {
+                if (next == size) {
+                    throw new NoSuchElementException();
+                }
+                return array[offset + next++];
+            }
+        };
     }
 
     @Override

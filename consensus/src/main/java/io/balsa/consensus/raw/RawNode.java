@@ -332,8 +332,10 @@ public final class RawNode {
     private void close(final Ready ready, final boolean isApplied) {
         advancedNumber = ready.number();
         openReady = null;
-        deliveries.onAdvanced(ready.committedEntries(), isApplied);
-        changed().onApplied(deliveries.appliedIndex());
+        if (!ready.committedEntries().isEmpty()) {
+            deliveries.onAdvanced(ready.committedEntries(), isApplied);
+            changed().onApplied(deliveries.appliedIndex());
+        }
     }
 
     /** Reports that the state machine has applied the log up to an index; see {@link RawNodeBuilder#maxUnappliedBytes}. */

@@ -86,7 +86,13 @@ final class ReadyCollector extends Outbox {
         if (list.isEmpty()) {
             return List.of();
         }
-        final List<T> copy = List.copyOf(list);
+        // List.copyOf would first copy these few elements into an array.
+        final List<T> copy =
+                switch (list.size()) {
+                    case 1 -> List.of(list.get(0));
+                    case 2 -> List.of(list.get(0), list.get(1));
+                    default -> List.copyOf(list);
+                };
         list.clear();
         return copy;
     }
