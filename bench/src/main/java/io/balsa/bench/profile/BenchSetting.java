@@ -181,7 +181,7 @@ public enum BenchSetting {
     }
 
     private static final Pattern BENCHMARK_LIST =
-            Pattern.compile("\\w+\\.\\w+(\\{[^{}]+})?(@sample)?(\\s*;\\s*\\w+\\.\\w+(\\{[^{}]+})?(@sample)?)*");
+            Pattern.compile("\\w+\\.\\w+(\\{[^{}]+})?(@sample)?(\\s*;\\s*\\w+\\.\\w+(\\{[^{}]+})?(@sample)?)*+");
 
     private static final Pattern LISTS_OF_VALUES =
             Pattern.compile("\\w+\\s*=\\s*[^;=,]+(,[^;=,]+)*(;\\s*\\w+\\s*=\\s*[^;=,]+(,[^;=,]+)*)*");

@@ -33,6 +33,13 @@ class BenchSettingTest {
     }
 
     @Test
+    void shouldTakeThousandsOfBenchmarks() throws ProfileException {
+        final String all = "A.b{size=1};".repeat(10_000) + "A.c@sample";
+
+        assertThat(BenchSettings.of(Map.of("compare.benchmarks", all)).values()).containsValue(all);
+    }
+
+    @Test
     void shouldSuggestAKeyWhenOneIsMisspelled() {
         assertThatThrownBy(() -> BenchSettings.of(Map.of("open.rate", "500")))
                 .hasMessage("unknown key: key=open.rate; did you mean open.rates?");
