@@ -145,6 +145,7 @@ public final class IngressRing {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        reader.noteQuery();
         return offer(QUERY, connectionId, correlationId, buffer, offset, length);
     }
 
@@ -161,6 +162,7 @@ public final class IngressRing {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        reader.noteQuery();
         return offer(RELAXED_QUERY, connectionId, correlationId, buffer, offset, length);
     }
 
@@ -240,6 +242,28 @@ public final class IngressRing {
     /** Returns whether the ring is empty. Only the thread that polls may call this. */
     public boolean isEmpty() {
         return Rings.isEmpty(ring);
+    }
+
+    /**
+     * Returns the length of the waiting records in bytes.
+     *
+     * @hidden only the host uses it
+     */
+    public int waitingBytes() {
+        return ring.size();
+    }
+
+    /**
+     * Returns whether a query was offered since the last call. Only the thread that polls may call this.
+     *
+     * @hidden only the host uses it
+     */
+    public boolean takeQueryMark() {
+        final boolean isMarked = reader.hasQuery;
+        if (isMarked) {
+            reader.hasQuery = false;
+        }
+        return isMarked;
     }
 
     /**
@@ -335,6 +359,13 @@ public final class IngressRing {
         private @Nullable IngressHandler handler;
         private @Nullable IngressRouter router;
         private int taken;
+        private volatile boolean hasQuery;
+
+        private void noteQuery() {
+            if (!hasQuery) {
+                hasQuery = true;
+            }
+        }
 
         @Override
         public Action onMessage(final int type, final MutableDirectBuffer buffer, final int index, final int length) {

@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client with one session. It always has a fixed number of requests without a response. It also starts and ends the counting.
+ * A client with one session. It sends at a fixed rate, or has a fixed number of requests without a response. It also starts and ends the counting.
  *
  * <p>Threading: one thread.
  */
@@ -81,8 +81,14 @@ final class ReplayLoad {
     void onSessionOpened(final long newSessionId) {
         toClient(() -> {
             sessionId = newSessionId;
-            for (int i = 0; i < scenario.outstanding(); i++) {
-                send();
+            if (scenario.ratePerSecond() > 0) {
+                for (int i = 1; i < sentNs.length; i++) {
+                    scheduler.after(i * 1_000_000_000L / scenario.ratePerSecond(), this::send);
+                }
+            } else {
+                for (int i = 0; i < scenario.outstanding(); i++) {
+                    send();
+                }
             }
         });
     }
@@ -135,7 +141,9 @@ final class ReplayLoad {
             } else if (isDone()) {
                 counts.end();
             }
-            send();
+            if (scenario.ratePerSecond() == 0) {
+                send();
+            }
         });
     }
 

@@ -28,6 +28,7 @@ final class ReplayNode {
     private final Runnable step = this::step;
     private final Runnable sync = this::sync;
     private final Runnable tick = this::onTick;
+    private final Runnable requestsDue = this::onRequestsDue;
     private @Nullable SteppedNode node;
     private @Nullable IntSupplier cycle;
     private @Nullable IntSupplier diskWork;
@@ -80,6 +81,9 @@ final class ReplayNode {
         if (running.isSyncRequested()) {
             planSync();
         }
+        if (running.untilRequestsDueNs() != Long.MAX_VALUE) {
+            scheduler.after(running.untilRequestsDueNs(), requestsDue);
+        }
         if (!tickPlanned) {
             tickPlanned = true;
             scheduler.after(running.untilNextTickNs() + 1, tick);
@@ -99,6 +103,12 @@ final class ReplayNode {
             // Repeats until there is no more work.
         }
         wakeUp();
+    }
+
+    private void onRequestsDue() {
+        if (Objects.requireNonNull(node).untilRequestsDueNs() <= 0) {
+            wakeUp();
+        }
     }
 
     private void onTick() {

@@ -6,12 +6,14 @@ import java.util.List;
  * A fixed load on a healthy cluster.
  *
  * @param nodeCount number of nodes
- * @param outstanding number of requests that are always without a response
+ * @param outstanding number of requests that are always without a response; at a fixed rate, their limit
+ * @param ratePerSecond requests per second, whenever the responses arrive; 0 to send one after each response
  * @param requestBytes length of a command or query in bytes
  * @param reads whether the client sends queries instead of commands
  * @param beginsSegments whether the segments of the log are so short that new ones start during the counting
  */
-record Scenario(int nodeCount, int outstanding, int requestBytes, boolean reads, boolean beginsSegments) {
+record Scenario(
+        int nodeCount, int outstanding, int ratePerSecond, int requestBytes, boolean reads, boolean beginsSegments) {
     /** Least number of responses before the counting starts. Elections have finished by then. */
     private static final int WARMUP = 1_000;
 
@@ -39,7 +41,10 @@ record Scenario(int nodeCount, int outstanding, int requestBytes, boolean reads,
             writes(3, 1, LARGE),
             writes(3, 16, LARGE),
             writes(3, 256, LARGE),
-            new Scenario(3, 16, LARGE, false, true),
+            new Scenario(3, 16, 0, LARGE, false, true),
+            writesAt(1_000),
+            writesAt(10_000),
+            writesAt(50_000),
             writes(5, 1, SMALL),
             writes(5, 16, SMALL),
             writes(5, 256, SMALL),
@@ -50,11 +55,15 @@ record Scenario(int nodeCount, int outstanding, int requestBytes, boolean reads,
             reads(5, 16));
 
     private static Scenario writes(final int nodeCount, final int outstanding, final int requestBytes) {
-        return new Scenario(nodeCount, outstanding, requestBytes, false, false);
+        return new Scenario(nodeCount, outstanding, 0, requestBytes, false, false);
+    }
+
+    private static Scenario writesAt(final int ratePerSecond) {
+        return new Scenario(3, 256, ratePerSecond, SMALL, false, false);
     }
 
     private static Scenario reads(final int nodeCount, final int outstanding) {
-        return new Scenario(nodeCount, outstanding, SMALL, true, false);
+        return new Scenario(nodeCount, outstanding, 0, SMALL, true, false);
     }
 
     static List<Scenario> all() {
@@ -71,8 +80,9 @@ record Scenario(int nodeCount, int outstanding, int requestBytes, boolean reads,
 
     /** Returns the name of the scenario in the file. */
     String name() {
-        return (reads ? "read" : "write") + "/" + nodeCount + "-nodes/" + requestBytes + "-bytes/" + outstanding
-                + "-outstanding" + (beginsSegments ? "/short-segments" : "");
+        return (reads ? "read" : "write") + "/" + nodeCount + "-nodes/" + requestBytes + "-bytes/"
+                + (ratePerSecond > 0 ? ratePerSecond + "-a-second" : outstanding + "-outstanding")
+                + (beginsSegments ? "/short-segments" : "");
     }
 
     /** Returns the number of responses before the counting. Small requests need 20 round trips, until spare followers have got a batch. */

@@ -34,15 +34,15 @@ final class AdaptiveSync {
     /** With more entries per sync, the wake-ups hardly count, and the cycle has enough work to do beside a sync. */
     private static final int MOST_ENTRIES = 32;
 
-    /** A leader that syncs reads neither commands nor acknowledgements. This delays commits as soon as several commands overlap. */
-    private static final int MOST_LEADER_ENTRIES = 2;
+    /** A leader that syncs reads neither commands nor acknowledgements. This delays commits if rounds overlap, see {@link RoundPace}. */
+    private static final int MOST_PIPELINED_ENTRIES = 2;
 
     private final Agent cycle;
     private final LogSyncAgent sync;
     private final IdleStrategy syncIdle;
     private final NanoClock clock;
     private final LongSupplier queryCount;
-    private final BooleanSupplier isLeader;
+    private final BooleanSupplier isPipelining;
     private final AtomicBoolean isCycleFree = new AtomicBoolean();
 
     private volatile boolean isInline;
@@ -63,13 +63,13 @@ final class AdaptiveSync {
             final IdleStrategy syncIdle,
             final NanoClock clock,
             final LongSupplier queryCount,
-            final BooleanSupplier isLeader) {
+            final BooleanSupplier isPipelining) {
         this.cycle = cycle;
         this.sync = sync;
         this.syncIdle = syncIdle;
         this.clock = clock;
         this.queryCount = queryCount;
-        this.isLeader = isLeader;
+        this.isPipelining = isPipelining;
         periodStartNs = clock.nanoTime();
     }
 
@@ -93,7 +93,7 @@ final class AdaptiveSync {
         final long syncs = sync.syncCount() - syncsBefore;
         final long entries = sync.completedSequence() - sequenceBefore;
         final long queries = queryCount.getAsLong() - queriesBefore;
-        final int mostEntries = isLeader.getAsBoolean() ? MOST_LEADER_ENTRIES : MOST_ENTRIES;
+        final int mostEntries = isPipelining.getAsBoolean() ? MOST_PIPELINED_ENTRIES : MOST_ENTRIES;
         suitsLoad = syncs * WATCH_NS > nowNs - periodStartNs && entries <= syncs * mostEntries && queries == 0;
         periodStartNs = nowNs;
         syncsBefore += syncs;

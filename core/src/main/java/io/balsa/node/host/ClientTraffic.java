@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Receives the requests of clients, and sends the answers.
  *
  * <p>For each request, this class measures how long the request may have waited. That is the time since the last cycle that emptied the
- * ingress ring.
+ * ingress ring. {@link RoundPace} decides when requests leave that ring.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -24,12 +24,18 @@ final class ClientTraffic {
     private final IngressRing ingress;
     private final int batch;
     private final TimeHistogram queueTimes;
+    private final Replicas replicas;
+    private final RoundPace rounds;
     private final ToIntFunction<IngressHandler> batchSource = this::takeBatch;
     /** The requests that are waiting arrived at this time or later. */
     private long waitingSinceNs;
 
     private long cycleNs;
     private boolean hasBacklog;
+
+    // At the start of this cycle.
+    private boolean isOverlapping;
+    private int offeredBytes;
 
     /**
      * @param port null on a loop without sockets
@@ -41,7 +47,11 @@ final class ClientTraffic {
             final IngressRing ingress,
             final @Nullable RequestQueues queues,
             final int batch,
-            final TimeHistogram queueTimes) {
+            final TimeHistogram queueTimes,
+            final Replicas replicas,
+            final RoundPace rounds) {
+        this.replicas = replicas;
+        this.rounds = rounds;
         this.queues = queues;
         this.queueTimes = queueTimes;
         this.port = port;
@@ -71,7 +81,12 @@ final class ClientTraffic {
             waitingSinceNs = nowNs;
         }
         cycleNs = nowNs;
-        return queues == null ? 0 : measure(queues.takeIn());
+        if (ingress.takeQueryMark()) {
+            rounds.onQuery(nowNs);
+        }
+        isOverlapping = replicas.hasOpenCommands();
+        offeredBytes = ingress.waitingBytes();
+        return queues == null ? 0 : measure(rounds.holdNs(nowNs) > 0 ? 0 : queues.takeIn());
     }
 
     /** Passes a batch of requests from the ring to the sole replica. Returns the amount of work. */
@@ -85,12 +100,13 @@ final class ClientTraffic {
     }
 
     private int takeBatch(final IngressHandler requests) {
-        return measure(ingress.poll(requests, batch));
+        return measure(rounds.holdNs(cycleNs) > 0 ? 0 : ingress.poll(requests, batch));
     }
 
     private int measure(final int taken) {
         if (taken > 0) {
             queueTimes.record(cycleNs - waitingSinceNs, taken);
+            rounds.onBatch(taken, offeredBytes, isOverlapping, cycleNs);
         }
         hasBacklog = !ingress.isEmpty();
         if (!hasBacklog) {
@@ -99,9 +115,26 @@ final class ClientTraffic {
         return taken;
     }
 
-    /** Sends the waiting answers. */
+    /** Sends the waiting answers, and ends a round that is complete. */
     int answer(final long nowNs) {
-        return port == null ? 0 : port.doWork(nowNs);
+        final int work = port == null ? 0 : port.doWork(nowNs);
+        if (!rounds.isInRound() || replicas.hasOpenCommands()) {
+            return work;
+        }
+        rounds.onAnswered(ingress.waitingBytes(), nowNs);
+        // The waiting requests may be due at once.
+        return work + 1;
+    }
+
+    /** Returns the nanoseconds from the start of the last cycle until waiting requests may be taken, {@link Long#MAX_VALUE} if none is held. */
+    long dueInNs() {
+        final long holdNs = rounds.holdNs(cycleNs);
+        return holdNs > 0 && hasBacklog ? holdNs : Long.MAX_VALUE;
+    }
+
+    /** Returns whether the loop may ignore all inputs until the held requests are due. */
+    boolean mayPause() {
+        return rounds.isPausing() && dueInNs() != Long.MAX_VALUE && replicas.mayPause();
     }
 
     /** Disconnects the clients, so that they look for another node. */

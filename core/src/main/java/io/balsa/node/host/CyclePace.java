@@ -8,6 +8,7 @@ import io.balsa.node.events.FlightEvents;
 import io.balsa.node.settings.PartSettings;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
@@ -87,6 +88,19 @@ final class CyclePace {
     /** Returns whether the last cycle had no work. */
     boolean wasIdle() {
         return wasIdle;
+    }
+
+    /** Sleeps until a time after the start of the last cycle. No input ends this sleep, so no input costs a wake-up. */
+    void pause(final long afterStartNs) {
+        if (waitsWhenIdle) {
+            LockSupport.parkNanos(this, leftNs(afterStartNs));
+            wasIdle = false;
+        }
+    }
+
+    /** Returns the nanoseconds from now until a time after the start of the last cycle. */
+    long leftNs(final long afterStartNs) {
+        return cycleStartNs.getPlain() + afterStartNs - clock.nanoTime();
     }
 
     /**

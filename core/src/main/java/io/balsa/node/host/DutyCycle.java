@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The work of a {@link Loop}. {@link #cycle} shows the order of the steps.
  *
  * <p>A cycle reads all inputs, drains the core once, and sends all outputs. Under load, each cycle therefore handles a batch of requests,
- * and batching needs no timer. {@link CyclePace} decides when a cycle begins.
+ * and batching needs no timer. {@link CyclePace} decides when a cycle begins, and {@link RoundPace} when it takes requests.
  *
  * <p>Threading: one thread at a time. Errors: any exception ends the agent with an {@link AgentTerminationException}.
  */
@@ -72,6 +72,9 @@ public final class DutyCycle implements Agent {
 
     private int cycle() {
         // Inputs
+        if (clients.mayPause() && !isPending.getAsBoolean()) {
+            pace.pause(clients.dueInNs());
+        }
         int work = pace.takeInArrivals(isPending, drainDueInNs()) + clients.receive();
         final long nowNs = pace.beginCycle();
         work += chores.doWork();
@@ -96,7 +99,7 @@ public final class DutyCycle implements Agent {
     }
 
     private long drainDueInNs() {
-        return replicas.isPending() ? 0 : replicas.drainDueInNs();
+        return replicas.isPending() ? 0 : Math.min(replicas.drainDueInNs(), clients.dueInNs());
     }
 
     private int takeInTime(final long nowNs) {
@@ -153,8 +156,14 @@ public final class DutyCycle implements Agent {
         return chores.isPending() ? 0 : Math.min(pace.beginSleep(), drainDueInNs());
     }
 
-    /** Returns the nanoseconds from now until the next tick, at least 0. Until then, there is no work without new inputs. */
+    /** Returns the nanoseconds from now until the next tick, at least 0. Until then, only new inputs and held requests bring work. */
     public long untilNextTickNs() {
         return pace.untilNextTickNs();
+    }
+
+    /** Returns the nanoseconds from now until the requests that {@link RoundPace} holds are due, {@link Long#MAX_VALUE} if there are none. */
+    public long untilRequestsDueNs() {
+        final long dueInNs = clients.dueInNs();
+        return dueInNs == Long.MAX_VALUE ? dueInNs : Math.max(0, pace.leftNs(dueInNs));
     }
 }

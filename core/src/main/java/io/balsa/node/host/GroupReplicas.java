@@ -39,6 +39,8 @@ final class GroupReplicas implements Replicas {
     private final AtomicLong turnCount = new AtomicLong();
     private final AtomicLong drainCount = new AtomicLong();
     private long aloneFromTick;
+    /** Number of replicas that had open commands after their last turn. */
+    private int openCount;
 
     // How many slots of the ready list have had each step in this cycle.
     private int begun;
@@ -110,6 +112,7 @@ final class GroupReplicas implements Replicas {
     void remove(final int groupId) {
         final Slot slot = slots.remove(groupId);
         ticks.remove(slot);
+        noteOpenCommands(slot, false);
         slot.stop();
     }
 
@@ -159,6 +162,16 @@ final class GroupReplicas implements Replicas {
     @Override
     public boolean isPending() {
         return ready.isPending();
+    }
+
+    @Override
+    public boolean hasOpenCommands() {
+        return openCount > 0;
+    }
+
+    @Override
+    public boolean mayPause() {
+        return last != null && last.isRunning() && last.replica().mayPause();
     }
 
     /** Only a replica that is alone holds entries back. */
@@ -304,7 +317,15 @@ final class GroupReplicas implements Replicas {
             if (replica.endTurn(nowNs, slot.hasRequests())) {
                 ready.add(slot);
             }
+            noteOpenCommands(slot, replica.hasOpenCommands());
             planTick(slot, replica);
+        }
+    }
+
+    private void noteOpenCommands(final Slot slot, final boolean hasOpen) {
+        if (slot.hasOpenCommands != hasOpen) {
+            slot.hasOpenCommands = hasOpen;
+            openCount += hasOpen ? 1 : -1;
         }
     }
 

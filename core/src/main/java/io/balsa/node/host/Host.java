@@ -189,13 +189,14 @@ public final class Host implements AutoCloseable {
     /** Only for a host without groups. */
     AdaptiveSync newAdaptiveSync() {
         final Replica replica = Objects.requireNonNull(loops.get(0).replicas().get(Replica.GROUP_ID));
+        final RoundPace rounds = loops.get(0).rounds();
         return new AdaptiveSync(
                 dutyCycle(),
                 syncAgent(),
                 spinningBefore(syncAgent().idleStrategy()),
                 environment.clock(),
                 replica.applier()::queryCount,
-                replica.raft()::isLeader);
+                () -> replica.raft().isLeader() && !rounds.isPacing());
     }
 
     void prepareThreadsToEnd() {

@@ -33,6 +33,7 @@ public final class Loop {
     private final SegmentAgent segmentAgent;
     private final DiskStall stall;
     private final IngressRing ingress;
+    private final RoundPace rounds;
     private final TimeHistogram queueTimes = new TimeHistogram();
     private @Nullable DutyCycle dutyCycle;
 
@@ -52,12 +53,20 @@ public final class Loop {
         stall = new DiskStall(
                 services.clock(), storage.sync(), TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.SYNC_STALL_MS)));
         ingress = new IngressRing(config.getInt(NodeSetting.INGRESS_RING_BYTES));
+        // A node that spins has free cores, and wants the lowest latency.
+        rounds = new RoundPace(
+                config.get(NodeSetting.IDLE_SPIN_US) == 0, services.clock().nanoTime());
         bell.runAfterSyncs(segmentAgent::wake);
     }
 
     /** See {@link ClientTraffic} for the parameters. */
     ClientTraffic newTraffic(final @Nullable ClientPort port, final @Nullable RequestQueues queues) {
-        return new ClientTraffic(port, ingress, queues, config.getInt(NodeSetting.INGRESS_BATCH), queueTimes);
+        return new ClientTraffic(
+                port, ingress, queues, config.getInt(NodeSetting.INGRESS_BATCH), queueTimes, replicas, rounds);
+    }
+
+    RoundPace rounds() {
+        return rounds;
     }
 
     /** @param sharedThreads further threads that rest with this loop */

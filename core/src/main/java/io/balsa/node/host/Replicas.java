@@ -40,6 +40,12 @@ interface Replicas {
     /** Returns whether a replica has work, so that the loop must not wait. */
     boolean isPending();
 
+    /** Returns whether any replica {@linkplain Replica#hasOpenCommands has open commands}. */
+    boolean hasOpenCommands();
+
+    /** See {@link Replica#mayPause}. */
+    boolean mayPause();
+
     /** See {@link Replica#drainDueInNs}. */
     long drainDueInNs();
 

@@ -36,7 +36,8 @@ final class Slot implements Schedule {
 
     volatile int woken;
 
-    // Field of GroupReplicas
+    // Fields of GroupReplicas
+    boolean hasOpenCommands;
     /** Whether the core was drained after the last input, so that the next turn only applies. */
     boolean isDrained;
 

@@ -106,6 +106,16 @@ final class SoleReplica implements Replicas, Schedule {
     }
 
     @Override
+    public boolean hasOpenCommands() {
+        return replica().hasOpenCommands();
+    }
+
+    @Override
+    public boolean mayPause() {
+        return replica().mayPause();
+    }
+
+    @Override
     public long drainDueInNs() {
         return replica().drainDueInNs();
     }

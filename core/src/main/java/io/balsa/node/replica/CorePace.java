@@ -164,6 +164,10 @@ final class CorePace {
         return owesDrain;
     }
 
+    boolean mayPause() {
+        return spares != null && raft.isLeader() && schedule.isAlone() && !spares.hasFollowerReads();
+    }
+
     long drainDueInNs() {
         return spares == null ? Long.MAX_VALUE : spares.dueInNs();
     }

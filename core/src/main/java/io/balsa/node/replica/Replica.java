@@ -233,6 +233,16 @@ public final class Replica {
         return core.mayPostponeTick();
     }
 
+    /** Returns whether this replica leads, and has not applied all entries yet. */
+    public boolean hasOpenCommands() {
+        return raft.isLeader() && raft.lastIndex() > state.appliedIndex();
+    }
+
+    /** Returns whether the loop may ignore the peers for a moment: this replica leads alone on it, and no follower asks for reads. */
+    public boolean mayPause() {
+        return core.mayPause();
+    }
+
     /** Returns the nanoseconds from the last {@link #drain} until the next one is due, even without a tick or an input. */
     public long drainDueInNs() {
         return core.drainDueInNs();

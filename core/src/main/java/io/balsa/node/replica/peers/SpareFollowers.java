@@ -81,6 +81,11 @@ public final class SpareFollowers {
         readsEndNs = nowNs + AFTER_READ_NS;
     }
 
+    /** Returns whether a follower has recently asked the leader to confirm a read. */
+    public boolean hasFollowerReads() {
+        return nowNs - readsEndNs < 0;
+    }
+
     /** Times the commits. Returns 1 if a commit is late, so that the core must be drained again, otherwise 0. */
     public int afterDrain() {
         if (!mayHold()) {
@@ -118,7 +123,7 @@ public final class SpareFollowers {
         return holdNs > 0
                 && isAllowed
                 && raft.role() == Role.LEADER
-                && nowNs - readsEndNs >= 0
+                && !hasFollowerReads()
                 && !raft.config().eagerCommit()
                 && raft.transferTargetId() == 0
                 && raft.unappliedMembershipIndex() == 0
