@@ -64,6 +64,7 @@ public final class Main {
     static final int EXIT_USAGE = 64;
 
     private static final int USAGE_WIDTH = 100;
+    private static final String PROCESSORS = "processors";
 
     /** The list of commands in the help. Empty lines separate its groups. */
     private static final String COMMANDS = """
@@ -125,6 +126,7 @@ public final class Main {
         final CommandLine command = new CommandLine(new Main())
                 .setUsageHelpWidth(USAGE_WIDTH)
                 .setExpandAtFiles(false)
+                .setExecutionStrategy(Main::execute)
                 .setParameterExceptionHandler(Main::onBadArgument)
                 .setExecutionExceptionHandler(Main::onFailure);
         command.getHelpSectionMap()
@@ -140,6 +142,9 @@ public final class Main {
             if (name.equals("gate")) {
                 CompareOptions.withoutSides(subcommand.getCommandSpec(), "--resume");
             }
+            if (name.matches("run|compare|aa|peers|tune|flame|doctor")) {
+                subcommand.addMixin(PROCESSORS, new ProcessorOptions());
+            }
             if (name.equals("peers")) {
                 PeersCommand.useProfile(subcommand);
             }
@@ -148,6 +153,15 @@ public final class Main {
             }
         });
         return command;
+    }
+
+    private static int execute(final CommandLine.ParseResult arguments) {
+        for (final CommandLine command : arguments.asCommandLineList()) {
+            if (command.getMixins().get(PROCESSORS) instanceof ProcessorOptions processors) {
+                processors.apply(command);
+            }
+        }
+        return new CommandLine.RunLast().execute(arguments);
     }
 
     /** Lists the commands that a command line has. {@link ServiceBench} has only some of the first group. */

@@ -70,6 +70,19 @@ class MainTest {
                 .containsExactly(expected.split(" ", -1));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "run, --cores, 0",
+        "peers, --cores, 100000",
+        "doctor, --quota, 0",
+        "tune, --quota, NaN",
+        "aa, --quota, 1e6"
+    })
+    void shouldRefuseProcessorsOutOfRange(final String verb, final String option, final String value) {
+        assertThat(run(verb, option, value)).isEqualTo(Main.EXIT_USAGE);
+        assertThat(said.toString()).contains(option + ": found=", "expected=");
+    }
+
     @Test
     void shouldSayWhichVersionItIs() {
         final CommandLine command = Main.commandLine().setOut(new PrintWriter(said));

@@ -168,7 +168,7 @@ public final class Doctor {
                 stalls.capped() ? ", stalls repeat every 100 ms" : "");
         final String advice = stalls.capped()
                 ? "the hypervisor limits processor time, and this limit will cause latency peaks under load: compare figures"
-                        + " only within one run"
+                        + " only within one run, or use fewer cores with --cores"
                 : "threads stall when the cores and the disk are both busy, or because other programs are running:"
                         + " expect latency peaks under load";
         findings.add(

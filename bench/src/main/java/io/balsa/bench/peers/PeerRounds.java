@@ -113,7 +113,7 @@ public final class PeerRounds implements AutoCloseable {
                         system -> start(system, rounds, Objects.requireNonNull(classPaths.get(system))));
                 for (final List<PeerLoad> group : plan.groups()) {
                     warmUp(group.stream()
-                            .filter(load -> load.groupCase() == null)
+                            .filter(load -> load.groupCase() == null && !load.isCold())
                             .toList());
                     measure(
                             group.stream()

@@ -1,27 +1,32 @@
 package io.balsa.bench.probe;
 
+import io.balsa.rig.limits.OwnProcessors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A reading of Linux's counters of processor time. The difference between two readings shows how much processor time was
  * withheld from the machine. Either the host gave that time to other virtual machines (steal time), or a container had used
  * up its quota.
  *
+ * @param cores number of processors that were counted
  * @param busy time in which processors were busy, in the kernel's clock ticks
  * @param stolen time that the host of a virtual machine gave to others, in ticks
  * @param total time of all processors, in ticks
  * @param throttledNs time during which a quota stopped the tasks of this container, on all processors together; 0 without a quota
  * @param atNs time of the reading, on the monotonic clock
  */
-public record ProcessorTime(long busy, long stolen, long total, long throttledNs, long atNs) {
+public record ProcessorTime(int cores, long busy, long stolen, long total, long throttledNs, long atNs) {
     private static final Path STATISTICS = Path.of("/proc/stat");
-    private static final Path QUOTA = Path.of("/sys/fs/cgroup/cpu.stat");
 
     /**
-     * Number of fields that this class reads from the first line of {@code /proc/stat}, after the word "cpu": user, nice, system, idle,
+     * Number of fields that this class reads from the line of a core in {@code /proc/stat}, after its name: user, nice, system, idle,
      * iowait, irq, softirq, steal.
      */
     private static final int FIELDS = 8;
@@ -29,14 +34,15 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
     private static final int IDLE = 3;
     private static final int IO_WAIT = 4;
     private static final int STEAL = 7;
-    private static final long NS_PER_US = 1_000;
 
-    /** Reads the counters; empty if the system has none. */
+    /** Reads the counters of the cores on which this process may run; empty if the system has none. */
     public static Optional<ProcessorTime> read() {
         try {
-            final String statistics = Files.readString(STATISTICS);
-            final String quota = Files.isReadable(QUOTA) ? Files.readString(QUOTA) : "";
-            return Optional.of(parse(statistics, quota, System.nanoTime()));
+            return Optional.of(parse(
+                    Files.readString(STATISTICS),
+                    OwnProcessors.allowed(),
+                    OwnProcessors.throttledNs(),
+                    System.nanoTime()));
         } catch (final IOException | IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -46,25 +52,26 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
      * Parses the kernel's text.
      *
      * @param statistics the counters, as in {@code /proc/stat}
-     * @param quota the counters of the quota, as in a control group's {@code cpu.stat}; empty if there is no quota
+     * @param cores the numbers of the cores that count
      */
-    static ProcessorTime parse(final String statistics, final String quota, final long atNs) {
-        final String[] fields = statistics.lines().findFirst().orElse("").split(" +", -1);
-        if (fields.length <= FIELDS) {
-            throw new IllegalArgumentException("too few fields in /proc/stat: found=" + String.join(" ", fields));
+    static ProcessorTime parse(
+            final String statistics, final List<Integer> cores, final long throttledNs, final long atNs) {
+        final Set<String> names = cores.stream().map(core -> "cpu" + core).collect(Collectors.toSet());
+        final List<String[]> lines = statistics
+                .lines()
+                .map(line -> line.split(" +", -1))
+                .filter(fields -> fields.length > FIELDS && names.contains(fields[0]))
+                .toList();
+        if (lines.isEmpty()) {
+            throw new IllegalArgumentException("too few fields in /proc/stat: cores=" + cores);
         }
-        long total = 0;
-        for (int i = 0; i < FIELDS; i++) {
-            total += Long.parseLong(fields[i + 1]);
-        }
-        final long stolen = Long.parseLong(fields[STEAL + 1]);
-        final long idle = Long.parseLong(fields[IDLE + 1]) + Long.parseLong(fields[IO_WAIT + 1]);
-        final long throttledUs = quota.lines()
-                .filter(line -> line.startsWith("throttled_usec "))
-                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
-                .findFirst()
-                .orElse(0);
-        return new ProcessorTime(total - idle - stolen, stolen, total, throttledUs * NS_PER_US, atNs);
+        final long[] sums = new long[FIELDS];
+        Arrays.setAll(sums, i -> lines.stream()
+                .mapToLong(fields -> Long.parseLong(fields[i + 1]))
+                .sum());
+        final long total = Arrays.stream(sums).sum();
+        final long busy = total - sums[IDLE] - sums[IO_WAIT] - sums[STEAL];
+        return new ProcessorTime(lines.size(), busy, sums[STEAL], total, throttledNs, atNs);
     }
 
     /** Returns the share of processor time (0 to 1) that the host or a CPU quota has withheld since an earlier reading. */
@@ -86,6 +93,6 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
     }
 
     private long processorNs(final long sinceNs) {
-        return (atNs - sinceNs) * Runtime.getRuntime().availableProcessors();
+        return (atNs - sinceNs) * cores;
     }
 }

@@ -3,11 +3,13 @@ package io.balsa.bench.result;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.Warmup;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,9 +96,39 @@ public final class Remarks {
         }
         final List<String> remarks = new ArrayList<>();
         add(remarks, REFUSED, refused);
+        ofPausesUnderLoad(run.loads().stream()
+                        .flatMap(load -> Stream.ofNullable(load.numbers()))
+                        .map(load -> new Pauses(load.commandsPerSecond(), load.refusedShare()))
+                        .toList())
+                .ifPresent(remarks::add);
         add(remarks, SHARED, shared);
         add(remarks, "scores that did not become stable (use more forks and longer iterations)", unsettled);
         return remarks;
+    }
+
+    /**
+     * The pauses during one load.
+     *
+     * @param refusedShare share of the processor time that was withheld; null if it is unknown
+     */
+    public record Pauses(double commandsPerSecond, @Nullable Double refusedShare) {}
+
+    /** Returns a remark if the machine was paused under heavier loads, but not under the lightest one. */
+    public static Optional<String> ofPausesUnderLoad(final List<Pauses> loads) {
+        final List<Pauses> known = loads.stream()
+                .filter(load -> load.refusedShare() != null)
+                .sorted(Comparator.comparingDouble(Pauses::commandsPerSecond))
+                .toList();
+        if (known.isEmpty() || !atMost(known.get(0).refusedShare(), MOST_REFUSED)) {
+            return Optional.empty();
+        }
+        final double lightest = known.get(0).commandsPerSecond();
+        return known.stream()
+                .filter(load -> !atMost(load.refusedShare(), MOST_REFUSED) && load.commandsPerSecond() > 2 * lightest)
+                .findFirst()
+                .map(load -> ("the pauses came with the load: none at %,.0f commands/s, but at %,.0f;"
+                                + " to measure without them, use fewer cores with --cores")
+                        .formatted(lightest, load.commandsPerSecond()));
     }
 
     /** Returns the remark that names the loads in which the compiler was still working. */

@@ -4,18 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProcessorTimeTest {
     private static final long SECOND = 1_000_000_000;
-    private static final int CORES = Runtime.getRuntime().availableProcessors();
+    private static final int CORES = 2;
 
-    /** Ticks of 10 ms, as the kernel counts them for all cores together. */
+    /** Ticks of 10 ms, on the two cores that count. Core 0 is busy with other programs. */
     private static ProcessorTime after(final long seconds, final long busyTicks, final long stolenTicks) {
         final long idle = 100L * CORES * seconds - busyTicks - stolenTicks;
         return ProcessorTime.parse(
-                "cpu  " + busyTicks + " 0 0 " + idle + " 0 0 0 " + stolenTicks + " 0 0\ncpu0 1 1 1 1 1 1 1 1 0 0\n",
-                "",
+                "cpu  9 9 9 9 9 9 9 9 0 0\ncpu0 %d 0 0 0 0 0 0 %d 0 0\ncpu1 %d 0 0 0 0 0 0 0 0 0\ncpu10 0 0 0 %d 0 0 0 %d 0 0\n"
+                        .formatted(77 * seconds, 23 * seconds, busyTicks, idle, stolenTicks),
+                List.of(1, 10),
+                0,
                 seconds * SECOND);
     }
 
@@ -26,9 +29,8 @@ class ProcessorTimeTest {
 
     @Test
     void shouldReportTheTimeThatAQuotaWithheld() {
-        final ProcessorTime start = ProcessorTime.parse("cpu 0 0 0 0 0 0 0 0", "usage_usec 5\nthrottled_usec 1000", 0);
-        final ProcessorTime end =
-                ProcessorTime.parse("cpu 0 0 0 1000 0 0 0 0", "throttled_usec " + (1_000 + 200_000L * CORES), SECOND);
+        final ProcessorTime start = ProcessorTime.parse("cpu3 0 0 0 0 0 0 0 0", List.of(3), 1_000, 0);
+        final ProcessorTime end = ProcessorTime.parse("cpu3 0 0 0 100 0 0 0 0", List.of(3), 1_000 + SECOND / 5, SECOND);
 
         assertThat(end.refusedSince(start)).isCloseTo(0.2, within(1e-9));
     }
@@ -46,7 +48,7 @@ class ProcessorTimeTest {
 
     @Test
     void shouldRejectTextWithoutStatistics() {
-        assertThatThrownBy(() -> ProcessorTime.parse("", "", 0))
+        assertThatThrownBy(() -> ProcessorTime.parse("", List.of(0), 0, 0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("too few fields in /proc/stat");
     }

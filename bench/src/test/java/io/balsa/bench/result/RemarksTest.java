@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.bench.history.RunFigures;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.profile.ProfileException;
+import io.balsa.bench.result.Remarks.Pauses;
 import io.balsa.compare.history.Figure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,11 +51,29 @@ class RemarksTest {
     void shouldNameTheLoadAndKeepItOutOfTheHistoryWhenTheHostKeptProcessorTime() throws IOException {
         final RunRecord run = changed(json -> numbers(json, 1).put("refusedShare", 0.11));
 
-        assertThat(Remarks.of(run)).singleElement().asString().contains("withheld processor time", "closed-16 11%");
+        assertThat(Remarks.of(run))
+                .satisfiesExactly(
+                        load -> assertThat(load).contains("withheld processor time", "closed-16 11%"),
+                        cause -> assertThat(cause).contains("came with the load", "--cores"));
         assertThat(RunFigures.of(run, directory))
                 .extracting(Figure::metric)
                 .contains("load.closed-1.p50")
                 .noneMatch(metric -> metric.startsWith("load.closed-16."));
+    }
+
+    @Test
+    void shouldBlameTheLoadOnlyIfAMuchLighterOneHadNoPauses() {
+        final Pauses heavy = new Pauses(10_000, 0.11);
+
+        assertThat(Remarks.ofPausesUnderLoad(List.of(heavy, new Pauses(1_000, 0.0))))
+                .hasValueSatisfying(remark -> assertThat(remark).contains("none at 1,000 commands/s, but at 10,000"));
+        assertThat(Remarks.ofPausesUnderLoad(List.of(heavy, new Pauses(1_000, 0.05))))
+                .isEmpty();
+        assertThat(Remarks.ofPausesUnderLoad(List.of(heavy, new Pauses(1_000, null))))
+                .isEmpty();
+        assertThat(Remarks.ofPausesUnderLoad(List.of(heavy, new Pauses(9_000, 0.0))))
+                .isEmpty();
+        assertThat(Remarks.ofPausesUnderLoad(List.of())).isEmpty();
     }
 
     @Test

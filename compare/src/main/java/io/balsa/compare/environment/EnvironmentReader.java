@@ -29,7 +29,14 @@ public final class EnvironmentReader {
 
     private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
 
+    private static volatile String quota = "";
+
     private EnvironmentReader() {}
+
+    /** Adds a quota of this process to the name of the processor, so that its results are never compared with those of the whole machine. */
+    public static void noteQuota(final String cores) {
+        quota = " (quota of " + cores + " cores)";
+    }
 
     /** Describes the JDK in a folder; empty for the JDK of this process. */
     public static Optional<Jvm> otherJvm(final Path home) throws IOException {
@@ -58,7 +65,7 @@ public final class EnvironmentReader {
         final Optional<String> commit = git.ask("rev-parse", "HEAD").map(String::strip);
         return new Environment(
                 Environment.SCHEMA_VERSION,
-                cpuModel(CPU_INFO),
+                cpuModel(CPU_INFO) + quota,
                 cpuGeneration(CPU_INFO),
                 Runtime.getRuntime().availableProcessors(),
                 memoryBytes(),

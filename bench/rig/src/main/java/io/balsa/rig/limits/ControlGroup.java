@@ -38,6 +38,17 @@ record ControlGroup(Path folder, boolean isUnified) {
      * @throws IOException with the reason, if they do not
      */
     static ControlGroup of(final Path process, final Controller controller) throws IOException {
+        final ControlGroup group = containing(process, controller);
+        if (group.isUnified
+                && !has(Files.readString(group.folder.resolve("cgroup.subtree_control")), controller.unifiedName)) {
+            throw new IOException("the group of this process passes no such controller on: group=" + group.folder
+                    + ", controller=" + controller.unifiedName + "; start it in the root group");
+        }
+        return group;
+    }
+
+    /** Returns the group in which a controller counts a process. */
+    static ControlGroup containing(final Path process, final Controller controller) throws IOException {
         // Each line is ID:CONTROLLERS:PATH. That of version 2 names no controller.
         final List<String[]> lines = Files.readAllLines(process.resolve("cgroup")).stream()
                 .map(line -> line.split(":", 3))
@@ -49,12 +60,7 @@ record ControlGroup(Path folder, boolean isUnified) {
         }
         for (final String[] line : lines) {
             if (line[1].isEmpty()) {
-                final Path folder = mounted(process, "cgroup2", "rw", Path.of(line[2]));
-                if (!has(Files.readString(folder.resolve("cgroup.subtree_control")), controller.unifiedName)) {
-                    throw new IOException("the group of this process passes no such controller on: group=" + folder
-                            + ", controller=" + controller.unifiedName + "; start it in the root group");
-                }
-                return new ControlGroup(folder, true);
+                return new ControlGroup(mounted(process, "cgroup2", "rw", Path.of(line[2])), true);
             }
         }
         throw new IOException("the kernel has no such controller: controller=" + controller.firstName);
@@ -113,6 +119,11 @@ record ControlGroup(Path folder, boolean isUnified) {
             write("blkio.throttle.read_bps_device", device + " " + bytesPerSecond);
             write("blkio.throttle.write_bps_device", device + " " + bytesPerSecond);
         }
+    }
+
+    /** Moves a process here, with all its threads. */
+    void add(final long pid) throws IOException {
+        write("cgroup.procs", pid);
     }
 
     long memoryKills() throws IOException {

@@ -71,8 +71,9 @@ final class CommonOptions {
     @Option(
             names = "--starts",
             paramLabel = "N",
-            description = "How often each system is started and warmed up; the starts share the rounds. Default: 1."
-                    + " With --failover, --recovery, --hosts, --mode memory or little memory: one for each round.")
+            description =
+                    "How often each system is started and warmed up; the starts share the rounds. Default: 1."
+                            + " With --failover, --recovery, --cold, --hosts, --mode memory or little memory: one for each round.")
     int starts;
 
     @Option(

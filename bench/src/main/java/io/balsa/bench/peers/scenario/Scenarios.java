@@ -21,6 +21,9 @@ public final class Scenarios {
     private RecoveryScenario recovery;
 
     @Mixin
+    private ColdScenario cold;
+
+    @Mixin
     private EtcdApiScenario etcdApi;
 
     @Mixin
@@ -39,7 +42,7 @@ public final class Scenarios {
     private LargeStateScenario largeState;
 
     private List<Scenario> all() {
-        return List.of(failover, recovery, etcdApi, ycsb, ranges, groups, placement, largeState);
+        return List.of(failover, recovery, cold, etcdApi, ycsb, ranges, groups, placement, largeState);
     }
 
     private Scenario chosen() {

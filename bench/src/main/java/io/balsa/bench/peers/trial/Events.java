@@ -6,10 +6,12 @@ import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.load.RunningLoad;
 import io.balsa.bench.peers.system.EventSystem;
 import io.balsa.bench.peers.system.PeerClient;
+import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.bench.stats.LatencyTrack;
+import io.balsa.compare.platform.ProcessPause;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 final class Events {
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
     private static final long FAILOVER_PATIENCE_SECONDS = 60;
+    private static final int PAUSED_TIMEOUTS = 4;
 
     private final PeerSystem system;
     private final TrialNodes nodes;
@@ -66,6 +69,9 @@ final class Events {
         // A restarted node may lead nothing, so each round kills another one.
         final int victim = (round - 1) % plan.nodes();
         final String event = load.event();
+        if (load.isCold()) {
+            return cold(load, round);
+        }
         if (event != null) {
             return meter.measure(load, round, notes -> ((EventSystem) system).cause(event, nodes, notes));
         }
@@ -82,6 +88,40 @@ final class Events {
         }
         meter.disconnect();
         return load.killsLeader() ? failover(load) : recovery(load);
+    }
+
+    /** Measures from the first answer on. The client's process has warmed up before, so only the nodes run new code. */
+    private LoadFigures cold(final PeerLoad load, final int round) throws IOException, InterruptedException {
+        meter.disconnect();
+        if (PeerLoad.NEW_CLUSTER.equals(load.event())) {
+            nodes.renew();
+            nodes.startAll();
+        } else if (!tryChangeLeader(load)) {
+            return LoadFigures.ofFailure(load, "the same node leads again after it was stopped");
+        }
+        send(load, 1);
+        return meter.measure(load, round, notes -> {});
+    }
+
+    /** Stops the leader until the others have elected a new one. It then goes on as a follower, so no node is missing or new. */
+    private boolean tryChangeLeader(final PeerLoad load) throws IOException, InterruptedException {
+        final int old = leader(load);
+        final ProcessPause pause = new ProcessPause();
+        pause.set(true, ProcessHandle.of(nodes.processes().pid(old)).stream());
+        try {
+            Thread.sleep(PAUSED_TIMEOUTS * PeerSetup.ELECTION_TIMEOUT_MS);
+        } finally {
+            pause.end();
+        }
+        // The old leader needs a moment to learn of the new one.
+        Thread.sleep(PeerSetup.ELECTION_TIMEOUT_MS);
+        return leader(load) != old;
+    }
+
+    private int leader(final PeerLoad load) {
+        try (PeerClient client = system.connect(nodes.setup(), load.commandBytes())) {
+            return client.leader();
+        }
     }
 
     /** Measures the time from the kill of the leader to the first answer to a later command. Failed commands are not sent again. */

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code commandBytes} bytes.
  * @param delayMs one-way delay between nodes
  * @param groupCase null if all groups only get this load
- * @param event what an {@link io.balsa.bench.peers.system.EventSystem} causes during the load; null for nothing
+ * @param event what an {@link io.balsa.bench.peers.system.EventSystem} causes during the load, or what happens right before a closed loop
+ *     on {@linkplain #isCold cold} code; null for nothing
  */
 public record PeerLoad(
         int outstanding,
@@ -33,6 +34,12 @@ public record PeerLoad(
         double delayMs,
         @Nullable GroupCase groupCase,
         @Nullable String event) {
+    /** The event before a load on a cluster whose leader has never led before. */
+    public static final String NEW_LEADER = "after a change of leader";
+
+    /** The event before a load on new processes. */
+    public static final String NEW_CLUSTER = "after a start";
+
     private static final int FAILOVER_RATE = 1_000;
     private static final int RECOVERY_OUTSTANDING = 256;
 
@@ -69,6 +76,21 @@ public record PeerLoad(
     /** Returns an open loop that runs for as long as an event. With the rate 0, only the event runs. */
     public static PeerLoad during(final String event, final int ratePerSecond, final int commandBytes) {
         return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null, 0, null, event);
+    }
+
+    /** Returns this closed loop, right after {@link #NEW_LEADER} or {@link #NEW_CLUSTER}. */
+    public PeerLoad after(final String change) {
+        return new PeerLoad(outstanding, 0, commandBytes, false, 0, null, delayMs, null, change);
+    }
+
+    /** Returns whether this load is meant to run code that is not compiled yet. */
+    public boolean isCold() {
+        return NEW_LEADER.equals(event) || NEW_CLUSTER.equals(event);
+    }
+
+    /** Returns whether this load lasts as long as its event. */
+    boolean endsWithEvent() {
+        return event != null && !isCold();
     }
 
     /** Returns this load with another delay between nodes. */
@@ -137,7 +159,7 @@ public record PeerLoad(
 
     private String plainWords() {
         if (event != null) {
-            return event;
+            return isCold() ? loopWords() + ", " + event : event;
         }
         if (groupCase != null) {
             return (hasRate() ? Format.count(ratePerSecond) + "/s " : "") + groupCase.words();
@@ -181,7 +203,7 @@ public record PeerLoad(
 
     /** Returns false for an event without a load. */
     public boolean sends() {
-        return event == null || hasRate();
+        return !endsWithEvent() || hasRate();
     }
 
     /** Returns whether this is an open loop, which sends commands at fixed times. */

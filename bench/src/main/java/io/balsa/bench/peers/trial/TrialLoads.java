@@ -156,8 +156,8 @@ final class TrialLoads {
                 !load.hasRate()
                         ? null
                         : local.ports().size() == 1 ? Arrivals.constant(rate) : Arrivals.poisson(rate, 0),
-                plan.warmupSeconds(),
-                load.event() == null ? plan.seconds() : PeerSender.UNTIL_FINISHED);
+                load.isCold() ? 0 : plan.warmupSeconds(),
+                load.endsWithEvent() ? PeerSender.UNTIL_FINISHED : plan.seconds());
     }
 
     /** Measures a load. A load with a {@link PeerLoad#event} ends with that event, and any other load after the planned time. */
@@ -176,7 +176,7 @@ final class TrialLoads {
         final LoadMeter.Measured<Times> measured = meter.measure(this::send, spec, file, sending -> {
             final Times before = since(new Times(0, 0, 0));
             event.cause(notes);
-            if (load.event() == null) {
+            if (!load.endsWithEvent()) {
                 sending.await(sending.window().endNs());
             } else {
                 sending.finish();
@@ -185,7 +185,7 @@ final class TrialLoads {
         });
         clients.forEach(PeerClient::check);
         final SentLoad sent = measured.sent();
-        final Histogram latencies = load.event() == null
+        final Histogram latencies = !load.endsWithEvent()
                 ? sent.latencies(spec.name())
                 : keepCounted(file, spec.name(), measured.window().measureFromNs(), notes);
         final Times used = measured.seen();

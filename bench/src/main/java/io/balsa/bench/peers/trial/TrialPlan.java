@@ -58,7 +58,7 @@ public record TrialPlan(
                 .with(PeerSetup.Key.DURABLE, durable)
                 .with(
                         PeerSetup.Key.KILLS_NODES,
-                        loads.stream().anyMatch(load -> load.kills() && load.groupCase() == null))
+                        loads.stream().anyMatch(load -> load.isCold() || (load.kills() && load.groupCase() == null)))
                 .with(PeerSetup.Key.BUFFERS, buffers)
                 .with(PeerSetup.Key.GROUPS, contender.groups())
                 .with(PeerSetup.Key.MACHINES, contender.machines())

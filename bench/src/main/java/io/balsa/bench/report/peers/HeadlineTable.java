@@ -12,6 +12,7 @@ import io.balsa.compare.report.Table;
 import io.balsa.disk.PathText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /** The most important figures, with one column for each system. The table is used on the terminal, in the page and in a README. */
@@ -39,6 +40,9 @@ public final class HeadlineTable {
                 if (measure.isHeadline(load)) {
                     table.row(row(load, measure));
                 }
+            }
+            if (load.isCold()) {
+                table.row(toWarm(load));
             }
         }
         return table;
@@ -111,6 +115,9 @@ public final class HeadlineTable {
         if (run.plan().hasEvents()) {
             return run.plan().balsa().equals(PlacementSystem.NAME) ? "--placement" : "--large-state";
         }
+        if (run.plan().loads().stream().anyMatch(PeerLoad::isCold)) {
+            return "--cold";
+        }
         if (run.plan().hasRanges()) {
             return "--ranges";
         }
@@ -158,6 +165,20 @@ public final class HeadlineTable {
 
     private static List<Integer> sizes(final PeersPlan plan) {
         return plan.loads().stream().map(PeerLoad::commandBytes).distinct().toList();
+    }
+
+    /** Divides the rate of each system on cold code by its own rate under the first load. */
+    private String[] toWarm(final PeerLoad load) {
+        final List<String> cells = new ArrayList<>(List.of("rate to the warm rate, " + load.event()));
+        for (final String system : figures.titles().keySet()) {
+            final OptionalDouble cold = figures.median(system, load, PeerMeasure.RATE);
+            final OptionalDouble warm = figures.median(system, figures.loads().get(0), PeerMeasure.RATE);
+            cells.add(
+                    cold.isEmpty() || warm.isEmpty()
+                            ? NONE
+                            : "%.2f".formatted(cold.getAsDouble() / warm.getAsDouble()));
+        }
+        return cells.toArray(new String[0]);
     }
 
     private String[] row(final PeerLoad load, final PeerMeasure measure) {

@@ -4,6 +4,7 @@ import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.probe.MachineProbe;
 import io.balsa.bench.probe.StallProbe;
+import io.balsa.bench.result.Remarks;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.history.Parts;
 import io.balsa.compare.report.Format;
@@ -55,6 +56,12 @@ final class MachineFacts {
         if (refused >= LITTLE) {
             facts.add("the hypervisor or a quota withheld %.0f%% of the processor time".formatted(PERCENT * refused));
         }
+        Remarks.ofPausesUnderLoad(run.trials().stream()
+                        .filter(trial -> trial.system().equals(run.plan().balsa()))
+                        .flatMap(trial -> trial.loads().stream())
+                        .map(load -> new Remarks.Pauses(load.commandsPerSecond(), load.refusedShare()))
+                        .toList())
+                .ifPresent(facts::add);
         if (stalls != null && stalls.share() >= LITTLE) {
             facts.add(words(stalls));
         }

@@ -60,6 +60,9 @@ enum PeerMeasure {
         if (load.kills()) {
             return List.of(load.killsLeader() ? FAILOVER : RECOVERY);
         }
+        if (load.isCold()) {
+            return List.of(RATE, P99);
+        }
         if (load.hasRate()) {
             return List.of(MEDIAN, P99, PROCESSOR);
         }
@@ -72,7 +75,7 @@ enum PeerMeasure {
             case RATE, LONGEST, DURATION, FAILOVER, OUTAGE, RECOVERY, EVERY_GROUP, COLLECTION, IDLE_SHARE, MEMORY ->
                 true;
             case MEDIAN -> load.outstanding() == 1;
-            case P99 -> load.hasRate() || load.store() != null;
+            case P99 -> load.hasRate() || load.store() != null || load.isCold();
             case PROCESSOR -> !load.hasRate();
         };
     }

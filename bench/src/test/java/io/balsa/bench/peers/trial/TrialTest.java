@@ -64,6 +64,21 @@ final class TrialTest {
 
     @Test
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldMeasureColdCodeAfterAChangeOfLeaderAndAfterAStart() throws Exception {
+        final PeerLoad warm = PeerLoad.closed(16, 256);
+
+        final PeerTrial trial = run(1, warm, warm.after(PeerLoad.NEW_LEADER), warm.after(PeerLoad.NEW_CLUSTER))
+                .get(0);
+
+        assertThat(trial.failure()).isNull();
+        assertThat(trial.loads()).hasSize(3).allSatisfy(figures -> {
+            assertThat(figures.failure()).isNull();
+            assertThat(figures.commandsPerSecond()).isPositive();
+        });
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldMeasureUntilTheNextCommandWhenAllNodesStartAgain() throws Exception {
         final PeerTrial trial = run(1, PeerLoad.recovery(1, 4096)).get(0);
 
