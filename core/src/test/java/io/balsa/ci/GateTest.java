@@ -3,6 +3,7 @@ package io.balsa.ci;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.ci.FakeCheckout.Outcome;
+import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code .ci/run} and {@code .ci/quick} check what a change touches, within their budgets. */
+@OnlyOnLinux("the GNU tools that the scripts in .ci need")
 class GateTest {
     private static final String LOG = "core/src/main/java/io/balsa/log/Log.java";
     private static final String STORE = "ranges/src/main/java/io/balsa/ranges/Store.java";

@@ -2,12 +2,10 @@ package io.balsa.compare.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.testing.OnlyOnLinux;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-@OnlyOnLinux("the GNU tools that the scripts in .ci need")
 class GateTest {
     @Test
     void shouldWithdrawUncertainChangesWhenThereAreManyBenchmarks() {
