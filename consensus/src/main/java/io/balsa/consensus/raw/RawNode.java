@@ -335,7 +335,22 @@ public final class RawNode {
         if (!ready.committedEntries().isEmpty()) {
             deliveries.onAdvanced(ready.committedEntries(), isApplied);
             changed().onApplied(deliveries.appliedIndex());
+        } else if (!onlyReplicates(ready)) {
+            // One output of the core can enable the next, as a confirmed read enables the next round of reads.
+            changed();
         }
+    }
+
+    private static boolean onlyReplicates(final Ready ready) {
+        for (final Message message : ready.messages()) {
+            if (message.type() != MessageType.APPEND && message.type() != MessageType.APPEND_RESPONSE) {
+                return false;
+            }
+        }
+        return !ready.mustSync()
+                && ready.softState() == null
+                && ready.readStates().isEmpty()
+                && ready.droppedReads().isEmpty();
     }
 
     /** Reports that the state machine has applied the log up to an index; see {@link RawNodeBuilder#maxUnappliedBytes}. */

@@ -121,7 +121,15 @@ class RawNodeSimulationTest {
                 node.raw.tick();
             }
             if (random.nextBoolean() && node.raw.hasReady() && random.nextBoolean()) {
-                onReady(node, node.take());
+                final Ready ready = node.take();
+                if (!node.raw.hasReady()) {
+                    // This input changes nothing, but makes the node ask its core again.
+                    node.raw.onApplied(0);
+                    assertThat(node.raw.hasReady())
+                            .as("work that was left undone")
+                            .isFalse();
+                }
+                onReady(node, ready);
             }
             while (!node.unwritten.isEmpty() && random.nextInt(3) == 0) {
                 node.write();

@@ -25,6 +25,17 @@ class ReadsTest extends ThreeNodes {
     }
 
     @Test
+    void shouldConfirmAFollowersReadWithoutATickWhenItsEarlierOneIsStillOpen() {
+        follower.raw.readIndex(A);
+        follower.sent().forEach(leader.raw::step);
+
+        follower.raw.readIndex(B);
+        settle();
+
+        assertThat(reads).containsExactly(new ReadState(1, A), new ReadState(1, B));
+    }
+
+    @Test
     void shouldIgnoreAnAnswerFromBeforeARestart() {
         follower.raw.readIndex(A);
         final Message old =
