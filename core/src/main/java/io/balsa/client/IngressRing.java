@@ -245,6 +245,15 @@ public final class IngressRing {
     }
 
     /**
+     * Returns the size of the ring.
+     *
+     * @hidden only the host uses it
+     */
+    public int capacityBytes() {
+        return ring.capacity();
+    }
+
+    /**
      * Returns the length of the waiting records in bytes.
      *
      * @hidden only the host uses it

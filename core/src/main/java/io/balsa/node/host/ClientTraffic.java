@@ -19,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the consensus duty cycle.
  */
 final class ClientTraffic {
+    /** A batch of this length takes longer to copy and to write than to begin. */
+    private static final int LONG_BATCH_BYTES = 256 << 10;
+
     private final @Nullable ClientPort port;
     private final @Nullable RequestQueues queues;
     private final IngressRing ingress;
     private final int batch;
+    private final int fullBytes;
     private final TimeHistogram queueTimes;
     private final Replicas replicas;
     private final RoundPace rounds;
@@ -57,6 +61,7 @@ final class ClientTraffic {
         this.port = port;
         this.ingress = ingress;
         this.batch = batch;
+        fullBytes = Math.min(LONG_BATCH_BYTES, ingress.capacityBytes() / 2);
     }
 
     /**
@@ -104,11 +109,13 @@ final class ClientTraffic {
     }
 
     private int measure(final int taken) {
+        hasBacklog = !ingress.isEmpty();
         if (taken > 0) {
             queueTimes.record(cycleNs - waitingSinceNs, taken);
-            rounds.onBatch(taken, offeredBytes, isOverlapping, cycleNs);
+            // With queues, a backlog in the ring only means that another thread has added to it.
+            final boolean isFull = (hasBacklog && queues == null) || offeredBytes >= fullBytes;
+            rounds.onBatch(taken, offeredBytes, isFull, isOverlapping, cycleNs);
         }
-        hasBacklog = !ingress.isEmpty();
         if (!hasBacklog) {
             waitingSinceNs = cycleNs;
         }

@@ -31,6 +31,7 @@ final class GroupReplicas implements Replicas {
     private final TickList ticks;
     private final long applyLimitNs;
     private final int electionTicks;
+    private final boolean isOnlyLoop;
     private BiConsumer<Replica, Throwable> onFailure = (replica, error) -> LangUtil.rethrowUnchecked(error);
     /** The replica that had the last turn. */
     private @Nullable Slot last;
@@ -51,6 +52,7 @@ final class GroupReplicas implements Replicas {
         this.clock = clock;
         ready = new ReadyList(wakeLoop);
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+        isOnlyLoop = config.get(NodeSetting.HOST_LOOPS) == 1;
         ticks = new TickList(electionTicks);
         applyLimitNs = PartSettings.tickNs(config) / APPLY_SHARES_PER_TICK;
     }
@@ -169,9 +171,10 @@ final class GroupReplicas implements Replicas {
         return openCount > 0;
     }
 
+    /** With several loops, a sleeping one would delay the messages of the others. */
     @Override
     public boolean mayPause() {
-        return last != null && last.isRunning() && last.replica().mayPause();
+        return isOnlyLoop && last != null && last.isRunning() && last.replica().mayPause();
     }
 
     /** Only a replica that is alone holds entries back. */

@@ -93,16 +93,19 @@ final class RoundPace {
     /**
      * Records that the loop has taken requests.
      *
+     * @param isFull whether a limit would have kept the batch from growing much; a pause would then only lower the rate
      * @param isOverlapping whether earlier commands were still unanswered
      */
-    void onBatch(final int count, final long bytes, final boolean isOverlapping, final long nowNs) {
+    void onBatch(
+            final int count, final long bytes, final boolean isFull, final boolean isOverlapping, final long nowNs) {
         final boolean wasPausing = isPausing();
-        if (isInRound() || (wasPausing && count >= LARGE_BATCH)) {
+        final boolean isLarge = isFull || count >= LARGE_BATCH;
+        if (isInRound() || (wasPausing && isLarge)) {
             judge(false, nowNs);
         } else if (credit == 0 && isAllowed && isOverlapping && nowNs != batchNs) {
             countOverlap(count, nowNs);
         }
-        phase = credit == 0 || count >= LARGE_BATCH ? Phase.OPEN : wasPausing ? Phase.ROUND_AFTER_PAUSE : Phase.ROUND;
+        phase = credit == 0 || isLarge ? Phase.OPEN : wasPausing ? Phase.ROUND_AFTER_PAUSE : Phase.ROUND;
         periodNs = nowNs - batchNs;
         batchNs = nowNs;
         batchBytes = bytes;

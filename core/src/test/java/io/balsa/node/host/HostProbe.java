@@ -8,6 +8,11 @@ import java.util.Objects;
 public final class HostProbe {
     private HostProbe() {}
 
+    /** Returns whether the loop with the sockets would sleep through a pause between two rounds. */
+    public static boolean mayPause(final Host host) {
+        return host.loops().get(0).replicas().mayPause();
+    }
+
     public static HttpPage live(final Host host) {
         return Objects.requireNonNull(new Stalls(host)
                         .addTo(Map.of("/livez", () -> HttpPage.plain(NodePages.OK, "ok")))

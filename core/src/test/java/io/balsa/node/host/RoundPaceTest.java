@@ -83,7 +83,7 @@ class RoundPaceTest {
         }
 
         private void take() {
-            pace.onBatch(ring.size(), (long) ring.size() * COMMAND_BYTES, !open.isEmpty(), nowNs);
+            pace.onBatch(ring.size(), (long) ring.size() * COMMAND_BYTES, false, !open.isEmpty(), nowNs);
             open.add(new Batch(nowNs + roundNs, ring.size()));
             batches++;
             commands += ring.size();
@@ -148,7 +148,7 @@ class RoundPaceTest {
     void shouldNotBeginWhileTheClockStandsStill() {
         final RoundPace pace = new RoundPace(true, 0);
         for (int i = 0; i < 1_000; i++) {
-            pace.onBatch(1, COMMAND_BYTES, true, 5);
+            pace.onBatch(1, COMMAND_BYTES, false, true, 5);
         }
 
         assertThat(pace.holdNs(5)).isZero();
