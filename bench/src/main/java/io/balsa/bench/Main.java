@@ -157,7 +157,9 @@ public final class Main {
 
     private static int execute(final CommandLine.ParseResult arguments) {
         for (final CommandLine command : arguments.asCommandLineList()) {
-            if (command.getMixins().get(PROCESSORS) instanceof ProcessorOptions processors) {
+            if (command.getMixins().get(PROCESSORS) instanceof ProcessorOptions processors
+                    && !command.isUsageHelpRequested()
+                    && !command.isVersionHelpRequested()) {
                 processors.apply(command);
             }
         }

@@ -81,6 +81,8 @@ class MainTest {
     void shouldRefuseProcessorsOutOfRange(final String verb, final String option, final String value) {
         assertThat(run(verb, option, value)).isEqualTo(Main.EXIT_USAGE);
         assertThat(said.toString()).contains(option + ": found=", "expected=");
+        assertThat(Main.commandLine().setOut(new PrintWriter(said)).execute(verb, option, value, "--help"))
+                .isZero();
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.balsa.bench.probe.HiccupProbe;
 import io.balsa.bench.probe.StallProbe;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.environment.Environment;
+import io.balsa.rig.limits.OwnProcessors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -159,6 +160,7 @@ public final class Doctor {
     }
 
     private void stalls(final long durationNs) throws IOException, InterruptedException {
+        final long throttledNs = OwnProcessors.throttledNs();
         final StallProbe.Stalls stalls = StallProbe.run(data, durationNs);
         final String found = String.format(
                 Locale.ROOT,
@@ -166,11 +168,13 @@ public final class Doctor {
                 PERCENT * stalls.share(),
                 stalls.longestNs() / NS_PER_MS,
                 stalls.capped() ? ", stalls repeat every 100 ms" : "");
-        final String advice = stalls.capped()
-                ? "the hypervisor limits processor time, and this limit will cause latency peaks under load: compare figures"
-                        + " only within one run, or use fewer cores with --cores"
-                : "threads stall when the cores and the disk are both busy, or because other programs are running:"
-                        + " expect latency peaks under load";
+        final String advice = OwnProcessors.throttledNs() > throttledNs
+                ? "a quota limits processor time: expect latency peaks whenever a load uses it up"
+                : stalls.capped()
+                        ? "the hypervisor limits processor time, and this limit will cause latency peaks under load: compare figures"
+                                + " only within one run, or leave a core free with --cores"
+                        : "threads stall when the cores and the disk are both busy, or because other programs are running:"
+                                + " expect latency peaks under load";
         findings.add(
                 stalls.share() <= MOST_STALLED
                         ? Finding.good("busy cores and disk", found)

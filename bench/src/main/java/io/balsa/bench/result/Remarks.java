@@ -127,7 +127,7 @@ public final class Remarks {
                 .filter(load -> !atMost(load.refusedShare(), MOST_REFUSED) && load.commandsPerSecond() > 2 * lightest)
                 .findFirst()
                 .map(load -> ("the pauses came with the load: none at %,.0f commands/s, but at %,.0f;"
-                                + " to measure without them, use fewer cores with --cores")
+                                + " to measure without them, leave a core free with --cores")
                         .formatted(lightest, load.commandsPerSecond()));
     }
 
