@@ -28,10 +28,18 @@ class ReadsTest extends ThreeNodes {
     void shouldConfirmAFollowersReadWithoutATickWhenItsEarlierOneIsStillOpen() {
         follower.raw.readIndex(A);
         follower.sent().forEach(leader.raw::step);
+        final List<Message> heartbeats = leader.sent();
 
         follower.raw.readIndex(B);
-        settle();
+        follower.sent().forEach(leader.raw::step);
+        heartbeats.stream().filter(m -> m.toId() == 2).forEach(follower.raw::step);
+        follower.sent().forEach(leader.raw::step);
+        final Ready answer = leader.raw.ready();
+        leader.raw.advance(answer);
 
+        assertThat(leader.raw.hasReady()).isTrue();
+        answer.messages().forEach(follower.raw::step);
+        settle();
         assertThat(reads).containsExactly(new ReadState(1, A), new ReadState(1, B));
     }
 

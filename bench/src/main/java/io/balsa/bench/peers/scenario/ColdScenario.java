@@ -14,9 +14,8 @@ final class ColdScenario extends Scenario {
 
     @Option(
             names = "--cold",
-            description =
-                    "Measure cold code only: the rate and the 99%% latency in the first ten seconds after a change"
-                            + " of leader, and after a start, beside those of the warm cluster.")
+            description = "Measure cold code only: the rate and the p99 in the first ten seconds after a change"
+                    + " of leader, and after a start, beside those of the warm cluster.")
     private boolean cold;
 
     ColdScenario() {
