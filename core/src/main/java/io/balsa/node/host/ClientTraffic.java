@@ -89,8 +89,8 @@ final class ClientTraffic {
         if (ingress.takeQueryMark()) {
             rounds.onQuery(nowNs);
         }
-        isOverlapping = replicas.hasOpenCommands();
         offeredBytes = ingress.waitingBytes();
+        isOverlapping = offeredBytes > 0 && replicas.hasOpenCommands();
         return queues == null ? 0 : measure(rounds.holdNs(nowNs) > 0 ? 0 : queues.takeIn());
     }
 
