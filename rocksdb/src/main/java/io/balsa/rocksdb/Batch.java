@@ -42,11 +42,12 @@ public interface Batch extends StateReader {
     /**
      * Moves a range of keys to a new group, with the values that they have when the command returns. The state machine must be in a
      * {@link SharedDatabase}. If the split is refused, the whole command is rejected; see {@link io.balsa.statemachine.CommittedCommand#split}.
+     * To move several ranges to that group, such as a table and its index, call this method for each, in ascending order.
      *
      * @param untilExclusive end of the range, above {@code from}; null for no end
      * @param extraKeys keys and values that only the new group gets, such as its bounds
      * @param timerIds timers of earlier commands that move to the new group
-     * @throws IllegalStateException outside a command, or at the second call in a command
+     * @throws IllegalStateException outside a command, or if a further call names another group or no higher range
      */
     void split(
             int groupId,

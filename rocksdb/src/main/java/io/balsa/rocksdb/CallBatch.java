@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
@@ -32,7 +33,7 @@ final class CallBatch implements Batch {
     private @Nullable Database database;
     private @Nullable Timers timers;
     private @Nullable Events events;
-    /** The running command, until it has split the group. */
+    /** The running command. */
     private @Nullable CommittedCommand command;
 
     private volatile boolean isChanging;
@@ -243,24 +244,22 @@ final class CallBatch implements Batch {
             final long... timerIds) {
         checkChanging();
         final CommittedCommand running = command;
-        if (running == null) {
+        final Split earlier = !effects.isEmpty() && effects.get(0) instanceof Split first ? first : null;
+        if (running == null || (earlier != null && earlier.range.groupId() != groupId)) {
             throw new IllegalStateException("only a command may split its group, and only once: groupId=" + groupId);
         }
         if (untilExclusive != null && Arrays.compareUnsigned(from, untilExclusive) >= 0) {
             throw new IllegalArgumentException("the range of a split must end after its start: groupId=" + groupId);
         }
-        final GroupCopies.Range range = new GroupCopies.Range(
-                groupId,
-                from.clone(),
-                untilExclusive == null ? null : untilExclusive.clone(),
-                extraKeys.stream()
-                        .map(extra -> Map.entry(
-                                extra.getKey().clone(), extra.getValue().clone()))
-                        .toList());
-        final long[] movedIds = timerIds.clone();
-        command = null;
-        // The node may refuse the split, so it must be the first effect.
-        effects.add(0, () -> database().split(running, range, movedIds));
+        final Split split = earlier != null ? earlier : new Split(running, groupId);
+        split.add(
+                new GroupCopies.Span(from.clone(), untilExclusive == null ? null : untilExclusive.clone()),
+                extraKeys,
+                timerIds);
+        if (earlier == null) {
+            // The node may refuse the split, so it must be the first effect.
+            effects.add(0, split);
+        }
     }
 
     private <T> T declared(final @Nullable T service, final String type) {
@@ -314,6 +313,38 @@ final class CallBatch implements Batch {
             } else {
                 expiries.put(timerId, Math.max(timeMs, target.timeMs() + 1));
             }
+        }
+    }
+
+    private final class Split implements Runnable {
+        private final CommittedCommand running;
+        private final GroupCopies.Range range;
+        private long[] timerIds = {};
+
+        Split(final CommittedCommand running, final int groupId) {
+            this.running = running;
+            range = new GroupCopies.Range(groupId, new ArrayList<>(), new ArrayList<>());
+        }
+
+        void add(final GroupCopies.Span span, final List<Map.Entry<byte[], byte[]>> extraKeys, final long[] movedIds) {
+            if (!range.spans().isEmpty()) {
+                final byte[] lastEnd =
+                        range.spans().get(range.spans().size() - 1).untilExclusive();
+                if (lastEnd == null || Arrays.compareUnsigned(span.from(), lastEnd) < 0) {
+                    throw new IllegalStateException(
+                            "each further range of a split must follow the one before it: groupId=" + range.groupId());
+                }
+            }
+            range.spans().add(span);
+            extraKeys.forEach(extra -> range.extraKeys()
+                    .add(Map.entry(extra.getKey().clone(), extra.getValue().clone())));
+            timerIds = LongStream.concat(LongStream.of(timerIds), LongStream.of(movedIds))
+                    .toArray();
+        }
+
+        @Override
+        public void run() {
+            database().split(running, range, timerIds);
         }
     }
 

@@ -19,12 +19,23 @@ interface Changes {
 
     byte @Nullable [] get(byte[] key) throws RocksDBException;
 
+    /** Returns after how many tombstones a cursor for {@link #over} should give up; 0 for never. */
+    int mostSkipped();
+
     /** Returns an iterator that also shows the changes, or the given one if {@link #over} adds them. */
     RocksIterator iteratorOver(RocksIterator written, ReadOptions range);
 
-    /** Runs a reader on a cursor that shows the changes. */
+    /**
+     * Runs a reader on a cursor that shows the changes.
+     *
+     * @param source passes the tombstones at which the cursor gives up
+     */
     <T extends @Nullable Object> T over(
-            NativeCursor cursor, byte[] from, byte @Nullable [] until, Function<Cursor, T> reader);
+            NativeCursor cursor,
+            SkippingCursor.Source source,
+            byte[] from,
+            byte @Nullable [] until,
+            Function<Cursor, T> reader);
 
     /** @param value null deletes the key */
     void set(byte[] key, byte @Nullable [] value) throws RocksDBException;

@@ -212,14 +212,28 @@ final class Database {
         checkIntact();
         final byte[] first = from.clone();
         final byte[] last = until == null ? null : Arrays.compareUnsigned(from, until) < 0 ? until.clone() : first;
+        if (snapshot != null) {
+            return withIterator(snapshot, first, last, 0, reader::apply);
+        }
+        final SkippingCursor.Source source = (start, end, part) -> withIterator(null, start, end, 0, part);
+        return withIterator(
+                null, first, last, changes.mostSkipped(), cursor -> changes.over(cursor, source, first, last, reader));
+    }
+
+    private <T extends @Nullable Object> T withIterator(
+            final @Nullable Snapshot snapshot,
+            final byte[] first,
+            final byte @Nullable [] last,
+            final int mostSkipped,
+            final Function<NativeCursor, T> reader) {
         final byte[] storedFirst = space.stored(first);
         final byte[] storedEnd = space.end(last);
         try (Slice start = storedFirst.length == 0 ? null : new Slice(storedFirst);
                 Slice end = storedEnd == null ? null : new Slice(storedEnd);
-                ReadOptions range = Engine.newReading();
+                ReadOptions range = Engine.newReading().setMaxSkippableInternalKeys(mostSkipped);
                 NativeCursor cursor =
                         new NativeCursor(newIterator(snapshot, range, start, end), space, first, last, this::fail)) {
-            return snapshot != null ? reader.apply(cursor) : changes.over(cursor, first, last, reader);
+            return reader.apply(cursor);
         }
     }
 

@@ -18,10 +18,14 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.TablePropertiesCollectorFactory;
 
 /** The settings of RocksDB. They hold native memory, and must outlive the database. */
 final class DatabaseOptions implements AutoCloseable {
     private static final long MIB = 1 << 20;
+
+    /** Passing this many takes some milliseconds. Fewer are not worth a compaction; see {@link EmptySpans}. */
+    private static final long MANY_TOMBSTONES = 16_384;
 
     private final LRUCache cache;
     private final BloomFilter filter = new BloomFilter(10);
@@ -55,7 +59,12 @@ final class DatabaseOptions implements AutoCloseable {
                 .setMaxLogFileSize(4 * MIB)
                 .setKeepLogFileNum(3);
         ofNode = new ColumnFamilyOptions(options);
-        try {
+        // A table with many tombstones in a row is compacted without waiting for further writes.
+        try (TablePropertiesCollectorFactory collector =
+                TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
+                        2 * MANY_TOMBSTONES, MANY_TOMBSTONES, 0)) {
+            options.setTablePropertiesCollectorFactory(isShared ? List.of(collector) : List.of());
+
             changes.accept(options);
             options.refuseUnsafe(isShared);
         } catch (final Throwable e) {

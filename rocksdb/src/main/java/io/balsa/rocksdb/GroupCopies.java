@@ -20,10 +20,15 @@ import org.rocksdb.Snapshot;
  * <p>Threading: the apply thread prepares a copy, and another thread writes it. The monitor of the copy keeps the database open meanwhile.
  */
 final class GroupCopies {
-    /** The arguments of {@link Batch#split}. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Range(
-            int groupId, byte[] from, byte @Nullable [] untilExclusive, List<Map.Entry<byte[], byte[]>> extraKeys) {}
+    record Span(byte[] from, byte @Nullable [] untilExclusive) {}
+
+    /**
+     * The arguments of all calls of {@link Batch#split} in a command.
+     *
+     * @param spans in ascending order, without overlaps
+     */
+    record Range(int groupId, List<Span> spans, List<Map.Entry<byte[], byte[]>> extraKeys) {}
 
     private static final int STEP_BYTES = 256 << 10;
 
@@ -38,7 +43,7 @@ final class GroupCopies {
     }
 
     DiskStateMachine.Checkpoint beginCheckpoint(final Database source, final Path folder) {
-        final Range all = new Range(keys.groupId(), new byte[0], null, List.of());
+        final Range all = new Range(keys.groupId(), List.of(new Span(new byte[0], null)), List.of());
         return add(new Copy(source, engine.rocks.getSnapshot(), all, source.headAt(source.index()), folder));
     }
 
@@ -120,13 +125,19 @@ final class GroupCopies {
                     : new GroupCheckpoint(engine, new KeySpace(range.groupId), folder, range.extraKeys);
             target = files;
             stepBytes = 0;
-            final byte[] from = lastKey == null ? range.from : Arrays.copyOf(lastKey, lastKey.length + 1);
-            source.scan(view, from, range.untilExclusive, (key, value) -> {
-                files.add(key, value);
-                lastKey = key;
-                stepBytes += (long) Integer.BYTES + key.length + value.length;
-                return stepBytes < maxBytes;
-            });
+            for (final Span span : range.spans) {
+                if (stepBytes < maxBytes) {
+                    final byte[] from = lastKey == null || Arrays.compareUnsigned(lastKey, span.from) < 0
+                            ? span.from
+                            : EmptySpans.after(lastKey);
+                    source.scan(view, from, span.untilExclusive, (key, value) -> {
+                        files.add(key, value);
+                        lastKey = key;
+                        stepBytes += (long) Integer.BYTES + key.length + value.length;
+                        return stepBytes < maxBytes;
+                    });
+                }
+            }
             return files;
         }
 

@@ -78,6 +78,11 @@ final class HeapChanges implements Changes {
     }
 
     @Override
+    public int mostSkipped() {
+        return SkippingCursor.MOST_SKIPPED;
+    }
+
+    @Override
     public RocksIterator iteratorOver(final RocksIterator written, final ReadOptions range) {
         return written;
     }
@@ -85,12 +90,14 @@ final class HeapChanges implements Changes {
     @Override
     public <T extends @Nullable Object> T over(
             final NativeCursor cursor,
+            final SkippingCursor.Source source,
             final byte[] from,
             final byte @Nullable [] until,
             final Function<Cursor, T> reader) {
         final NavigableMap<byte[], Row> inside =
                 until == null ? rows.tailMap(from, true) : rows.subMap(from, true, until, false);
-        return reader.apply(inside.isEmpty() ? cursor : new MergedCursor(cursor, inside));
+        final Cursor written = new SkippingCursor(cursor, source, heap.emptySpans, space, from, until);
+        return reader.apply(inside.isEmpty() ? written : new MergedCursor(written, cursor, inside));
     }
 
     @Override
@@ -187,7 +194,9 @@ final class HeapChanges implements Changes {
             }
             batch.put(engine.ofNode, space.first(), head);
             if (handedOver != null) {
-                batch.deleteRange(space.stored(handedOver.from()), space.end(handedOver.untilExclusive()));
+                for (final GroupCopies.Span span : handedOver.spans()) {
+                    batch.deleteRange(space.stored(span.from()), space.end(span.untilExclusive()));
+                }
             }
             if (waits) {
                 engine.awaitBuffer(bytes);
@@ -197,9 +206,12 @@ final class HeapChanges implements Changes {
             }
         }
         if (handedOver == null) {
-            rows.forEach((key, row) -> heap.cache.put(owner, key, row.value, false));
+            rows.forEach((key, row) -> {
+                heap.cache.put(owner, key, row.value, false);
+                heap.emptySpans.onWrite(space.stored(key), row.value == null);
+            });
         } else {
-            owner = heap.cache.newOwner();
+            forgetWritten();
         }
         clear();
     }
@@ -215,7 +227,12 @@ final class HeapChanges implements Changes {
     @Override
     public void close() {
         clear();
+        forgetWritten();
+    }
+
+    private void forgetWritten() {
         owner = heap.cache.newOwner();
+        heap.emptySpans.remove(space.first(), space.afterLast());
     }
 
     /** An idle group keeps no large list. */

@@ -2,9 +2,10 @@ package io.balsa.rocksdb;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the groups of a {@link SharedDatabase} keep on the heap together: their {@link HeapChanges}, and a cache. Threading: any thread. */
+/** What the groups of a {@link SharedDatabase} keep on the heap together: their {@link HeapChanges}, a cache, and the {@link EmptySpans}. Threading: any thread. */
 final class HostHeap {
     final RowCache cache;
+    final EmptySpans emptySpans;
     private final long maxHeldBytes;
     private final AtomicLong heldBytes = new AtomicLong();
 
@@ -12,6 +13,7 @@ final class HostHeap {
     HostHeap(final long memoryBytes) {
         final long cacheBytes = Math.min(memoryBytes / 16, Runtime.getRuntime().maxMemory() / 32);
         cache = new RowCache(cacheBytes);
+        emptySpans = new EmptySpans(cacheBytes / 16);
         maxHeldBytes = cacheBytes / 2;
     }
 

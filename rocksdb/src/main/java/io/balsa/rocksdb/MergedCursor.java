@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A cursor on the written keys of a range, and on the {@link HeapChanges} that replace them. */
 final class MergedCursor implements Cursor {
-    private final NativeCursor written;
+    private final Cursor written;
+    private final NativeCursor borrowed;
     private final NavigableMap<byte[], HeapChanges.Row> changes;
     private boolean isBackward;
 
@@ -19,7 +20,10 @@ final class MergedCursor implements Cursor {
     /** The value at this position, if it is a change. */
     private byte @Nullable [] changedValue;
 
-    MergedCursor(final NativeCursor written, final NavigableMap<byte[], HeapChanges.Row> changes) {
+    /** @param borrowed this cursor is valid for as long as that one */
+    MergedCursor(
+            final Cursor written, final NativeCursor borrowed, final NavigableMap<byte[], HeapChanges.Row> changes) {
+        this.borrowed = borrowed;
         this.written = written;
         this.changes = changes;
     }
@@ -88,7 +92,7 @@ final class MergedCursor implements Cursor {
     }
 
     private byte[] onKey() {
-        written.checkOpen();
+        borrowed.checkOpen();
         if (key == null) {
             throw NativeCursor.onNoKey();
         }

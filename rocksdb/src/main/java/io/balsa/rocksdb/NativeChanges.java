@@ -35,6 +35,11 @@ final class NativeChanges implements Changes {
     }
 
     @Override
+    public int mostSkipped() {
+        return 0;
+    }
+
+    @Override
     public RocksIterator iteratorOver(final RocksIterator written, final ReadOptions range) {
         return isEmpty() ? written : batch.changes.newIteratorWithBase(engine.ofService, written, range);
     }
@@ -42,6 +47,7 @@ final class NativeChanges implements Changes {
     @Override
     public <T extends @Nullable Object> T over(
             final NativeCursor cursor,
+            final SkippingCursor.Source source,
             final byte[] from,
             final byte @Nullable [] until,
             final Function<Cursor, T> reader) {

@@ -5,6 +5,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Status;
 
 /** A cursor on an iterator of RocksDB. It checks each use, because a wrong use of the iterator crashes the JVM. */
 final class NativeCursor implements Cursor, AutoCloseable {
@@ -15,6 +16,7 @@ final class NativeCursor implements Cursor, AutoCloseable {
     private final byte @Nullable [] until;
     private final Function<RocksDBException, RuntimeException> failures;
     private boolean isOnKey;
+    private boolean hasGivenUp;
 
     /** @param iterator has the range as its bounds; the cursor closes it */
     NativeCursor(
@@ -68,7 +70,16 @@ final class NativeCursor implements Cursor, AutoCloseable {
 
     @Override
     public byte[] key() {
-        return space.plain(onKey().key());
+        return space.plain(storedKey());
+    }
+
+    byte[] storedKey() {
+        return onKey().key();
+    }
+
+    /** Returns whether the last move has ended at the iterator's limit for tombstones. */
+    boolean hasGivenUp() {
+        return hasGivenUp;
     }
 
     @Override
@@ -78,16 +89,21 @@ final class NativeCursor implements Cursor, AutoCloseable {
 
     private boolean leave() {
         isOnKey = false;
+        hasGivenUp = false;
         return false;
     }
 
     private boolean moved() {
         isOnKey = iterator.isValid();
+        hasGivenUp = false;
         if (!isOnKey) {
             try {
                 iterator.status();
             } catch (final RocksDBException e) {
-                throw failures.apply(e);
+                hasGivenUp = e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete;
+                if (!hasGivenUp) {
+                    throw failures.apply(e);
+                }
             }
         }
         return isOnKey;

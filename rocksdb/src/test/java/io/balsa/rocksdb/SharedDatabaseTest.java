@@ -127,6 +127,25 @@ class SharedDatabaseTest {
     }
 
     @Test
+    void shouldMoveSeveralRangesInAscendingOrderToOneGroup() throws IOException {
+        final DrivenMachine parent = group(1).put("a", "b", "m", "n").write(1).put("x", "y");
+        parent.run(batch -> {
+            batch.split(2, bytes("b"), bytes("c"), List.of(entry("z")));
+            batch.split(2, bytes("n"), bytes("y"), List.of(entry("c")));
+            assertThatThrownBy(() -> batch.split(2, bytes("x"), null, List.of()))
+                    .hasMessageContaining("must follow");
+            assertThatThrownBy(() -> batch.split(3, bytes("y"), null, List.of()))
+                    .hasMessageContaining("only once");
+        });
+        parent.part.write(folder.resolve("part"));
+        final DrivenMachine child = group(2);
+        child.restore(folder.resolve("part"));
+
+        assertThat(child.keys()).containsExactly("b", "c", "n", "x", "z");
+        assertThat(parent.write(2).keys()).containsExactly("a", "m", "y");
+    }
+
+    @Test
     void shouldUndoTheCommandWhenTheNodeRefusesItsSplit() throws IOException {
         final DrivenMachine parent = group(1).put("a");
 
