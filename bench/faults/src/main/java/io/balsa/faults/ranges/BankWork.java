@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Transfers money between accounts, and checks the sum in every read of all accounts, also in a run of a function that does not commit. An
@@ -102,6 +103,23 @@ final class BankWork {
                 sum == 0, () -> "the sum of the counters is wrong: found=" + sum + ", version=" + reader.version());
     }
 
+    /** The ledger has several pages. */
+    private void checkStreams(final Snapshot snapshot) {
+        final byte[] from = Keys.of(LEDGER);
+        final byte[] until = Keys.endOf(LEDGER);
+        caller.require(
+                textsOf(snapshot.stream(from, until))
+                                .equals(textsOf(snapshot.scan(from, until, Integer.MAX_VALUE).stream()))
+                        && textsOf(snapshot.streamBackward(from, until))
+                                .equals(textsOf(snapshot.scanBackward(from, until, Integer.MAX_VALUE).stream())),
+                () -> "a stream differs from a scan: version=" + snapshot.version());
+    }
+
+    private static List<String> textsOf(final Stream<Map.Entry<byte[], byte[]>> entries) {
+        return entries.map(entry -> Keys.parts(entry.getKey()) + "=" + Transaction.numberOf(entry.getValue()))
+                .toList();
+    }
+
     /** Reads some accounts from a snapshot at once, and the others when the store has changed, or when the run ends. */
     void auditSlowly(final CompletableFuture<Void> end) {
         final int early = caller.random.below(ACCOUNTS);
@@ -114,6 +132,7 @@ final class BankWork {
                 IntStream.range(early, ACCOUNTS).forEach(account -> balances.add(get(snapshot, account)));
                 checkSum(snapshot, balances);
                 auditLedger(snapshot);
+                checkStreams(snapshot);
                 return audit(snapshot, false);
             }
         });

@@ -6,16 +6,24 @@ import static io.balsa.faults.ranges.Texts.text;
 import io.balsa.client.ClientException;
 import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.faults.hard.Outcome;
+import io.balsa.ranges.CallLimits;
 import io.balsa.ranges.KeyReader;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Transaction;
 import io.balsa.simulation.SimRandom;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,10 +38,21 @@ final class Caller {
 
     static final String COMMITTING = "COMMITTING";
     static final String WRONG = "WRONG";
-    /** The start of the text of a call that the store has clearly refused, or that the caller has aborted. */
+
+    /** The version at which a call has read, and that of its commit. */
+    static final String VERSIONS = "VERSIONS";
+    /** The start of the text of a call that the store has clearly refused, or that the caller has aborted or limited. */
     static final String REFUSED = "refused, ";
 
     private static final double ABORTED_SHARE = 0.02;
+    private static final double CANCELLED_SHARE = 0.1;
+    private static final double LIMITED_SHARE = 0.1;
+    private static final String OWN_TIMEOUT = "the call has passed its timeout";
+    // The means of the times after which a caller cancels, and of its timeouts.
+    private static final double CANCEL_NS = 10e6;
+    private static final double TIMEOUT_NS = 200e6;
+
+    private record Done(Transaction transaction, List<ListStep> steps) {}
 
     final RangeStore store;
     final SimRandom random;
@@ -53,19 +72,45 @@ final class Caller {
         return ++elements * 10_000L + number;
     }
 
-    /** Runs a function that writes. Some of these calls throw an exception at their end. */
+    /** Runs a function that writes. Some of these calls throw an exception at their end, are cancelled, or have a short timeout. */
     void write(final List<ListStep> appends, final Function<Transaction, List<ListStep>> function) {
         final boolean aborts = random.happens(ABORTED_SHARE);
-        call(
-                appends,
-                () -> store.run(tx -> {
-                    final List<ListStep> steps = function.apply(tx);
-                    if (aborts) {
-                        throw new CancellationException("aborted on purpose");
-                    }
-                    report(COMMITTING, "");
-                    return steps;
-                }));
+        final Function<Transaction, Done> whole = tx -> {
+            final List<ListStep> steps = function.apply(tx);
+            if (aborts) {
+                throw new CancellationException("aborted on purpose");
+            }
+            report(COMMITTING, "");
+            return new Done(tx, steps);
+        };
+        final CallLimits limits = random.happens(LIMITED_SHARE)
+                ? CallLimits.within(Duration.ofNanos(1 + random.exponential(TIMEOUT_NS)))
+                : CallLimits.NONE;
+        call(appends, () -> {
+            final Done done = random.happens(CANCELLED_SHARE) ? runAndCancel(limits, whole) : store.run(limits, whole);
+            report(VERSIONS, done.transaction.version() + " " + done.transaction.commitVersion());
+            return done.steps;
+        });
+    }
+
+    /** The functions block, so they get a thread, which ends before the next call. */
+    private Done runAndCancel(final CallLimits limits, final Function<Transaction, Done> function) {
+        final ExecutorService thread = Executors.newSingleThreadExecutor();
+        try {
+            final CompletableFuture<Done> call =
+                    store.runAsync(limits, tx -> CompletableFuture.supplyAsync(() -> function.apply(tx), thread));
+            LockSupport.parkNanos(random.exponential(CANCEL_NS));
+            final boolean isCancelled = call.cancel(true);
+            require(!isCancelled || call.isCompletedExceptionally(), () -> "a cancelled call goes on");
+            return call.join();
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        } finally {
+            thread.shutdown();
+            while (!thread.isTerminated()) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            }
+        }
     }
 
     /** Reports a call with the steps that it returns, and returns whether it has succeeded. */
@@ -75,16 +120,23 @@ final class Caller {
             report(ListCall.Ending.OK, ListStep.textOf(work.get()));
             return true;
         } catch (final IndeterminateOutcomeException e) {
-            report(ListCall.Ending.INFO, String.valueOf(e.getMessage()));
+            report(ListCall.Ending.INFO, textOf(e));
         } catch (final ClientException | CancellationException e) {
-            final boolean isRefused = e instanceof CancellationException || Outcome.of(e) == Outcome.REFUSED;
-            report(ListCall.Ending.FAIL, (isRefused ? REFUSED : "") + e.getMessage());
+            report(ListCall.Ending.FAIL, textOf(e));
         } catch (final RuntimeException | Error e) {
             e.printStackTrace();
             report(WRONG, e.toString());
             report(ListCall.Ending.INFO, e.toString());
         }
         return false;
+    }
+
+    private static String textOf(final RuntimeException error) {
+        final String message = String.valueOf(error.getMessage());
+        final boolean isRefused = error instanceof CancellationException
+                || message.startsWith(OWN_TIMEOUT)
+                || Outcome.of(error) == Outcome.REFUSED;
+        return (isRefused ? REFUSED : "") + message;
     }
 
     /** Reports a wrong read at once, because the store may discard an exception of the function, and run it again. */

@@ -20,6 +20,7 @@ final class Journal {
     private final Map<Integer, OpenCall> open = new HashMap<>();
     private final Map<Integer, Integer> processes = new HashMap<>();
     private final List<ListCall> listCalls = new ArrayList<>();
+    private final List<VersionChecker.Commit> commits = new ArrayList<>();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final List<String> problems = new ArrayList<>();
     private int processCount;
@@ -46,6 +47,12 @@ final class Journal {
             case Caller.BEGIN -> open.put(caller, new OpenCall(timeNs, ListStep.parse(fields[3]), false));
             case Caller.COMMITTING ->
                 open.computeIfPresent(caller, (same, call) -> new OpenCall(call.beginNs, call.appends, true));
+            case Caller.VERSIONS -> {
+                final OpenCall call = Objects.requireNonNull(open.get(caller));
+                final String[] versions = fields[3].split(" ", 2);
+                commits.add(new VersionChecker.Commit(
+                        call.beginNs, timeNs, Long.parseLong(versions[0]), Long.parseLong(versions[1]), call.appends));
+            }
             case Caller.WRONG -> problems.add("caller " + caller + ": " + fields[3]);
             default -> onEnd(caller, ListCall.Ending.valueOf(fields[0]), timeNs, fields[3]);
         }
@@ -64,7 +71,7 @@ final class Journal {
                         text.split("[:;]", 2)[0] + (hasMetOutage ? " (several hosts out)" : ""), 1, Integer::sum);
             case INFO -> unknown++;
         }
-        if (ending == ListCall.Ending.INFO && !hasMetOutage) {
+        if (ending == ListCall.Ending.INFO && !hasMetOutage && failure != Outcome.REFUSED) {
             problems.add("caller " + caller + " has an unknown outcome after a single fault: " + text);
         }
         if (ending == ListCall.Ending.OK && call.isCommitting) {
@@ -125,6 +132,10 @@ final class Journal {
         return List.copyOf(listCalls);
     }
 
+    synchronized List<VersionChecker.Commit> commits() {
+        return List.copyOf(commits);
+    }
+
     synchronized int succeeded() {
         return succeeded;
     }
@@ -139,7 +150,7 @@ final class Journal {
                 """
                 succeeded calls   %d; the longest that wrote took %.1f s
                 failed calls      %s
-                unknown outcomes  %d in clients that lived; only a fault of several hosts may cause one
+                unknown outcomes  %d in clients that lived; only their own timeout or a fault of several hosts may cause one
                 killed calls      %d, of which %d had begun to commit
                 longest stall     %.1f s without a commit, through a single fault""",
                 succeeded,

@@ -199,7 +199,9 @@ public final class RangesSubject implements Subject {
         journal.requireNoProblem();
         final List<ListCall> calls = journal.listCalls();
         final long committed = ListChecker.check(calls);
-        return journal.summary() + "\ncalls on lists    " + calls.size() + ", strictly serializable; " + committed
+        VersionChecker.check(journal.commits(), calls);
+        return journal.summary() + "\ncommit versions   " + journal.commits().size()
+                + ", in the serial order\ncalls on lists    " + calls.size() + ", strictly serializable; " + committed
                 + " without an outcome had committed";
     }
 

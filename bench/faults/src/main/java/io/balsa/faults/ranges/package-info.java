@@ -4,7 +4,7 @@
  * <pre>
  *   Reshaper         makes ranges split, merge and move
  *   ClientProgram    a process with Callers, which do ListWork and BankWork
- *   Journal          collects their calls, for the ListChecker and the ElleHistory
+ *   Journal          collects their calls, for the ListChecker, the VersionChecker and the ElleHistory
  * </pre>
  */
 @NullMarked
