@@ -52,6 +52,11 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
+      <artifactId>balsa-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
       <artifactId>balsa-rig</artifactId>
       <scope>test</scope>
     </dependency>

@@ -138,6 +138,12 @@ public final class OwnedState {
                 && applier.queries().answer(applier.limit, connectionId, correlationId, buffer, offset, length);
     }
 
+    /** Returns why a client may not copy the snapshots, or null if it may. */
+    public @Nullable String whyNoCopy(final long connectionId, final byte[] credentials) {
+        final String reason = state.machine.whyNoBackup();
+        return reason.isEmpty() ? whyNoAdministrator(connectionId, credentials) : reason;
+    }
+
     /** Returns why a client may not administer the cluster, or null if it may; see {@link StateMachine#checkAdministrator}. */
     public @Nullable String whyNoAdministrator(final long connectionId, final byte[] credentials) {
         final String user = users().ofConnection(connectionId);

@@ -178,6 +178,16 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
+     * Returns why a backup of this group may not fit those of other groups, or an empty text. With a text, the node refuses to hand out its
+     * snapshots, and a recovery warns.
+     *
+     * @hidden only the range store uses it
+     */
+    default String whyNoBackup() {
+        return "";
+    }
+
+    /**
      * Returns a hash of the whole state, to compare replicas. It must be equal on all nodes that have applied the same
      * commands. The method may take a long time. {@link StateHash} helps to compute it. The default of 0 means that the
      * state cannot be compared.

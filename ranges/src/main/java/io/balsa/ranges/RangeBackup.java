@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /**
  * What a backup contains; see {@link RangeStore#backup}.
  *
- * @param version its moment, as in {@link KeyReader#version}. A restored store counts its own versions
+ * @param version its moment, as in {@link KeyReader#version}. A restored store continues above it
  * @param keys number of keys
  * @param bytes length of all keys and values
  */

@@ -96,9 +96,9 @@ public final class RangeStore implements AutoCloseable {
         return run(CallLimits.NONE, function);
     }
 
-    /** Like {@link #run(Function)}, with limits. If the timeout passes during the commit, the outcome is indeterminate. */
+    /** Like {@link #run(Function)}, with limits. With a timeout, the call waits that long for a store that is down. If the timeout passes during the commit, the outcome is indeterminate. */
     public <T extends @Nullable Object> T run(final CallLimits limits, final Function<Transaction, T> function) {
-        return client.run(limits, noRestore(), function);
+        return client.run(limits, this::noRestore, function);
     }
 
     /**
@@ -106,7 +106,8 @@ public final class RangeStore implements AutoCloseable {
      * hundred transactions, or a few megabytes, run at a time. Further ones wait for their turn.
      *
      * <p>If {@link CompletableFuture#cancel} returns true, nothing is written. It returns false once the commit has begun, and the future then
-     * gets the outcome of that attempt. Cancelling a future that is derived from this one has no effect.
+     * gets the outcome of that attempt. Cancelling a future that is derived from this one has no effect. Nor has completing the future, as with
+     * {@link CompletableFuture#orTimeout}: the call runs on, and a later failure is logged.
      */
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
             final Function<Transaction, CompletableFuture<T>> function) {
@@ -116,7 +117,7 @@ public final class RangeStore implements AutoCloseable {
     /** Like {@link #runAsync(Function)}, with limits. */
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
             final CallLimits limits, final Function<Transaction, CompletableFuture<T>> function) {
-        return client.runAsync(limits, noRestore(), function);
+        return client.runAsync(limits, this::noRestore, function);
     }
 
     /** Returns the current value of a key, or null. This is a transaction of one read, and usually needs only one request. */
@@ -159,17 +160,19 @@ public final class RangeStore implements AutoCloseable {
     }
 
     /**
-     * Verifies a backup, and then loads it into this store, which must be empty and unused. Until the restore is complete, all reads and
-     * writes of new clients fail. After an interruption, call this method again with the same backup.
+     * Verifies a backup, and then loads it into this store, which must be empty and unused. Until the restore is complete, all other
+     * reads and writes fail. The store then continues above the version of the backup. After an interruption, call this method again with the same backup.
      *
      * @param progress gets a line of text about once a second, on the calling thread
      * @throws IOException if the backup is incomplete, damaged or not readable
      * @throws ClientException if the store has other keys, or does not answer
      */
     public RangeBackup restore(final Path folder, final Consumer<String> progress) throws IOException {
+        final StoreClient restorer = new StoreClient(groups, groups::mayBlock);
         try {
-            return new BackupReader(folder, progress).restore(client);
+            return new BackupReader(folder, progress).restore(restorer);
         } finally {
+            cleanUp(restorer);
             restoreMark.forget();
         }
     }
@@ -182,12 +185,16 @@ public final class RangeStore implements AutoCloseable {
     /** Waits up to a second until the locks of ended transactions are gone, and closes the connections. Running calls fail. */
     @Override
     public void close() {
+        cleanUp(client);
+        groups.close();
+    }
+
+    private void cleanUp(final StoreClient ended) {
         if (groups.mayBlock()) {
-            client.cleanUp()
+            ended.cleanUp()
                     .completeOnTimeout(null, CLOSE_MS, TimeUnit.MILLISECONDS)
                     .exceptionally(leftToKeeper -> null)
                     .join();
         }
-        groups.close();
     }
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * What the function of {@link RangeStore#run} reads and writes with. Its reads see its own writes. Others see them when it has committed.
  *
  * <p>Ownership: borrowed until the function ends. The commit also waits for its open reads, and for the futures that are derived from them.
+ * A later write throws an {@link IllegalStateException}, and is logged. If the commit has begun, the transaction commits without that write.
  * Errors: if a read has failed, or the transaction has exceeded its size or time, it does not
  * commit, even if the function catches the exception.
  */

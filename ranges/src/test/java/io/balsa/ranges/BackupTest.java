@@ -7,8 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.backup.GroupBackups;
+import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.ranges.backup.BackupWriter;
+import io.balsa.ranges.client.ConnectedGroups;
+import io.balsa.ranges.client.StoreClient;
+import io.balsa.ranges.protocol.Restore;
 import io.balsa.rig.Background;
 import io.balsa.testing.Spin;
 import java.io.IOException;
@@ -35,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupTest {
     private static final Consumer<String> QUIET = line -> {};
     private static final RangeSettings SMALL = new RangeSettings(16 << 20, 32 << 20, 1_000_000, 60_000);
+    private static final long VERSION = 7L << 32;
     private static final byte[] MARK_KEY = bytes("\0balsa.restore");
 
     @TempDir
@@ -47,7 +53,7 @@ class BackupTest {
         return (KeyReader) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {KeyReader.class}, (self, method, arguments) -> {
                     if (method.getName().equals("version")) {
-                        return 7L;
+                        return VERSION;
                     }
                     final byte[] from = (byte[]) arguments[0];
                     if (method.getName().equals("get")) {
@@ -110,7 +116,7 @@ class BackupTest {
     void shouldNoticeEachChangedByteAndEachOtherLength() throws IOException {
         List.of("a", "b", "x").forEach(key -> content.put(bytes(key), bytes("value")));
         final Path backup = save("backup", "m");
-        assertThat(RangeBackup.verify(backup, QUIET)).isEqualTo(new RangeBackup(7, 3, 18));
+        assertThat(RangeBackup.verify(backup, QUIET)).isEqualTo(new RangeBackup(VERSION, 3, 18));
 
         for (final String name : List.of("manifest", "part-0", "part-1")) {
             final Path file = backup.resolve(name);
@@ -171,6 +177,7 @@ class BackupTest {
 
             assertThat(texts(all(store))).isEqualTo(texts(List.copyOf(content.entrySet())));
             assertThatThrownBy(() -> store.restore(backup, QUIET)).hasMessageContaining("the store has keys");
+            assertThat(store.run(Transaction::version)).isGreaterThan(VERSION);
         }
     }
 
@@ -186,24 +193,67 @@ class BackupTest {
             assertThat(early.get(MARK_KEY)).isNull();
             final Thread restoring = Thread.currentThread();
             final CompletableFuture<Void> interrupt = Background.run(() -> {
-                Spin.until(() -> early.get(bytes(0)) != null);
+                Spin.until(() -> early.ranges().get(0).liveBytes() > 100_000);
                 restoring.interrupt();
             });
             assertThatIOException().isThrownBy(() -> store.restore(backup, QUIET));
             Spin.join(interrupt);
             assertThat(Thread.interrupted()).isTrue();
 
+            hosts.stop(1);
+            hosts.start(1);
             final List<Callable<?>> calls = List.of(
                     () -> store.get(bytes(0)),
                     store::snapshot,
                     () -> store.run(tx -> true),
                     () -> Spin.join(store.runAsync(tx -> tx.getAsync(bytes(0)))),
+                    () -> early.get(bytes(0)),
+                    () -> early.get(bytes("absent")),
+                    () -> early.run(tx -> tx.get(bytes(0))),
                     () -> early.backup(folder.resolve("part"), QUIET),
                     () -> store.restore(other, QUIET));
             assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::call).hasMessageContaining("unfinished"));
 
             store.restore(backup, QUIET);
-            assertThat(all(store)).hasSize(content.size());
+            assertThat(all(early)).hasSize(content.size());
+            assertThat(early.get(bytes(0))).hasSize(100_000);
+        }
+    }
+
+    @Test
+    void shouldNotCommitATransactionFromBeforeARestoreDuringIt() throws IOException {
+        try (LocalStore hosts = new LocalStore(folder, 1, SMALL);
+                RangeStore early = hosts.open();
+                ConnectedGroups groups = new ConnectedGroups(ClientConfig.of(hosts.addresses()))) {
+            LocalStore.awaitFormatTwo(early);
+            final StoreClient restorer = new StoreClient(groups, groups::mayBlock);
+            restorer.restore(new Restore(1, 1L << 40, false));
+
+            assertThatThrownBy(() -> early.run(tx -> {
+                        restorer.run(first -> {
+                            first.put(bytes("restored"), bytes("x"));
+                            return null;
+                        });
+                        tx.put(bytes("early"), bytes("x"));
+                        return null;
+                    }))
+                    .hasMessageContaining("unfinished");
+            assertThat(restorer.<byte[]>run(tx -> tx.get(bytes("early")))).isNull();
+        }
+    }
+
+    @Test
+    void shouldRefuseABackupOfItsSingleGroups() throws IOException {
+        try (LocalStore hosts = LocalStore.unstarted(folder, 1, SMALL);
+                RangeStore store = hosts.open()) {
+            hosts.changes.setProperty("admin.users", "*");
+            hosts.start(1);
+            LocalStore.awaitFormatTwo(store);
+
+            assertThatThrownBy(() -> GroupBackups.of(ClientConfig.of(hosts.addresses()), QUIET)
+                            .create(folder.resolve("groups")))
+                    .hasMessageContaining("no group could be saved")
+                    .hasMessageContaining("balsa ranges backup");
         }
     }
 

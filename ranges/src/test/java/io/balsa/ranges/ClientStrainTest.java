@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
+import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.client.NoLeaderException;
 import io.balsa.ranges.client.ConnectedGroups;
 import io.balsa.ranges.client.Futures;
@@ -13,6 +14,7 @@ import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.rig.Background;
+import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,8 +24,10 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,8 +36,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client with too many calls, careless callers, or a store that fails. The host is real, and the test moves the client's time. */
@@ -42,6 +48,9 @@ class ClientStrainTest {
 
     private static LocalStore hosts;
     private static RangeStore other;
+
+    @RegisterExtension
+    private final CapturedLog log = new CapturedLog("io.balsa.ranges");
 
     private final Steered groups = new Steered();
     private final StoreClient client = new StoreClient(groups, groups.real::mayBlock);
@@ -111,9 +120,103 @@ class ClientStrainTest {
 
         first.complete("done");
         Spin.join(ending);
-        Spin.poll(groups::timeOut);
+        Spin.poll(() -> !groups.lost.isEmpty());
+        final CompletableFuture<Object> patient = putWithinADay("waits in the queue");
+        groups.nowNs.addAndGet(groups.timeoutNs());
+        final CompletableFuture<Object> late = client.runAsync(tx -> CompletableFuture.completedFuture("late"));
+        groups.timeOut();
 
         assertThat(waiting).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(List.of(patient, late)).noneMatch(CompletableFuture::isDone);
+    }
+
+    private CompletableFuture<Object> putWithinADay(final String key) {
+        return client.runAsync(CallLimits.within(Duration.ofDays(1)), Futures::done, tx -> tx.getAsync(bytes(key))
+                .thenApply(before -> {
+                    tx.put(bytes(key), bytes(before == null ? "once" : "twice"));
+                    return "done";
+                }));
+    }
+
+    /** A group is lost from one of the call's requests on, for ten request timeouts. */
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, false", "0, true", "1, true"})
+    void shouldTryUntilItsOwnTimeout(final int groupId, final boolean isInCommit) {
+        final String key = "patient " + groupId + isInCommit;
+        groups.lostGroupId = isInCommit ? -1 : groupId;
+        groups.beforeCommand = () -> groups.lostGroupId = groupId;
+        final CompletableFuture<Object> call = putWithinADay(key);
+        outlast(10);
+
+        assertThat(Spin.join(call)).isEqualTo("done");
+        assertThat(other.get(bytes(key))).isEqualTo(bytes("once"));
+    }
+
+    private void outlast(final int timeouts) {
+        for (int i = 0; i < timeouts; i++) {
+            Spin.poll(() -> !groups.lost.isEmpty());
+            groups.nowNs.addAndGet(groups.timeoutNs());
+            if (i == timeouts - 1) {
+                groups.beforeCommand = () -> {};
+                groups.lostGroupId = -1;
+            }
+            groups.timeOut();
+        }
+    }
+
+    @Test
+    void shouldAskForAnUnknownOutcomeUntilItsOwnTimeout() {
+        groups.lostError = new IndeterminateOutcomeException("lost");
+        groups.beforeCommand = () -> groups.lostGroupId = Route.REGISTER_GROUP;
+        final CompletableFuture<Object> call = putWithinADay("unknown");
+        outlast(8);
+
+        assertThat(Spin.join(call)).isEqualTo("done");
+    }
+
+    @Test
+    void shouldNotGiveACallTheErrorOfAnEarlierQuery() {
+        groups.lostGroupId = Route.REGISTER_GROUP;
+        final CompletableFuture<Object> first = client.runAsync(tx -> CompletableFuture.completedFuture("first"));
+        final CompletableFuture<Object> second = client.runAsync(tx -> CompletableFuture.completedFuture("second"));
+        outlast(1);
+
+        assertThat(first).isCompletedExceptionally();
+        assertThat(Spin.join(second)).isEqualTo("second");
+    }
+
+    @Test
+    void shouldCommitWhenTheCallerOnlyStopsWaiting() {
+        final List<Consumer<CompletableFuture<Object>>> ways =
+                List.of(call -> call.complete("accepted"), call -> call.completeExceptionally(new TimeoutException()));
+        for (final Consumer<CompletableFuture<Object>> way : ways) {
+            final byte[] key = bytes("impatient " + ways.indexOf(way));
+            final CompletableFuture<Object> gate = new CompletableFuture<>();
+            final CompletableFuture<Object> call = client.runAsync(tx -> {
+                tx.put(key, key);
+                return gate;
+            });
+            way.accept(call);
+            assertThat(call.cancel(true)).isFalse();
+            gate.complete("done");
+
+            Spin.poll(() -> other.get(key) != null);
+        }
+    }
+
+    @Test
+    void shouldLogWhatNoCallerSees() {
+        final Transaction committed = client.run(tx -> {
+            tx.put(bytes("in time"), bytes("x"));
+            return tx;
+        });
+        assertThatThrownBy(() -> committed.put(bytes("late"), bytes("x"))).isInstanceOf(IllegalStateException.class);
+        final CompletableFuture<Object> gate = new CompletableFuture<>();
+        client.runAsync(tx -> gate).complete("accepted");
+        gate.completeExceptionally(new IllegalArgumentException("unseen"));
+
+        Spin.poll(() -> log.linesWith("may have committed without it").size() == 1);
+        Spin.poll(() -> log.linesWith("unseen").size() == 1);
     }
 
     /** Starts calls that all lose on a key. When this returns, one is in its second run, and the others wait for it. */
@@ -251,7 +354,7 @@ class ClientStrainTest {
         groups.lostGroupId = Route.FIRST_GROUP;
         final CompletableFuture<Boolean> begun = new CompletableFuture<>();
         final CompletableFuture<Void> call =
-                Background.run(() -> client.run(CallLimits.within(Duration.ofSeconds(1)), Futures.done(), tx -> {
+                Background.run(() -> client.run(CallLimits.within(Duration.ofSeconds(1)), Futures::done, tx -> {
                     begun.complete(true);
                     return tx.get(bytes("first"));
                 }));
@@ -265,7 +368,7 @@ class ClientStrainTest {
 
     @Test
     void shouldFailTheFurtherReadsOfAFunctionThatHasPassedItsTimeout() {
-        assertThatThrownBy(() -> client.run(CallLimits.within(Duration.ofMillis(1)), Futures.done(), tx -> {
+        assertThatThrownBy(() -> client.run(CallLimits.within(Duration.ofMillis(1)), Futures::done, tx -> {
                     groups.nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
                     Spin.poll(() -> tx.get(bytes("first")) == null);
                     return null;
@@ -340,6 +443,7 @@ class ClientStrainTest {
         final AtomicInteger unanswered = new AtomicInteger();
         final Queue<CompletableFuture<byte[]>> lost = new ConcurrentLinkedQueue<>();
         volatile int lostGroupId = -1;
+        volatile RuntimeException lostError = new NoLeaderException("lost");
         volatile long queryNs;
         volatile Runnable beforeCommand = () -> {};
 
@@ -352,7 +456,7 @@ class ClientStrainTest {
         /** Fails the requests to the lost group. Returns whether there were any. */
         boolean timeOut() {
             final List<CompletableFuture<byte[]>> due = List.copyOf(lost);
-            due.forEach(request -> lost.remove().completeExceptionally(new NoLeaderException("lost")));
+            due.forEach(request -> lost.remove().completeExceptionally(lostError));
             return !due.isEmpty();
         }
 

@@ -51,6 +51,7 @@ public final class ReplicaReplay {
     private final RestoreFiles files;
     private final int groupId;
     private final Source source;
+    private String whyNoBackup = "";
 
     public ReplicaReplay(final RestoreFiles files, final int groupId, final Source source) {
         this.files = files;
@@ -59,7 +60,7 @@ public final class ReplicaReplay {
     }
 
     /**
-     * Writes the backup. Returns a text about the entries that it leaves out, or an empty text.
+     * Writes the backup. Returns a warning, for example about the entries that it leaves out, or an empty text.
      *
      * @param user must pass {@link StateMachine#checkAdministrator}, as for any backup
      */
@@ -80,12 +81,13 @@ public final class ReplicaReplay {
                     refusalsIn(snapshot == null ? 1 : snapshot.head().index() + 1, lastIndex);
             final long splitIndex = tryWrite(snapshot, lastIndex, refused, user);
             if (splitIndex == 0) {
-                return "";
+                return whyNoBackup;
             }
             tryWrite(snapshot, splitIndex - 1, refused, user);
             return "the entries " + splitIndex + " to " + lastIndex
                     + " are left out. The first one splits the group, but"
-                    + " this host lacks the new group. So the backup still contains the part of that group";
+                    + " this host lacks the new group. So the backup still contains the part of that group"
+                    + (whyNoBackup.isEmpty() ? "" : "; " + whyNoBackup);
         }
     }
 
@@ -121,6 +123,7 @@ public final class ReplicaReplay {
                 return replay.appliedIndex();
             }
             machine.checkAdministrator(user, new byte[0]);
+            whyNoBackup = machine.whyNoBackup();
             SnapshotCopy.copy(
                     files.disk(),
                     replay.writeIn(folder, files.owner(), 0, false).path(),

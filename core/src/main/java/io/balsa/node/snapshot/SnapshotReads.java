@@ -111,7 +111,7 @@ final class SnapshotReads implements Agent {
     private boolean isAnswered(final Answer answer, final OwnedState state) {
         final Request request = answer.request();
         final String refusal = state.rights().areRightsTrusted()
-                ? state.whyNoAdministrator(request.connectionId(), request.credentials())
+                ? state.whyNoCopy(request.connectionId(), request.credentials())
                 : "the node does not know the current rights; wait until it has caught up, or ask another node";
         return refusal == null
                 ? isSent(answer)

@@ -164,7 +164,7 @@ public final class SnapshotRequests {
         }
         final byte[] credentials = new byte[request.length()];
         request.buffer().getBytes(request.offset(), credentials);
-        final String refusal = state.whyNoAdministrator(request.connectionId(), credentials);
+        final String refusal = state.whyNoCopy(request.connectionId(), credentials);
         if (refusal != null) {
             return egress.offerText(
                     request.connectionId(), request.correlationId(), ResponseStatus.CHANGE_REFUSED, refusal);

@@ -1,9 +1,11 @@
 package io.balsa.ranges.backup;
 
 import io.balsa.client.ClientException;
+import io.balsa.client.RequestRejectedException;
 import io.balsa.ranges.RangeBackup;
 import io.balsa.ranges.Transaction;
 import io.balsa.ranges.client.StoreClient;
+import io.balsa.ranges.protocol.Restore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -11,12 +13,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies and restores a backup. */
 public final class BackupReader {
+    private static final int MOST_TRIES = 25;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final Manifest manifest;
     private final Consumer<String> progress;
 
@@ -30,11 +37,45 @@ public final class BackupReader {
         return manifest.content();
     }
 
-    /** Each write also reads the mark. So a second run that is late cannot overwrite what clients have written after the first one. */
+    /**
+     * The first commit closes the store to other clients, and the last one opens it. Each write also reads the mark. So a second run that is
+     * late cannot overwrite what clients have written after the first one.
+     *
+     * @param client serves only this restore
+     */
     public RangeBackup restore(final StoreClient client) throws IOException {
         final byte[] mark = RestoreMark.of(manifest.id());
         verify();
-        client.run(tx -> begin(tx, mark));
+        client.restore(new Restore(manifest.id(), manifest.content().version(), false));
+        try {
+            begin(client, mark);
+            load(client, mark);
+        } catch (final EndedByOther e) {
+            client.await(() -> client.markRanges(false));
+            throw e;
+        }
+        return manifest.content();
+    }
+
+    /** The groups of a new store get their command version a moment after their first leader. */
+    private static void begin(final StoreClient client, final byte[] mark) {
+        for (int tries = 1; ; tries++) {
+            try {
+                client.run(tx -> putMark(tx, mark));
+                client.await(() -> client.markRanges(true));
+                return;
+            } catch (final RequestRejectedException e) {
+                if (tries == MOST_TRIES) {
+                    throw new RequestRejectedException(
+                            "a restore needs this release on all hosts; upgrade them, and remove"
+                                    + " max.command.version from their settings (" + e.getMessage() + ")");
+                }
+                LockSupport.parkNanos(PAUSE_NS);
+            }
+        }
+    }
+
+    private void load(final StoreClient client, final byte[] mark) throws IOException {
         // The key of the mark is not reserved. If the backup has it, its value replaces the mark at the end.
         final AtomicReference<byte @Nullable []> displaced = new AtomicReference<>();
         read(
@@ -50,7 +91,11 @@ public final class BackupReader {
                     }
                     return true;
                 }));
-        return client.run(tx -> {
+        // All keys are there, so a plain get may see them. After the last commit, an interruption could not be made up
+        // for.
+        client.await(() -> client.markRanges(false));
+        client.restore(new Restore(manifest.id(), manifest.content().version(), true));
+        client.run(tx -> {
             checkMark(tx, mark);
             final byte[] value = displaced.get();
             if (value == null) {
@@ -58,25 +103,33 @@ public final class BackupReader {
             } else {
                 tx.put(RestoreMark.key(), value);
             }
-            return manifest.content();
+            return true;
         });
     }
 
-    private static boolean begin(final Transaction tx, final byte[] mark) {
+    private static boolean putMark(final Transaction tx, final byte[] mark) {
         final byte[] found = tx.get(RestoreMark.key());
         if (!Arrays.equals(found, mark)) {
             RestoreMark.checkAbsent(found);
             if (!tx.scan(new byte[0], null, 1).isEmpty()) {
                 throw new ClientException("the store has keys, and no restore is unfinished; restore into a new store");
             }
-            tx.put(RestoreMark.key(), mark);
         }
+        tx.put(RestoreMark.key(), mark);
         return true;
     }
 
     private static void checkMark(final Transaction tx, final byte[] mark) {
         if (!Arrays.equals(tx.get(RestoreMark.key()), mark)) {
-            throw new ClientException("another client has ended this restore; see the result of that client");
+            throw new EndedByOther();
+        }
+    }
+
+    private static final class EndedByOther extends ClientException {
+        private static final long serialVersionUID = 1;
+
+        EndedByOther() {
+            super("another client has ended this restore; see the result of that client");
         }
     }
 

@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.client.ClientException;
 import io.balsa.ranges.client.StoreClient;
+import io.balsa.ranges.protocol.Restore;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry that is in the store from the first write of a restore until its last one. A client looks for it before its first call, so no
- * program starts on a part of a backup. Threading: any thread.
+ * An entry that is in the store from the first write of a restore until its last one. The register refuses other clients meanwhile. It
+ * does not know of a restore by an earlier release, so a client also looks for this entry before its first call. Threading: any thread.
  */
 public final class RestoreMark {
     private static final String KEY = "\0balsa.restore";
@@ -34,8 +35,7 @@ public final class RestoreMark {
 
     static void checkAbsent(final byte @Nullable [] value) {
         if (value != null && new String(value, ISO_8859_1).startsWith(VALUE_PREFIX)) {
-            throw new ClientException("the store has only a part of a backup, because its restore is unfinished;"
-                    + " wait for that restore, or repeat it with the same backup");
+            throw new ClientException(Restore.UNFINISHED);
         }
     }
 
@@ -44,8 +44,13 @@ public final class RestoreMark {
         return isAbsent;
     }
 
-    /** Fails if the store has the mark. Concurrent calls share one read. */
+    /** Fails if the store has the mark. Concurrent calls share one read. If that fails, the calls that have come later read again. */
     public synchronized CompletableFuture<Void> look() {
+        final CompletableFuture<Void> earlier = look;
+        return earlier == null || earlier.isDone() ? sharedLook() : earlier.exceptionallyCompose(error -> sharedLook());
+    }
+
+    private synchronized CompletableFuture<Void> sharedLook() {
         if (look == null || look.isCompletedExceptionally()) {
             look = client.getAsync(key()).thenAccept(value -> {
                 checkAbsent(value);

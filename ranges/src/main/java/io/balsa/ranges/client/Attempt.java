@@ -11,6 +11,7 @@ import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.protocol.Spans;
+import java.lang.System.Logger.Level;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
@@ -50,6 +51,8 @@ final class Attempt extends SpanReader implements Transaction {
     private int openReads;
     private boolean hasStalled;
     private boolean hasEnded;
+    private boolean hasFailed;
+    private boolean hasLoggedLateWrite;
     private volatile long commitVersion = Commit.NONE;
 
     /** The error of a call after the end. The rest of the function is then missing, so the attempt should not commit. */
@@ -91,6 +94,7 @@ final class Attempt extends SpanReader implements Transaction {
     private synchronized <T extends @Nullable Object> CompletableFuture<T> end(
             final Alarms.@Nullable Alarm alarm, final CompletableFuture<T> outcome) {
         hasEnded = true;
+        hasFailed = failure != null || outcome.isCompletedExceptionally();
         if (alarm != null) {
             alarm.cancel();
         }
@@ -176,7 +180,7 @@ final class Attempt extends SpanReader implements Transaction {
     }
 
     private synchronized void change(final Key key, final Runnable change) {
-        checkRunning();
+        checkWritable();
         changedBytes -= lengthOf(key);
         change.run();
         changedBytes += lengthOf(key);
@@ -194,7 +198,7 @@ final class Attempt extends SpanReader implements Transaction {
     @Override
     public synchronized void clear(final byte[] from, final byte @Nullable [] untilExclusive) {
         final Span span = Arguments.span(from, untilExclusive);
-        checkRunning();
+        checkWritable();
         for (final NavigableMap<Key, ?> changed : List.of(footprint.writes(), footprint.adds())) {
             span.of(changed).keySet().forEach(key -> changedBytes -= lengthOf(key));
         }
@@ -287,8 +291,8 @@ final class Attempt extends SpanReader implements Transaction {
     }
 
     /**
-     * Returns since when the read waits for its next entry. Empty pages count as a wait for the store: the range passes deleted keys, and skips
-     * them in the next run.
+     * Returns since when the read waits for its next entry. Empty pages count as a wait for the store: the range passes deleted keys, which a
+     * sweep soon removes.
      */
     private synchronized long beforeNextPage(final long sentNs, final int entryCount) {
         hasStalled |= client.groups.nanoTime() - sentNs >= STALL_NS;
@@ -343,6 +347,19 @@ final class Attempt extends SpanReader implements Transaction {
         footprint.clears().list().forEach(spans::span);
         checkSize(changedBytes + spans.length());
         return changedBytes + spans.length();
+    }
+
+    /** The exception may end in a future that no code looks at. A run that has failed commits nothing, so its late writes do no harm. */
+    private void checkWritable() {
+        if (hasEnded && !hasFailed && !hasLoggedLateWrite) {
+            hasLoggedLateWrite = true;
+            Call.LOG.log(
+                    Level.WARNING,
+                    "a write has come after the end of its function, so the transaction may have committed without it: id="
+                            + id + "; return or join each future that writes",
+                    new IllegalStateException("the late write"));
+        }
+        checkRunning();
     }
 
     private void checkRunning() {

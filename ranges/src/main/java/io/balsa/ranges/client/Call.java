@@ -3,6 +3,7 @@ package io.balsa.ranges.client;
 import io.balsa.client.ClientException;
 import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.client.NoLeaderException;
+import io.balsa.monitoring.Logs;
 import io.balsa.ranges.CallLimits;
 import io.balsa.ranges.LimitExceededException;
 import io.balsa.ranges.RangeStore;
@@ -10,6 +11,7 @@ import io.balsa.ranges.Transaction;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +53,11 @@ final class Call<T extends @Nullable Object> {
     /** One slow run may be due to a pause of the process. After this many in a row, the function itself is too slow. */
     private static final int MOST_SLOW_RUNS = 3;
 
+    static final System.Logger LOG = Logs.named("io.balsa.ranges");
+
     private final StoreClient client;
     private final CallLimits limits;
+    private final Supplier<CompletableFuture<?>> gate;
     private final Executor executor;
     private final Function<Transaction, CompletableFuture<T>> function;
     private final CompletableFuture<T> future;
@@ -70,6 +76,7 @@ final class Call<T extends @Nullable Object> {
     private int conflicts;
     private int slowRuns;
     private boolean needsPin;
+    private volatile boolean hasReportedStop;
 
     /** Why no further attempt may commit. Guarded by this, as are the fields below. */
     private @Nullable RuntimeException stop;
@@ -83,34 +90,37 @@ final class Call<T extends @Nullable Object> {
     private Call(
             final StoreClient client,
             final CallLimits limits,
+            final Supplier<CompletableFuture<?>> gate,
             final Executor executor,
             final Function<Transaction, CompletableFuture<T>> function) {
         this.client = client;
         this.limits = limits;
+        this.gate = gate;
         this.executor = executor;
         this.function = function;
         future = new GuardedFuture<>(client) {
             @Override
             public boolean cancel(final boolean mayInterrupt) {
-                return stop(new CancellationException("the call was cancelled; nothing was written")) || isCancelled();
+                return (!isDone() && stop(new CancellationException("the call was cancelled; nothing was written")))
+                        || isCancelled();
             }
         };
     }
 
     /**
-     * @param gate the call begins when this has completed
+     * @param gate each attempt begins when its future has completed
      * @param executor runs the function
      */
     static <T extends @Nullable Object> CompletableFuture<T> run(
             final StoreClient client,
             final CallLimits limits,
-            final CompletableFuture<?> gate,
+            final Supplier<CompletableFuture<?>> gate,
             final Executor executor,
             final Function<Transaction, CompletableFuture<T>> function) {
-        final Call<T> call = new Call<>(client, limits, executor, function);
+        final Call<T> call = new Call<>(client, limits, gate, executor, function);
         final Duration timeout = limits.timeout();
         final Alarms.Alarm deadline = timeout == null ? null : client.alarms.every(timeout.toNanos(), call::onDeadline);
-        Futures.ignore(gate.thenCompose(none -> call.queueUp(client.entrance, Key.FIRST))
+        Futures.ignore(call.queueUp(client.entrance, Key.FIRST)
                 .thenCompose(none -> Futures.repeat(call::attempt))
                 .whenComplete((none, error) -> {
                     if (deadline != null) {
@@ -125,7 +135,7 @@ final class Call<T extends @Nullable Object> {
         final String facts =
                 "timeoutMs=" + Objects.requireNonNull(limits.timeout()).toMillis();
         if (!stop(new ClientException("the call has passed its timeout: " + facts + "; nothing was written"))) {
-            future.completeExceptionally(new IndeterminateOutcomeException("the call has passed its timeout, and may or"
+            report(new IndeterminateOutcomeException("the call has passed its timeout, and may or"
                     + " may not be committed: " + facts + "; read its keys before you run it again"));
         }
     }
@@ -140,19 +150,29 @@ final class Call<T extends @Nullable Object> {
             }
             action = onStop;
         }
-        final boolean hasEnded = future.completeExceptionally(cause);
+        final boolean hasEnded = report(cause);
         action.accept(cause);
         return hasEnded;
     }
 
-    /** A caller may also complete the future itself, as with {@link CompletableFuture#orTimeout}. */
+    private boolean report(final RuntimeException cause) {
+        hasReportedStop |= !future.isDone();
+        return future.completeExceptionally(cause);
+    }
+
+    /** A caller that completes the future itself, as with {@link CompletableFuture#orTimeout}, only stops waiting. */
     synchronized boolean isStopped() {
-        return stop != null || future.isDone();
+        return stop != null;
+    }
+
+    /** Returns whether the call has a timeout that has not passed. It then waits for the store, however long that is down. */
+    synchronized boolean hasTimeLeft() {
+        return limits.timeout() != null && stop == null;
     }
 
     private synchronized void checkNotStopped(final Consumer<RuntimeException> newOnStop) {
-        if (isStopped()) {
-            throw stop != null ? stop : new CancellationException("the call has ended");
+        if (stop != null) {
+            throw stop;
         }
         onStop = newOnStop;
     }
@@ -176,9 +196,23 @@ final class Call<T extends @Nullable Object> {
     /** The time in a queue does not count against the patience of the call. */
     private CompletableFuture<Void> queueUp(final KeyQueues queues, final Key key) {
         leaveQueue.run();
-        final CompletableFuture<Void> turn = queues.join(key);
+        final long sinceNs = client.groups.nanoTime();
+        final CompletableFuture<Void> turn = queues.join(key, error -> ownErrorOf(error, sinceNs));
         leaveQueue = () -> queues.leave(key, turn);
         return turn.thenRun(() -> startNs = client.groups.nanoTime());
+    }
+
+    /** Returns what the failure of another call's request to the register means for this waiting call, or null if it waits on. */
+    private @Nullable Throwable ownErrorOf(final Throwable error, final long sinceNs) {
+        if (!(error instanceof NoLeaderException)) {
+            return error;
+        }
+        final long waitedNs = client.groups.nanoTime() - sinceNs;
+        return hasTimeLeft() || waitedNs < client.groups.timeoutNs()
+                ? null
+                : new NoLeaderException("the register has not answered while the call waited for its turn: waitedMs="
+                        + TimeUnit.NANOSECONDS.toMillis(waitedNs)
+                        + "; nothing was written. See the status of the store");
     }
 
     private void end(final @Nullable Throwable error) {
@@ -191,8 +225,8 @@ final class Call<T extends @Nullable Object> {
         leaveQueue.run();
         if (error == null) {
             future.complete(result);
-        } else {
-            future.completeExceptionally(error);
+        } else if (!future.completeExceptionally(error) && !hasReportedStop) {
+            LOG.log(Level.WARNING, "a call has failed after its caller had stopped waiting: " + Futures.causeOf(error));
         }
     }
 
@@ -201,7 +235,7 @@ final class Call<T extends @Nullable Object> {
         final long waitingNs = client.groups.nanoTime();
         return client.admission.enter().thenCompose(none -> {
             startNs += client.groups.nanoTime() - waitingNs;
-            return Futures.then(begin(), this::runAt, this::onNoVersion);
+            return Futures.then(gate.get().thenCompose(open -> begin()), this::runAt, this::onNoVersion);
         });
     }
 
@@ -216,16 +250,22 @@ final class Call<T extends @Nullable Object> {
 
     private CompletableFuture<Boolean> onNoVersion(final Throwable error) {
         final boolean isLostPin = needsPin && !(error instanceof NoLeaderException);
-        if (!isLostPin && !(error instanceof Hindrance)) {
+        final boolean isPassing = isLostPin || error instanceof Hindrance;
+        if (!isPassing) {
             // Without the register, no call can run.
             client.entrance.failAll(error);
             client.losers.failAll(error);
-            client.admission.withdraw();
-            return CompletableFuture.failedFuture(error);
         }
         needsPin = false;
         client.admission.withdraw();
-        return retry(0, Committer.Setback.of(Hindrance.Kind.OVERLOADED));
+        return isPassing ? retry(0, Committer.Setback.of(Hindrance.Kind.OVERLOADED)) : retryInTime(error);
+    }
+
+    /** A request gives up after its own timeout, but a call with a timeout tries until that one. */
+    private CompletableFuture<Boolean> retryInTime(final Throwable error) {
+        return error instanceof NoLeaderException && hasTimeLeft()
+                ? retry(0, Committer.Setback.NO_LEADER)
+                : CompletableFuture.failedFuture(error);
     }
 
     private CompletableFuture<Boolean> runAt(final VersionReader.Moment moment) {
@@ -269,8 +309,11 @@ final class Call<T extends @Nullable Object> {
             client.admission.onResult(attempt.ageNs(), true);
         }
         client.admission.withdraw();
-        if (!(error instanceof Hindrance hindrance) || !attempt.hasFailedWith(error)) {
+        if (!attempt.hasFailedWith(error)) {
             return CompletableFuture.failedFuture(error);
+        }
+        if (!(error instanceof Hindrance hindrance)) {
+            return retryInTime(error);
         }
         needsPin |= hindrance.kind == Hindrance.Kind.TOO_OLD;
         slowRuns = hindrance.kind == Hindrance.Kind.SLOW ? slowRuns + 1 : 0;
@@ -298,16 +341,20 @@ final class Call<T extends @Nullable Object> {
                 : LEAST_CLAIM_MS
                         + Math.min(RangeStore.MAX_TRANSACTION_MS, 2 * TimeUnit.NANOSECONDS.toMillis(attempt.ageNs()));
         final Lock lock = new Lock(attempt.id(), name, (int) claimMs, attempt.footprint());
-        return commit(attempt, lock, bytes, client.groups.nanoTime())
+        final CompletableFuture<Committer.@Nullable Setback> outcome = commit(
+                        attempt, lock, bytes, client.groups.nanoTime())
                 .whenComplete((setback, error) -> {
                     client.admission.onResult(attempt.ageNs(), setback != null && setback.isLate());
                     client.admission.release(bytes);
-                })
-                .thenCompose(setback -> {
+                });
+        return Futures.then(
+                outcome,
+                setback -> {
                     // The finish of a commit removes the claims beside its locks.
                     claims.values().removeIf(id -> setback == null && id.equals(attempt.id()));
                     return setback == null ? CompletableFuture.completedFuture(false) : retry(attempt.ageNs(), setback);
-                });
+                },
+                this::retryInTime);
     }
 
     /** The function need not run again because a range splits. A lock with a claim keeps its id, so it is sent only once. */

@@ -13,6 +13,7 @@ import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
+import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.protocol.Status;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Commits one attempt, or one convoy of attempts: prepares it in its ranges, lets the register decide, and finishes the locks. */
@@ -31,6 +33,8 @@ final class Committer {
 
     /** The register is asked for an unknown outcome for this many request timeouts. */
     private static final int SETTLE_TIMEOUTS = 3;
+
+    private static final int SIZE_FIELDS = 3;
 
     /**
      * Why an attempt is not committed, and never will be.
@@ -42,6 +46,7 @@ final class Committer {
     record Setback(String reason, @Nullable Key key, int claimsAhead, boolean isLate) {
         static final Setback MOVED = of("its keys were moving");
         static final Setback TOO_LATE = new Setback("its commit came too late", null, 0, true);
+        static final Setback NO_LEADER = of("a group had no leader");
         static final Setback FORMAT_ONE = of("add and clear need this release on all hosts");
 
         /** Returns whether the same reads and changes may commit a moment later, under another id. */
@@ -69,6 +74,7 @@ final class Committer {
     private final Lock lock;
     private final int count;
     private final List<Span> wanted;
+    private final Predicate<IndeterminateOutcomeException> waitsOn;
     private final List<Part> parts = new ArrayList<>();
 
     /** Completes with null when all ranges have locked and checked their parts. */
@@ -82,8 +88,15 @@ final class Committer {
     /**
      * @param count number of transactions in the lock
      * @param wanted further keys for its claim
+     * @param waitsOn is asked again and again when the register has not told the outcome in the usual time
      */
-    Committer(final StoreClient client, final Lock lock, final int count, final List<Span> wanted) {
+    Committer(
+            final StoreClient client,
+            final Lock lock,
+            final int count,
+            final List<Span> wanted,
+            final Predicate<IndeterminateOutcomeException> waitsOn) {
+        this.waitsOn = waitsOn;
         this.wanted = wanted;
         this.client = client;
         this.lock = lock;
@@ -141,10 +154,32 @@ final class Committer {
             final Out request = Out.of(part.needsFormatTwo() ? RangeOperation.PREPARE_MORE : RangeOperation.PREPARE);
             part.writeMoreTo(lock.with(part).writeTo(request)).list(wanted, Out::span);
             onPrepare.accept(route.groupId());
-            parts.add(new Part(part, part.hull(), client.router.command(route, request)));
+            parts.add(new Part(part, part.hull(), prepare(route, request)));
             nextKey = lock.footprint().firstFrom(route.span().until());
             return !nextKey.isEnd();
         });
+    }
+
+    /** A leader refuses a prepare in the same way for its disk and for its heap. Only the heap is free again a moment later. */
+    private CompletableFuture<Router.Reply> prepare(final Route route, final Out request) {
+        return client.router.command(route, request).exceptionallyCompose(error -> {
+            if (!(Futures.causeOf(error) instanceof LeaderDiskFullException full)) {
+                return CompletableFuture.failedFuture(error);
+            }
+            return client.router.query(route, Out.of(RangeOperation.SIZE)).handle((size, failure) -> {
+                throw failure == null && size.status() == Status.OK && lacksHeap(size.body())
+                        ? new Hindrance(
+                                Hindrance.Kind.OVERLOADED, "the locks of other transactions fill the heap of a host")
+                        : full;
+            });
+        });
+    }
+
+    private static boolean lacksHeap(final In size) {
+        for (int skipped = 0; skipped < SIZE_FIELDS; skipped++) {
+            size.number();
+        }
+        return size.hasMore() && size.flag();
     }
 
     private CompletableFuture<@Nullable Setback> awaitPrepares() {
@@ -219,10 +254,12 @@ final class Committer {
     private CompletableFuture<@Nullable Setback> settle(final long deadlineNs) {
         return Futures.then(
                 client.register.settle(lock.id()),
-                settled -> settled == Commit.FORGOTTEN
+                settled -> settled.version() == Commit.FORGOTTEN
                         ? unknown("the register has forgotten it")
-                        : onDecided(Decision.keepingAll(settled)),
-                error -> client.groups.nanoTime() - deadlineNs > 0 || error instanceof RegisterClient.Replaced
+                        : onDecided(settled),
+                error -> error instanceof RegisterClient.Replaced
+                                || (client.groups.nanoTime() - deadlineNs > 0
+                                        && !waitsOn.test(unknownOutcome(error.getMessage())))
                         ? unknown(error.getMessage())
                         : Futures.then(
                                 client.groups.pause(SETTLE_PAUSE_NS),
@@ -231,9 +268,12 @@ final class Committer {
     }
 
     private CompletableFuture<@Nullable Setback> unknown(final @Nullable String reason) {
-        return CompletableFuture.failedFuture(
-                new IndeterminateOutcomeException("the transaction may or may not be committed: id=" + lock.id()
-                        + ", reason=" + reason + "; read its keys before you run it again"));
+        return CompletableFuture.failedFuture(unknownOutcome(reason));
+    }
+
+    private IndeterminateOutcomeException unknownOutcome(final @Nullable String reason) {
+        return new IndeterminateOutcomeException("the transaction may or may not be committed: id=" + lock.id()
+                + ", reason=" + reason + "; read its keys before you run it again");
     }
 
     private CompletableFuture<@Nullable Setback> onDecided(final Decision decision) {

@@ -1,5 +1,6 @@
 package io.balsa.ranges.client;
 
+import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.ranges.client.Committer.Setback;
 import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Format;
@@ -238,7 +239,7 @@ final class Convoys {
             }
             // A claim is named after the id of its attempt.
             lock = first.claimMs() > 0 ? first : new Lock(new Id(version, client.groups.random()), call, 0, footprint);
-            committer = new Committer(client, lock, members.size(), members.get(0).wanted);
+            committer = new Committer(client, lock, members.size(), members.get(0).wanted, this::waitsOn);
             bytes = sum;
             flying.add(this);
             lane.flyingBytes += bytes;
@@ -255,6 +256,14 @@ final class Convoys {
                         alarm.cancel();
                         land(setback, error);
                     }));
+        }
+
+        /** Ends the members that wait no longer for an unknown outcome. Returns whether others are left. */
+        private boolean waitsOn(final IndeterminateOutcomeException unknown) {
+            members.stream()
+                    .filter(member -> !member.call.hasTimeLeft())
+                    .forEach(member -> member.outcome.completeExceptionally(unknown));
+            return members.stream().anyMatch(member -> !member.outcome.isDone());
         }
 
         private void age() {
@@ -295,7 +304,7 @@ final class Convoys {
             final boolean isCommitted = setback == null && error == null;
             final boolean isFinal =
                     isCommitted || members.size() == 1 || (error != null && committer.hasAskedRegister());
-            if (setback != null) {
+            if (!isCommitted && !(error != null && Futures.causeOf(error) instanceof IndeterminateOutcomeException)) {
                 members.forEach(member -> member.call.onCommitFailed());
             }
             synchronized (Convoys.this) {

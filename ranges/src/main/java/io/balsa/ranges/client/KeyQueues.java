@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets only a few calls of a client run for each key. The others wait, in the order of their arrival.
@@ -21,7 +23,15 @@ final class KeyQueues {
     /** A call loses its place after this time, because it may be waiting for a later one, or for a range that the others do not need. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Queue(Set<CompletableFuture<Void>> running, Deque<CompletableFuture<Void>> waiting) {}
+    private record Queue(Set<CompletableFuture<Void>> running, Deque<Turn> waiting) {}
+
+    private static final class Turn extends CompletableFuture<Void> {
+        final Function<Throwable, @Nullable Throwable> ownError;
+
+        Turn(final Function<Throwable, @Nullable Throwable> ownError) {
+            this.ownError = ownError;
+        }
+    }
 
     private final Groups groups;
     private final int places;
@@ -33,9 +43,13 @@ final class KeyQueues {
         this.places = places;
     }
 
-    /** Returns a turn, which completes when it begins. The caller must {@link #leave} then. */
-    CompletableFuture<Void> join(final Key key) {
-        final CompletableFuture<Void> turn = new CompletableFuture<>();
+    /**
+     * Returns a turn, which completes when it begins. The caller must {@link #leave} then.
+     *
+     * @param ownError returns the error of the turn for that of {@link #failAll}, or null if it waits on
+     */
+    CompletableFuture<Void> join(final Key key, final Function<Throwable, @Nullable Throwable> ownError) {
+        final Turn turn = new Turn(ownError);
         synchronized (this) {
             final Queue queue =
                     queues.computeIfAbsent(key, any -> new Queue(new LinkedHashSet<>(), new ArrayDeque<>()));
@@ -106,15 +120,17 @@ final class KeyQueues {
         }
     }
 
-    /** Fails all calls that wait. */
+    /** Fails the waiting calls to which an error applies. */
     void failAll(final Throwable error) {
-        final List<CompletableFuture<Void>> turns = new ArrayList<>();
+        final List<Runnable> failures = new ArrayList<>();
         synchronized (this) {
             for (final Queue queue : queues.values()) {
-                turns.addAll(queue.waiting);
-                queue.waiting.clear();
+                queue.waiting.removeIf(turn -> {
+                    final Throwable own = turn.ownError.apply(error);
+                    return own != null && failures.add(() -> turn.completeExceptionally(own));
+                });
             }
         }
-        turns.forEach(turn -> turn.completeExceptionally(error));
+        failures.forEach(Runnable::run);
     }
 }

@@ -12,6 +12,7 @@ import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.Pin;
 import io.balsa.ranges.protocol.Read;
 import io.balsa.ranges.protocol.RegisterOperation;
+import io.balsa.ranges.protocol.Restore;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.statemachine.CommandRejectedException;
@@ -46,16 +47,27 @@ public final class RegisterClient {
     private boolean isAskingVersion;
     private @Nullable CompletableFuture<Long> nextVersion;
 
+    /** Marks all further requests as those of a restore. */
+    volatile @Nullable Restore restore;
+
     public RegisterClient(final Groups groups) {
         this.groups = groups;
     }
 
     public CompletableFuture<In> query(final Out request) {
-        return send(() -> groups.query(Route.REGISTER_GROUP, request.toBytes()), groups.nanoTime());
+        return send(() -> groups.query(Route.REGISTER_GROUP, bytesOf(request)), groups.nanoTime());
     }
 
     public CompletableFuture<In> command(final Out request) {
-        return send(() -> groups.command(Route.REGISTER_GROUP, request.toBytes()), groups.nanoTime());
+        return send(() -> groups.command(Route.REGISTER_GROUP, bytesOf(request)), groups.nanoTime());
+    }
+
+    private byte[] bytesOf(final Out request) {
+        final Restore mark = restore;
+        return (mark == null
+                        ? request
+                        : mark.writeTo(Out.of(RegisterOperation.RESTORE)).append(request))
+                .toBytes();
     }
 
     /** A new store has no register until all its first hosts run. A request waits for that, as it waits for a leader. */
@@ -142,18 +154,15 @@ public final class RegisterClient {
                             synchronized (this) {
                                 waiting = nextVersion;
                                 nextVersion = null;
-                                isAskingVersion = waiting != null && error == null;
+                                isAskingVersion = waiting != null;
+                            }
+                            if (waiting != null) {
+                                Futures.ignore(askVersion(waiting));
                             }
                             if (error == null) {
-                                if (waiting != null) {
-                                    Futures.ignore(askVersion(waiting));
-                                }
                                 version.complete(number);
                             } else {
                                 version.completeExceptionally(error);
-                                if (waiting != null) {
-                                    waiting.completeExceptionally(error);
-                                }
                             }
                         }));
         return version;
@@ -201,8 +210,12 @@ public final class RegisterClient {
                 (version, in) -> new Decision(onVersion(version), in.numberOr(Decision.KEEP_ALL)));
     }
 
-    public CompletableFuture<Long> settle(final Id id) {
-        return ask(() -> command(Out.of(RegisterOperation.SETTLE).id(id)), In::number, (version, in) -> version);
+    /** The version of the result may be {@link io.balsa.ranges.protocol.Commit#FORGOTTEN}. */
+    public CompletableFuture<Decision> settle(final Id id) {
+        return ask(
+                () -> command(Out.of(RegisterOperation.SETTLE).id(id)),
+                In::number,
+                (version, in) -> new Decision(version, in.numberOr(Decision.KEEP_ALL)));
     }
 
     /** Returns the version below which no read needs a value. */

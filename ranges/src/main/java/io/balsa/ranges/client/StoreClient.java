@@ -9,8 +9,10 @@ import io.balsa.ranges.Transaction;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
+import io.balsa.ranges.protocol.Restore;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.protocol.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -61,24 +63,26 @@ public final class StoreClient {
 
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
             final Function<Transaction, CompletableFuture<T>> function) {
-        return runAsync(CallLimits.NONE, Futures.done(), function);
+        return runAsync(CallLimits.NONE, Futures::done, function);
     }
 
-    /** @param gate the call begins when this has completed */
+    /** @param gate each attempt begins when its future has completed */
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
             final CallLimits limits,
-            final CompletableFuture<?> gate,
+            final Supplier<CompletableFuture<?>> gate,
             final Function<Transaction, CompletableFuture<T>> function) {
         return Call.run(this, limits, gate, Runnable::run, function);
     }
 
     public <T extends @Nullable Object> T run(final Function<Transaction, T> function) {
-        return run(CallLimits.NONE, Futures.done(), function);
+        return run(CallLimits.NONE, Futures::done, function);
     }
 
     /** Runs the function on the calling thread. An interrupt prevents further attempts, but the caller still learns the outcome. */
     public <T extends @Nullable Object> T run(
-            final CallLimits limits, final CompletableFuture<?> gate, final Function<Transaction, T> function) {
+            final CallLimits limits,
+            final Supplier<CompletableFuture<?>> gate,
+            final Function<Transaction, T> function) {
         checkMayBlock();
         final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
         final CompletableFuture<T> result = Call.run(this, limits, gate, tasks::add, transaction -> {
@@ -115,6 +119,26 @@ public final class StoreClient {
                 error -> Hindrance.is(error, Hindrance.Kind.TOO_OLD)
                         ? getAsync(checked.bytes())
                         : CompletableFuture.failedFuture(error));
+    }
+
+    /** Marks all further requests as those of a restore. */
+    public void restore(final Restore restore) {
+        register.restore = restore;
+    }
+
+    /** Tells all ranges whether a restore runs. */
+    public CompletableFuture<Void> markRanges(final boolean isRestoring) {
+        return router.walk(
+                Span.ALL,
+                false,
+                (route, part) -> Futures.then(
+                        router.command(
+                                route, Out.of(RangeOperation.RESTORE).span(part).flag(isRestoring)),
+                        reply -> CompletableFuture.completedFuture(reply.status() == Status.OK ? part : null),
+                        error -> Committer.isUnanswered(error) || error instanceof Hindrance
+                                ? CompletableFuture.<@Nullable Span>completedFuture(null)
+                                : CompletableFuture.failedFuture(error)),
+                () -> false);
     }
 
     public CompletableFuture<Snapshot> snapshotAsync() {

@@ -16,7 +16,6 @@ import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Status;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -77,10 +76,12 @@ final class Chores {
             return send(change.leftGroupId(), change.writeTo(Out.of(RangeOperation.SPLIT)))
                     .thenCompose(reply -> end(change, true));
         }
-        return identify(List.of(change.leftGroupId()))
-                .thenCompose(hasFormatTwo -> send(
+        return identify(change.leftGroupId())
+                .thenCompose(format -> send(
                         change.rightGroupId(),
-                        change.writeTo(Out.of(RangeOperation.FREEZE)).flag(hasFormatTwo)))
+                        change.writeTo(Out.of(RangeOperation.FREEZE))
+                                .flag(format > 1)
+                                .flag(format > 2)))
                 .thenCompose(frozen -> frozen.status() != Status.OK
                         ? end(change, false)
                         : send(
@@ -103,27 +104,25 @@ final class Chores {
                 });
     }
 
-    /** Changes ranges to format 2. Returns false if the register or one of them still has a replica of an older release. */
-    CompletableFuture<Boolean> identify(final List<Integer> groupIds) {
-        return (register.storeId() == Format.NO_STORE ? register.horizon() : Futures.done()).thenCompose(none -> {
-            if (register.storeId() == Format.NO_STORE) {
-                return CompletableFuture.completedFuture(false);
-            }
-            final Out command = Out.of(RangeOperation.IDENTIFY).number(register.storeId());
-            return Futures.then(
-                    Futures.all(groupIds.stream()
-                            .map(groupId -> send(groupId, command))
-                            .toList()),
-                    all -> CompletableFuture.completedFuture(true),
-                    error -> error instanceof RequestRejectedException
-                            ? CompletableFuture.completedFuture(false)
-                            : CompletableFuture.failedFuture(error));
-        });
+    /** Changes a range to format 2, unless it or the register still has a replica of an older release. Returns its format. */
+    CompletableFuture<Long> identify(final int groupId) {
+        return (register.storeId() == Format.NO_STORE ? register.horizon() : Futures.done())
+                .thenCompose(none -> register.storeId() == Format.NO_STORE
+                        ? CompletableFuture.completedFuture(1L)
+                        : Futures.then(
+                                send(groupId, Out.of(RangeOperation.IDENTIFY).number(register.storeId())),
+                                reply -> CompletableFuture.completedFuture(
+                                        reply.body().numberOr(2)),
+                                error -> error instanceof RequestRejectedException
+                                        ? CompletableFuture.completedFuture(1L)
+                                        : CompletableFuture.failedFuture(error)));
     }
 
-    /** Deletes the rows of cleared keys. */
+    /** Deletes the rows of cleared keys. Without room on the disk, this fails until the horizon has passed the clear. */
     CompletableFuture<Void> deleteCleared(final int groupId) {
-        return inSteps(groupId, Out.of(RangeOperation.CLEAR_STEP));
+        return register.horizon()
+                .thenCompose(horizon ->
+                        inSteps(groupId, Out.of(RangeOperation.CLEAR_STEP).number(horizon)));
     }
 
     private CompletableFuture<Void> inSteps(final int groupId, final Out command) {
@@ -146,9 +145,9 @@ final class Chores {
     /** A record outlives its locks, so a lock whose attempt is forgotten was not committed. */
     CompletableFuture<Void> settle(final Lock lock) {
         return register.settle(lock.id())
-                .thenCompose(version -> router.finish(
+                .thenCompose(decision -> router.finish(
                         lock.id(),
-                        version == Commit.FORGOTTEN ? Decision.ABORT : Decision.keepingAll(version),
+                        decision.version() == Commit.FORGOTTEN ? Decision.ABORT : decision,
                         lock.footprint().hull()))
                 .thenRun(() -> onDone.accept(Chore.SETTLE));
     }
@@ -157,10 +156,13 @@ final class Chores {
         return router.dropClaim(groupId, claim.call(), claim.id());
     }
 
+    /** Settling only asks which values the pins need. A commit that is released meanwhile has no lock left. */
     CompletableFuture<Void> finish(final Commit commit) {
-        return Futures.all(commit.spans().stream()
-                        .map(span -> router.finish(commit.id(), Decision.keepingAll(commit.version()), span))
-                        .toList())
+        return register.settle(commit.id())
+                .thenApply(now -> new Decision(commit.version(), now.keepBelow()))
+                .thenCompose(decision -> Futures.all(commit.spans().stream()
+                        .map(span -> router.finish(commit.id(), decision, span))
+                        .toList()))
                 .thenCompose(none ->
                         register.command(Out.of(RegisterOperation.FINISHED).id(commit.id())))
                 .thenRun(() -> onDone.accept(Chore.FINISH));

@@ -156,7 +156,8 @@ public final class Keeper {
                 .limit(MAX_IDENTIFIED)
                 .toList();
         if (!groupIds.isEmpty()) {
-            identifying = reported(chores.identify(groupIds));
+            identifying =
+                    reported(Futures.all(groupIds.stream().map(chores::identify).toList()));
         }
     }
 

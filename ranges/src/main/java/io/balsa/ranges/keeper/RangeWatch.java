@@ -29,7 +29,7 @@ final class RangeWatch {
     /** Least time between two tries to split or merge a range that has not changed. */
     private static final long AGAIN_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** A sweep reads the whole range. So it is due when the old rows are a quarter of the live ones. Before that, it needs the budget. */
+    /** A sweep of an earlier format reads the whole range. So it is due when the old rows are a quarter of the live ones. Before that, it needs the budget. */
     private static final int OLD_SHARE = 4;
 
     /** Old versions do not count as size, unless a snapshot keeps this many times the size of a range. A split or a move copies them all. */
@@ -177,7 +177,9 @@ final class RangeWatch {
                 || head.oldBytes() == 0
                 || head.isFrozen()
                 || nowNs - sweptNs < SWEEP_AGAIN_NS
-                || (head.oldBytes() * OLD_SHARE < head.liveBytes() && !budget.tryTake(head.bytes(), nowNs))) {
+                || (head.isMixed()
+                        && head.oldBytes() * OLD_SHARE < head.liveBytes()
+                        && !budget.tryTake(head.bytes(), nowNs))) {
             return null;
         }
         isSweeping = true;

@@ -2,7 +2,7 @@ package io.balsa.ranges.keeper;
 
 import java.util.concurrent.TimeUnit;
 
-/** Lets a host sweep the ranges with few old versions, too, at 250 KB a second. Threading: the keeper. */
+/** Lets a host sweep the ranges with few old rows of an earlier format, too, at 250 KB a second. Threading: the keeper. */
 final class SweepBudget {
     private static final long NS_PER_BYTE = 4_000;
 

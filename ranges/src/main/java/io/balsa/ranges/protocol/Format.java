@@ -6,20 +6,32 @@ package io.balsa.ranges.protocol;
  * <p>Format 2 only appends fields to the records and messages of format 1, and a reader of format 1 ignores them. So clients and hosts of both
  * releases work together. A group changes to format 2 when it gets the <em>id of its store</em>, which needs {@link #COMMAND_VERSION}. The
  * register chooses that id, and the keepers pass it to the ranges. Until then, a group stores and answers exactly as the older release does.
+ *
+ * <p>Format 3 keeps deleted keys and old values apart from the current ones, and knows whether a restore runs. A range of format 2 changes to
+ * it by itself, after a command of {@link #THIRD_COMMAND_VERSION} that leaves no clear waiting.
  */
 public final class Format {
-    public static final int VERSION = 2;
+    public static final int VERSION = 3;
 
     /** The command version of all groups that can change to format 2. */
     public static final int COMMAND_VERSION = 1;
 
+    /** The command version of all groups that can change to format 3. */
+    public static final int THIRD_COMMAND_VERSION = 2;
+
     /** In place of the id of a store: the group still has format 1. */
     public static final long NO_STORE = 0;
 
+    /** See {@link io.balsa.statemachine.StateMachine#whyNoBackup}. */
+    public static final String NO_GROUP_BACKUP =
+            "a copy of single groups of the range store may contain parts of transactions;"
+                    + " use 'balsa ranges backup' and 'balsa ranges restore'";
+
     private Format() {}
 
-    public static Out begin(final long storeId) {
-        return new Out().number(storeId == NO_STORE ? 1 : VERSION);
+    /** @param needsThree whether the record has a field of format 3 */
+    public static int of(final long storeId, final boolean needsThree) {
+        return needsThree ? VERSION : storeId == NO_STORE ? 1 : 2;
     }
 
     /** @throws IllegalStateException if this release cannot read the record */

@@ -61,6 +61,14 @@ public final class Out {
         return this;
     }
 
+    /** Appends another message. */
+    public Out append(final Out other) {
+        reserve(other.length);
+        System.arraycopy(other.buffer, 0, buffer, length, other.length);
+        length += other.length;
+        return this;
+    }
+
     public Out key(final Key key) {
         return bytes(key.isEnd() ? null : key.bytes());
     }

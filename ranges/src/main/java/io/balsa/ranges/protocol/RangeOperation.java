@@ -8,7 +8,7 @@ public enum RangeOperation {
     /** Query: {@link Read} &rarr; {@link Page}. */
     READ,
 
-    /** Query &rarr; bytes of current values, bytes of old versions, number of locks. */
+    /** Query &rarr; bytes of current values, bytes of old versions, number of locks, [whether the last command that the leader has refused lacked only heap]. */
     SIZE,
 
     /** Query &rarr; the key that halves the range by bytes. */
@@ -32,13 +32,13 @@ public enum RangeOperation {
     /** {@link Change}. */
     SPLIT,
 
-    /** {@link Change}, [whether the left neighbour has format 2] &rarr; the content of the range, which never serves again. */
+    /** {@link Change}, [whether the left neighbour has at least format 2, and whether it has format 3] &rarr; the content of the range, which never serves again. */
     FREEZE,
 
     /** {@link Change}, the content of the right neighbour. */
     ABSORB,
 
-    /** The id of the store. The range changes to format 2. A host of format 1 rejects this operation and all below. */
+    /** The id of the store &rarr; [3, if it has that format]. The range changes to format 2. A host of format 1 rejects this operation and all below. */
     IDENTIFY,
 
     /** As {@link #PREPARE}, with clears or adds. */
@@ -47,8 +47,10 @@ public enum RangeOperation {
     /** Query: span, version &rarr; the first part of the span, in which no key has changed since that version. Or a conflict. */
     CHECK,
 
-    /** &rarr; whether more is left. Deletes the next keys of the cleared spans. */
-    CLEAR_STEP;
+    /** A horizon, for format 3 &rarr; whether more is left. Deletes the next keys of the cleared spans. */
+    CLEAR_STEP,
+    /** Span, whether a restore runs. The range then sends plain gets to the register. It must have the whole span, and format 3. */
+    RESTORE;
 
     private static final RangeOperation[] ALL = values();
 

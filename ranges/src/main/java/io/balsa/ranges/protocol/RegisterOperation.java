@@ -32,7 +32,7 @@ public enum RegisterOperation {
     /** Ids whose callers know the outcome, and whose locks are gone. Deletes their records. */
     RELEASE,
 
-    /** Id &rarr; its version, {@link Commit#NONE} or {@link Commit#FORGOTTEN}. The attempt cannot commit afterwards. */
+    /** Id &rarr; its version, {@link Commit#NONE} or {@link Commit#FORGOTTEN}. The attempt cannot commit afterwards. In format 3, {@link Decision#keepBelow} follows. */
     SETTLE,
 
     /** Id of a commit whose locks a keeper has finished. Only its version is kept, for its caller. */
@@ -57,7 +57,12 @@ public enum RegisterOperation {
     END_CHANGE,
 
     /** Query: a list of ids, or an empty one for all &rarr; those {@link Pin}s that exist. A host of format 1 rejects it. */
-    PINS;
+    PINS,
+    /**
+     * {@link Restore}, and any request above. Its commit closes the store to the transactions and snapshots of all other clients, or opens it
+     * again. Needs {@link Format#THIRD_COMMAND_VERSION}.
+     */
+    RESTORE;
 
     private static final RegisterOperation[] ALL = values();
 

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * version. A keeper has the rows deleted in steps.
  *
  * @param list in the order of their versions
- * @param emptied some spans in which all keys are deleted. A log that is always trimmed from its start need not pass their rows again
+ * @param emptied in format 2, some spans in which all keys are deleted. They decide when a clear ends, so all replicas must keep them for as long
+ *     as one of them may run the older release. Format 3 has none
  */
 record Clears(List<Clear> list, List<Span> emptied) {
     static final Clears NONE = new Clears(List.of(), List.of());
@@ -69,15 +70,36 @@ record Clears(List<Clear> list, List<Span> emptied) {
 
     /** Returns the commit that has cleared the value of a top row, or null. */
     @Nullable
-    Decision of(final Key key, final byte[] stamped) {
-        if (!Layout.isDeleted(stamped)) {
+    Decision of(final Top top) {
+        if (!top.isDeleted()) {
             for (final Clear clear : list) {
-                if (clear.decision.version() > Layout.versionOf(stamped) && clear.span.contains(key)) {
+                if (clear.decision.version() > top.version() && clear.span.contains(top.key())) {
                     return clear.decision;
                 }
             }
         }
         return null;
+    }
+
+    /** Returns whether a top row has a value that is newer than one of these clears. Format 3 lists such keys in {@link Layout#REWRITTEN}. */
+    boolean isRewritten(final Top top) {
+        for (final Clear clear : list) {
+            if (clear.decision.version() <= top.version() && clear.span.contains(top.key())) {
+                return !top.isDeleted();
+            }
+        }
+        return false;
+    }
+
+    /** Returns the keys of a span that were cleared at or below a version. */
+    Spans until(final long version, final Span span) {
+        final Spans cleared = new Spans();
+        for (final Clear clear : list) {
+            if (clear.decision.version() <= version) {
+                cleared.add(clear.span.within(span));
+            }
+        }
+        return cleared;
     }
 
     /** Returns the oldest clear from a version on, or null. */

@@ -15,6 +15,11 @@ public final class Held {
                     held -> held.isCommitted() ? 2 * held.decision.version() : 2 * held.floor() + 1)
             .thenComparing(held -> held.lock.id());
 
+    // The objects of a lock, of each key that it changes, and of each of its spans.
+    private static final long LOCK_BYTES = 600;
+    private static final long CHANGE_BYTES = 250;
+    private static final long SPAN_BYTES = 140;
+
     private final Lock lock;
 
     /** Its commit, if there is one, has a higher version. */
@@ -70,6 +75,15 @@ public final class Held {
 
     byte[] encoded() {
         return encoded;
+    }
+
+    /** Returns about how much heap a lock takes, with its entries in the {@link Locks}. */
+    static long heapBytes(final Lock lock, final int encodedLength) {
+        final Footprint footprint = lock.footprint();
+        return LOCK_BYTES
+                + 2L * encodedLength
+                + CHANGE_BYTES * (footprint.writes().size() + footprint.adds().size())
+                + SPAN_BYTES * (footprint.reads().size() + footprint.clears().size());
     }
 
     public Lock lock() {

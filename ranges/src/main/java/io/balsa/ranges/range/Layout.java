@@ -15,11 +15,16 @@ import org.jspecify.annotations.Nullable;
  *   0 'c' id of a call       its claim
  *   0 'l' id of an attempt   its lock
  *   0 'x'                    the {@link Clears}, unless they are empty
- *   1 key 0 1                | version * 2, plus 1 if deleted: 8 | value |      the top row: the newest version of the key
- *   1 key 0 1 until: 8       the former value of the top row                    an old row: replaced by version `until`
+ *   1 key 0 1                | version * 2: 8 | value |    the top row of a key with a value
+ *   2 key 0 1                | version * 2 + 1: 8 |        the top row of a deleted key
+ *   3 key 0 1 until: 8       a former top row              an old row: the value that version `until` has replaced
+ *   4 key 0 1                nothing                       the key has got a value since a clear that still waits
  * </pre>
  *
- * A zero byte in a key is stored as 0 255, so rows sort like their keys. Numbers are big-endian. A get of the newest version reads one row
+ * The first byte names the <em>area</em> of a row. Formats 1 and 2 have all top rows and old rows in area 1. After the change to format 3,
+ * these stay there until they are replaced or swept.
+ *
+ * <p>A zero byte in a key is stored as 0 255, so rows sort like their keys. Numbers are big-endian. A get of the newest version reads one row
  * by its name, which needs no iterator and lets RocksDB use its filters.
  */
 final class Layout {
@@ -28,7 +33,10 @@ final class Layout {
     static final byte CLAIMS = 'c';
     static final byte LOCKS = 'l';
 
-    private static final byte[] END = {2};
+    static final byte LIVE = 1;
+    static final byte DELETED = 2;
+    static final byte OLD = 3;
+    static final byte REWRITTEN = 4;
 
     private Layout() {}
 
@@ -41,10 +49,10 @@ final class Layout {
                 .array();
     }
 
-    /** Returns the top row of a key. The rows of all lower keys are below it. */
-    static byte[] topRow(final Key key) {
+    /** Returns the row of a key in an area. The rows of all lower keys in that area are below it. */
+    static byte[] row(final byte area, final Key key) {
         if (key.isEnd()) {
-            return END;
+            return new byte[] {(byte) (area + 1)};
         }
         int length = 3;
         for (final byte value : key.bytes()) {
@@ -52,7 +60,7 @@ final class Layout {
         }
         final byte[] row = new byte[length];
         int at = 0;
-        row[at++] = 1;
+        row[at++] = area;
         for (final byte value : key.bytes()) {
             row[at++] = value;
             if (value == 0) {

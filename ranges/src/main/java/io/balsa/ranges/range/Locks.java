@@ -56,6 +56,7 @@ public final class Locks {
     private final NavigableMap<Id, Held> clearers = new TreeMap<>();
 
     private long bytes;
+    private long heapBytes;
 
     static Locks load(final StateReader state) {
         final Locks loaded = new Locks();
@@ -174,6 +175,10 @@ public final class Locks {
             onTurn.accept(held.lock(), decision);
         }
         return true;
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     boolean hasRoom() {
@@ -305,6 +310,7 @@ public final class Locks {
         final Id name = nameOf(kind, held);
         ofKind(kind).put(name, held);
         bytes += held.encoded().length;
+        heapBytes += Held.heapBytes(held.lock(), held.encoded().length);
         if (kind == Layout.CLAIMS) {
             return;
         }
@@ -327,6 +333,7 @@ public final class Locks {
             return false;
         }
         bytes -= held.encoded().length;
+        heapBytes -= Held.heapBytes(held.lock(), held.encoded().length);
         if (kind == Layout.LOCKS) {
             forChangedKeys(
                     held.lock().footprint(),

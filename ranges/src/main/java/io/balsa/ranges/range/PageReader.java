@@ -45,13 +45,14 @@ final class PageReader {
     static Out answer(
             final Read read, final StateReader state, final Head head, final Versions versions, final Locks locks) {
         final PageReader page = new PageReader(read);
-        versions.scan(state, read.span(), read.isBackward(), read.version(), (key, stamped, changedVersion) -> {
-            if (Layout.versionOf(stamped) <= read.version()) {
-                final boolean isCleared =
-                        changedVersion > Layout.versionOf(stamped) && changedVersion <= read.version();
-                return page.add(key, isCleared ? null : Layout.valueOf(stamped));
+        versions.scan(state, head, read.span(), read.isBackward(), read.version(), top -> {
+            final Key key = top.key();
+            if (top.version() <= read.version()) {
+                final long changedVersion = versions.changedVersion(top);
+                final boolean isCleared = changedVersion > top.version() && changedVersion <= read.version();
+                return page.add(key, isCleared ? null : Layout.valueOf(top.stamped()));
             }
-            final byte[] earlier = versions.earlier(state, key, read.version());
+            final byte[] earlier = versions.earlier(state, head, key, read.version());
             page.needsPin |= earlier == null && read.version() < head.droppedUntil();
             return page.add(key, earlier == null ? null : Layout.valueOf(earlier));
         });
@@ -68,7 +69,7 @@ final class PageReader {
             }
             return Out.of(Status.LOCKED).list(open, Out::id);
         }
-        return new Page(page.covered, page.entries, head.storeId(), page.needsPin).writeTo(Out.of(Status.OK));
+        return new Page(page.covered, page.entries, head.store().id(), page.needsPin).writeTo(Out.of(Status.OK));
     }
 
     /** Applies the committed locks, which are newer than any row of their keys. Returns false if the reader must ask the register. */

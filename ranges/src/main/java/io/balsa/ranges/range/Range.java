@@ -20,7 +20,6 @@ import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +47,12 @@ public final class Range {
 
     /** The largest size since the space was last reclaimed. */
     private long peakBytes;
+
+    /** Whether the last command had {@link Format#THIRD_COMMAND_VERSION}. */
+    private boolean knowsThree;
+
+    /** Whether the last command that this replica has refused as the leader lacked only heap. */
+    volatile boolean lacksHeap;
 
     /**
      * @param stepRows rows in a step of a clear or a check; the same on all replicas. A simulation has few rows, and needs short steps
@@ -95,6 +100,8 @@ public final class Range {
         in.require(operation.compareTo(RangeOperation.IDENTIFY) < 0
                 || command.version() >= Format.COMMAND_VERSION
                 || head.hasFormatTwo());
+        knowsThree = command.version() >= Format.THIRD_COMMAND_VERSION;
+        in.require(operation != RangeOperation.RESTORE || knowsThree);
         final Out answer =
                 switch (operation) {
                     case PREPARE -> prepare(batch, in);
@@ -102,15 +109,38 @@ public final class Range {
                     case FINISH -> finish(batch, in);
                     case DROP_CLAIM -> dropClaim(batch, in.id(), in.id());
                     case SWEEP -> sweep(batch, in.number());
-                    case CLEAR_STEP ->
-                        store(batch, versions.deleteCleared(batch, head)).flag(hasClears());
+                    case CLEAR_STEP -> deleteCleared(batch, knowsThree ? in.numberOr(0) : 0);
                     case SPLIT -> store(batch, Reshaping.split(batch, head, versions, locks, Change.read(in)));
-                    case FREEZE -> freeze(batch, Change.read(in), hasMore(in) && in.flag());
-                    case ABSORB -> store(batch, Reshaping.absorb(batch, head, Change.read(in), in.bytes()));
+                    case FREEZE -> freeze(batch, Change.read(in), formatOfLeft(in));
+                    case ABSORB -> store(batch, Reshaping.absorb(batch, head, versions, Change.read(in), in.bytes()));
                     case IDENTIFY -> store(batch, head.identified(in.number()));
+                    case RESTORE -> markRestore(batch, in.span(), in.flag());
                     default -> throw new CommandRejectedException("a query of the range store was sent as a command");
                 };
-        answer.copyTo(response);
+        if (knowsThree && !head.hasFormatThree() && !hasClears() && !head.isFrozen()) {
+            versions.onFormatThree(batch);
+            store(batch, head.inFormatThree());
+        }
+        (operation == RangeOperation.IDENTIFY && head.hasFormatThree() ? answer.number(head.format()) : answer)
+                .copyTo(response);
+    }
+
+    private int formatOfLeft(final In in) {
+        return hasMore(in) && in.flag() ? in.hasMore() && in.flag() ? Format.VERSION : 2 : 1;
+    }
+
+    private Out markRestore(final Batch batch, final Span span, final boolean isRestoring) {
+        if (!head.serves(span)) {
+            return Out.of(Status.MOVED);
+        }
+        return head.hasFormatThree() ? store(batch, head.restoring(isRestoring)) : Out.of(Status.REFUSED);
+    }
+
+    private Out deleteCleared(final Batch batch, final long horizon) {
+        if (hasClears()) {
+            store(batch, versions.deleteCleared(batch, head.swept(horizon, head.sweepFrom()), horizon));
+        }
+        return reclaimUnless(hasClears());
     }
 
     /** In format 1, a range ignores the later fields of a command, as its older replicas do. */
@@ -165,7 +195,7 @@ public final class Range {
         for (final Span span : lock.footprint().reads().list()) {
             final Key changed = leavesScans && !span.isPoint()
                     ? null
-                    : versions.firstChange(state, span, lock.id().version());
+                    : versions.firstChange(state, head, span, lock.id().version());
             if (changed != null) {
                 return changed;
             }
@@ -190,7 +220,7 @@ public final class Range {
         final Head[] written = {head};
         if (decision.isCommit()) {
             locks.remove(batch, Layout.CLAIMS, held.lock().call());
-            written[0] = head.hasFormatTwo() ? head.grown(version, 0, 0) : head;
+            written[0] = head.hasFormatTwo() ? head.grown(version, head.sizes()) : head;
         }
         locks.finish(
                 batch,
@@ -210,17 +240,21 @@ public final class Range {
         if (head.isFrozen()) {
             return Out.of(Status.MOVED);
         }
-        final Out answer = store(batch, Rows.sweep(batch, head, horizon));
-        final boolean hasMore = !head.sweepFrom().equals(Key.FIRST);
+        store(batch, Rows.sweep(batch, head, horizon));
+        return reclaimUnless(!head.sweepFrom().equals(Key.FIRST));
+    }
+
+    /** Answers a step that deletes rows. After the last one, a range that has lost a third of its size frees that space. */
+    private Out reclaimUnless(final boolean hasMore) {
         if (!hasMore && peakBytes - head.bytes() > Math.max(LEAST_RECLAIMED_BYTES, peakBytes / 3)) {
             peakBytes = head.bytes();
             onShrunk.run();
         }
-        return answer.flag(hasMore);
+        return Out.of(Status.OK).flag(hasMore);
     }
 
-    private Out freeze(final Batch batch, final Change change, final boolean leftHasFormatTwo) {
-        final boolean isReady = locks.locks().isEmpty() && !hasClears() && (leftHasFormatTwo || !head.hasFormatTwo());
+    private Out freeze(final Batch batch, final Change change, final int formatOfLeft) {
+        final boolean isReady = locks.locks().isEmpty() && !hasClears() && head.format() <= formatOfLeft;
         final Out answer = store(batch, Reshaping.freeze(head, isReady, change));
         return head.isFrozen() && head.lastChangeId() == change.id()
                 ? answer.bytes(Reshaping.contentOf(batch, head))
@@ -252,6 +286,7 @@ public final class Range {
                         .number(now.liveBytes())
                         .number(now.oldBytes())
                         .number(locks.locks().size())
+                        .flag(lacksHeap)
                         .copyTo(response);
             case MIDDLE ->
                 later.accept((view, late) -> {
@@ -265,6 +300,10 @@ public final class Range {
     private Out read(final Read read, final StateReader state) {
         if (!head.serves(read.span())) {
             return Out.of(Status.MOVED);
+        }
+        if (head.store().isRestoring() && read.version() == Read.NEWEST) {
+            // The reader then asks the register for a version, and is refused there.
+            return Out.of(Status.LOCKED).list(List.<Id>of(), Out::id);
         }
         load.add(read.span().from());
         return read.version() < head.horizon()
@@ -281,53 +320,22 @@ public final class Range {
         }
         final Out[] answer = {Out.of(Status.OK).span(span)};
         final int[] rows = {0};
-        versions.scan(state, span, false, version, (key, stamped, changedVersion) -> {
-            if (changedVersion > version) {
-                answer[0] = Out.of(Status.CONFLICT).key(key).number(0);
+        versions.scan(state, head, span, false, version, top -> {
+            if (versions.changedVersion(top) > version) {
+                answer[0] = Out.of(Status.CONFLICT).key(top.key()).number(0);
                 return false;
             }
-            rows[0] += Rows.weightOf(stamped);
+            rows[0] += Rows.weightOf(top.stamped());
             if (rows[0] >= stepRows) {
-                answer[0] = Out.of(Status.OK).span(span.through(key, false));
+                answer[0] = Out.of(Status.OK).span(span.through(top.key(), false));
             }
             return rows[0] < stepRows;
         });
         return answer[0];
     }
 
-    /** Returns the length of the values that the commit of a prepare may copy into old rows. */
-    static long copiedBytes(final In command, final StateReader state) {
-        long bytes = 0;
-        try {
-            if (isPrepare(RangeOperation.read(command))) {
-                for (final Key key : Lock.read(command).footprint().writes().keySet()) {
-                    final byte[] stamped = state.get(Layout.topRow(key));
-                    bytes += stamped == null || Layout.isDeleted(stamped) ? 0 : key.bytes().length + stamped.length;
-                }
-            }
-        } catch (final CommandRejectedException malformed) {
-            // Its sender learns the reason when it is applied.
-        }
-        return bytes;
-    }
-
-    private static boolean isPrepare(final RangeOperation operation) {
-        return operation == RangeOperation.PREPARE || operation == RangeOperation.PREPARE_MORE;
-    }
-
-    /** Returns whether a command needs room on the disk: for new values, or for the copy of a split. */
-    boolean addsData(final In command) {
-        return switch (RangeOperation.read(command)) {
-            case PREPARE, PREPARE_MORE -> {
-                final Footprint footprint = Lock.read(command).footprint();
-                if (command.hasMore()) {
-                    footprint.readMore(command);
-                }
-                yield !footprint.adds().isEmpty()
-                        || footprint.writes().values().stream().anyMatch(Objects::nonNull);
-            }
-            case SPLIT -> Change.read(command).id() > head.lastChangeId();
-            default -> false;
-        };
+    /** Returns how many bytes a {@link RangeOperation#CLEAR_STEP} would write now. */
+    long bytesOfClearStep(final StateReader state, final long horizon) {
+        return versions.bytesOfNextStep(state, head, knowsThree || head.hasFormatThree() ? horizon : 0);
     }
 }

@@ -26,7 +26,15 @@ public final class RecentValues {
         }
     }
 
-    private static final class Replaced {
+    /** Something that shares the limit. */
+    interface Kept {
+        /** Returns its size, which stays the same until {@link #discard}. */
+        long bytes();
+
+        void discard();
+    }
+
+    private final class Replaced implements Kept {
         final Name name;
         final long untilVersion;
         byte @Nullable [] stamped;
@@ -40,14 +48,22 @@ public final class RecentValues {
             this.untilVersion = untilVersion;
         }
 
-        long bytes() {
+        @Override
+        public long bytes() {
             return stamped == null ? 0 : (long) OBJECT_BYTES + name.key.bytes().length + stamped.length;
+        }
+
+        @Override
+        public void discard() {
+            newest.remove(name, this);
+            stamped = null;
+            earlier = null;
         }
     }
 
     private final long maxBytes;
     private final Map<Name, Replaced> newest = new HashMap<>();
-    private final ArrayDeque<Replaced> all = new ArrayDeque<>();
+    private final ArrayDeque<Kept> all = new ArrayDeque<>();
     private long bytes;
     private long lastOwner;
 
@@ -64,14 +80,16 @@ public final class RecentValues {
     synchronized void add(final long owner, final Key key, final byte @Nullable [] stamped, final long untilVersion) {
         final Replaced value = new Replaced(new Name(owner, key), stamped == null ? ABSENT : stamped, untilVersion);
         value.earlier = newest.put(value.name, value);
-        all.add(value);
-        bytes += value.bytes();
+        keep(value);
+    }
+
+    synchronized void keep(final Kept added) {
+        all.add(added);
+        bytes += added.bytes();
         while (bytes > maxBytes) {
-            final Replaced oldest = all.remove();
+            final Kept oldest = all.remove();
             bytes -= oldest.bytes();
-            newest.remove(oldest.name, oldest);
-            oldest.stamped = null;
-            oldest.earlier = null;
+            oldest.discard();
         }
     }
 

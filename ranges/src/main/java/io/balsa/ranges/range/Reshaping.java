@@ -5,6 +5,7 @@ import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.range.Head.Sizes;
 import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.StateReader;
 import io.balsa.statemachine.CommandRejectedException;
@@ -18,6 +19,8 @@ import java.util.Map;
  * a step has an effect only if its id is higher than all that the range has seen.
  */
 final class Reshaping {
+    private static final byte[] COUNTED_AREAS = {Layout.LIVE, Layout.DELETED, Layout.OLD};
+
     private Reshaping() {}
 
     static Head split(
@@ -30,20 +33,30 @@ final class Reshaping {
         if (left.isEmpty() || right.isEmpty() || head.isFrozen()) {
             throw new CommandRejectedException("the range does not have the key of the " + change);
         }
-        final Head[] child = {head.grown(0, -head.liveBytes(), -head.oldBytes()).changed(change.id(), right, false)};
-        Rows.visitRows(batch, right, (row, stamped) -> {
-            child[0] = Rows.count(child[0], row, stamped, 1);
-            return true;
-        });
+        final Sizes[] sizes = {Sizes.NONE};
+        for (final byte area : COUNTED_AREAS) {
+            Rows.visitRows(batch, area, right, (row, stamped) -> {
+                sizes[0] = sizes[0].plus(Sizes.of(row, stamped));
+                return true;
+            });
+        }
         final List<Map.Entry<byte[], byte[]>> rows = locks.split(batch, head, left, right);
         final Clears moved = versions.clears().within(right);
         if (!moved.equals(Clears.NONE)) {
             rows.add(Map.entry(Layout.CLEARS, moved.encode()));
         }
         versions.onSplit(batch, left);
-        rows.add(Map.entry(Layout.HEAD, child[0].encode()));
-        batch.split(change.rightGroupId(), Layout.topRow(change.key()), Layout.topRow(right.until()), rows);
-        return head.grown(0, -child[0].liveBytes(), -child[0].oldBytes()).changed(change.id(), left, false);
+        rows.add(Map.entry(
+                Layout.HEAD,
+                head.grown(0, sizes[0]).changed(change.id(), right, false).encode()));
+        for (byte area = Layout.LIVE; area <= Layout.REWRITTEN; area++) {
+            batch.split(
+                    change.rightGroupId(),
+                    Layout.row(area, right.from()),
+                    Layout.row(area, right.until()),
+                    area == Layout.LIVE ? rows : List.of());
+        }
+        return head.grown(0, head.sizes().minus(sizes[0])).changed(change.id(), left, false);
     }
 
     /** A frozen range never thaws, so a merge is never undone. A range that has grown or is in use refuses, and keeps to that answer. */
@@ -55,16 +68,16 @@ final class Reshaping {
 
     /** Returns the head and the rows of a frozen range. */
     static byte[] contentOf(final StateReader state, final Head head) {
-        final Span span = head.span();
         return new Out()
                 .bytes(head.encode())
                 .list(
-                        state.scan(Layout.topRow(span.from()), Layout.topRow(span.until()), Integer.MAX_VALUE),
+                        state.scan(new byte[] {Layout.LIVE}, null, Integer.MAX_VALUE),
                         (out, row) -> out.bytes(row.getKey()).bytes(row.getValue()))
                 .toBytes();
     }
 
-    static Head absorb(final Batch batch, final Head head, final Change change, final byte[] content) {
+    static Head absorb(
+            final Batch batch, final Head head, final Versions versions, final Change change, final byte[] content) {
         if (change.id() <= head.lastChangeId()) {
             return head;
         }
@@ -76,7 +89,9 @@ final class Reshaping {
         for (int left = in.integer(); left > 0; left--) {
             batch.put(in.bytes(), in.bytes());
         }
-        return head.grown(right.newestVersion(), right.liveBytes(), right.oldBytes())
+        versions.onMerge(right);
+        return head.grown(right.newestVersion(), head.sizes().plus(right.sizes()))
+                .restoring(head.store().isRestoring() || right.store().isRestoring())
                 .dropped(right.droppedUntil())
                 .swept(right.horizon(), Key.FIRST)
                 .changed(change.id(), head.span().hull(right.span()), false);

@@ -2,6 +2,8 @@ package io.balsa.ranges.range;
 
 import io.balsa.ranges.protocol.Format;
 import io.balsa.ranges.protocol.In;
+import io.balsa.ranges.protocol.Lock;
+import io.balsa.ranges.protocol.RangeOperation;
 import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.RocksStateMachine;
 import io.balsa.rocksdb.SharedDatabase;
@@ -9,21 +11,31 @@ import io.balsa.rocksdb.StateReader;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /** The state machine that keeps a {@link Range} in the database of its host. */
 public final class RocksRange extends RocksStateMachine {
+    /** A longer command is decoded before it enters the log, to count the heap of its lock. */
+    private static final int LONG_COMMAND_BYTES = 16 << 10;
+
     private final SharedDatabase database;
+    private final int groupId;
+    private final LockHeap lockHeap;
     private final Range range;
     private final Consumer<Range> onClosed;
+    private long countedHeapBytes;
 
     public RocksRange(
             final SharedDatabase database,
             final int groupId,
             final RecentValues recent,
+            final LockHeap lockHeap,
             final Consumer<Range> onClosed) {
         super(database, groupId);
         this.database = database;
+        this.groupId = groupId;
+        this.lockHeap = lockHeap;
         this.onClosed = onClosed;
         range = new Range(groupId, recent, Rows.STEP_ROWS, this::reclaimSpace);
     }
@@ -34,17 +46,38 @@ public final class RocksRange extends RocksStateMachine {
 
     @Override
     public int commandVersion() {
-        return Format.COMMAND_VERSION;
+        return Format.THIRD_COMMAND_VERSION;
+    }
+
+    @Override
+    public String whyNoBackup() {
+        return Format.NO_GROUP_BACKUP;
     }
 
     @Override
     protected void loadCache(final StateReader state) {
         range.reload(state);
+        countHeap(range.locks().heapBytes());
     }
 
     @Override
     protected void apply(final CommittedCommand command, final Batch batch, final ResponseWriter response) {
         range.apply(command, batch, response);
+        countHeap(range.locks().heapBytes());
+        if (command.length() > LONG_COMMAND_BYTES && isPrepare(command.buffer(), command.offset())) {
+            final In start = In.copyOf(command.buffer(), command.offset() + 1, LONG_COMMAND_BYTES);
+            lockHeap.onApplied(groupId, start.id());
+        }
+    }
+
+    private void countHeap(final long bytes) {
+        lockHeap.add(bytes - countedHeapBytes);
+        countedHeapBytes = bytes;
+    }
+
+    private static boolean isPrepare(final DirectBuffer command, final int offset) {
+        final int code = command.getByte(offset);
+        return code == RangeOperation.PREPARE.ordinal() || code == RangeOperation.PREPARE_MORE.ordinal();
     }
 
     @Override
@@ -57,7 +90,7 @@ public final class RocksRange extends RocksStateMachine {
         range.query(In.copyOf(query, offset, length), state, response, answer -> later(response, answer));
     }
 
-    /** On a full disk, the steps that end a transaction still pass. So do deletions, while there is room for their old versions. */
+    /** On a full disk, the steps that end a transaction still pass. So do clears. Deletes, and the steps of a clear, need room for the values that they copy. */
     @Override
     protected boolean canTake(
             final DirectBuffer command,
@@ -65,12 +98,23 @@ public final class RocksRange extends RocksStateMachine {
             final int length,
             final long pendingBytes,
             final StateReader state) {
-        return (!isDiskFull() || !range.addsData(In.copyOf(command, offset, length)))
-                && database.tryTakeRoom(() -> Range.copiedBytes(In.copyOf(command, offset, length), state));
+        final Supplier<Demand> demand = () -> Demand.of(range, In.copyOf(command, offset, length));
+        if ((isDiskFull() && demand.get().addsData())
+                || !database.tryTakeRoom(() -> demand.get().copiedBytes(state))) {
+            range.lacksHeap = false;
+            return false;
+        }
+        final Lock lock = length > LONG_COMMAND_BYTES ? demand.get().lock() : null;
+        final boolean hasHeap = lock != null
+                ? lockHeap.tryPromise(groupId, lock.id(), Held.heapBytes(lock, length), System.nanoTime())
+                : length == 0 || !isPrepare(command, offset) || lockHeap.hasRoomForShort();
+        range.lacksHeap |= !hasHeap;
+        return hasHeap;
     }
 
     @Override
     public void close() {
+        countHeap(0);
         onClosed.accept(range);
         super.close();
     }

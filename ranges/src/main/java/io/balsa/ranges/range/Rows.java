@@ -3,12 +3,18 @@ package io.balsa.ranges.range;
 import io.balsa.ranges.protocol.Decision;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.range.Head.Sizes;
 import io.balsa.rocksdb.Batch;
+import io.balsa.rocksdb.Cursor;
 import io.balsa.rocksdb.StateReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the rows that {@link Layout} shows, and counts their bytes in the head. */
@@ -25,113 +31,164 @@ final class Rows {
         return 1 + stamped.length / (STEP_BYTES / STEP_ROWS);
     }
 
-    /** Passes the top row of each key in a span, with its stamped value, until the visitor returns false. Returns whether it has seen all. */
-    static boolean visitTops(
+    /** Returns the top row of a key in an area, or null. */
+    static @Nullable Top get(final StateReader state, final byte area, final Key key) {
+        final byte[] row = Layout.row(area, key);
+        final byte[] stamped = state.get(row);
+        return stamped == null ? null : new Top(key, row, stamped);
+    }
+
+    /** Returns the top row of a key, or null. */
+    static @Nullable Top top(final StateReader state, final Head head, final Key key) {
+        final Top live = get(state, Layout.LIVE, key);
+        return live != null || head.sizes().apart() == 0 ? live : get(state, Layout.DELETED, key);
+    }
+
+    /** Lends the top rows that an area has in a span, one after the other, and then null. */
+    static <T> T withTops(
             final StateReader state,
+            final byte area,
             final Span span,
             final boolean isBackward,
-            final BiPredicate<byte[], byte[]> visitor) {
-        final byte[] first = Layout.topRow(span.from());
-        if (span.isPoint()) {
-            final byte[] stamped = state.get(first);
-            return stamped == null || visitor.test(first, stamped);
-        }
-        return state.withCursor(first, Layout.topRow(span.until()), rows -> {
-            boolean isOnRow = isBackward ? rows.seekBefore(null) : rows.seek(first);
-            while (isOnRow) {
-                final byte[] row = rows.key();
-                if (!Layout.isTop(row)) {
-                    isOnRow = isBackward ? rows.seekBefore(Layout.afterTopOf(row)) : rows.seek(Layout.afterKeyOf(row));
-                } else if (visitor.test(row, rows.value())) {
-                    isOnRow = isBackward ? rows.previous() : rows.next();
-                } else {
-                    return false;
-                }
+            final Function<Supplier<@Nullable Top>, T> reader) {
+        return state.withCursor(
+                Layout.row(area, span.from()),
+                Layout.row(area, span.until()),
+                rows -> reader.apply(new Tops(rows, isBackward)));
+    }
+
+    /** Passes these rows to a visitor until it returns false. Returns whether it has seen all. */
+    static boolean visitTops(
+            final StateReader state,
+            final byte area,
+            final Span span,
+            final boolean isBackward,
+            final Predicate<Top> visitor) {
+        return withTops(state, area, span, isBackward, tops -> {
+            Top top = tops.get();
+            while (top != null && visitor.test(top)) {
+                top = tops.get();
             }
-            return true;
+            return top == null;
         });
     }
 
+    private static final class Tops implements Supplier<@Nullable Top> {
+        private final Cursor rows;
+        private final boolean isBackward;
+        private boolean hasBegun;
+
+        Tops(final Cursor rows, final boolean isBackward) {
+            this.rows = rows;
+            this.isBackward = isBackward;
+        }
+
+        @Override
+        public @Nullable Top get() {
+            boolean isOnRow = hasBegun
+                    ? isBackward ? rows.previous() : rows.next()
+                    : isBackward ? rows.seekBefore(null) : rows.seek(new byte[0]);
+            hasBegun = true;
+            while (isOnRow) {
+                final byte[] row = rows.key();
+                if (Layout.isTop(row)) {
+                    return new Top(Layout.keyOf(row), row, rows.value());
+                }
+                isOnRow = isBackward ? rows.seekBefore(Layout.afterTopOf(row)) : rows.seek(Layout.afterKeyOf(row));
+            }
+            return null;
+        }
+    }
+
     /** Returns the old row that has the value of a key at a version, or null. */
-    static byte @Nullable [] oldValue(final StateReader state, final Key key, final long version) {
-        final byte[] topRow = Layout.topRow(key);
+    static byte @Nullable [] oldValue(final StateReader state, final Head head, final Key key, final long version) {
+        // The rows of an earlier format are the older ones.
+        final byte[] mixed = head.isMixed() ? firstReplacedAfter(state, Layout.LIVE, key, version) : null;
+        final byte[] old = mixed != null || head.sizes().apart() == 0
+                ? mixed
+                : firstReplacedAfter(state, Layout.OLD, key, version);
         // Only the first value that was replaced after the version can be the one. A deletion has no old row.
+        return old == null || Layout.versionOf(old) > version ? null : old;
+    }
+
+    private static byte @Nullable [] firstReplacedAfter(
+            final StateReader state, final byte area, final Key key, final long version) {
+        final byte[] row = Layout.row(area, key);
         final List<Map.Entry<byte[], byte[]>> old =
-                state.scan(Layout.oldRow(topRow, version + 1), Layout.afterKeyOf(topRow), 1);
-        return old.isEmpty() || Layout.versionOf(old.get(0).getValue()) > version
-                ? null
-                : old.get(0).getValue();
+                state.scan(Layout.oldRow(row, version + 1), Layout.afterKeyOf(row), 1);
+        return old.isEmpty() ? null : old.get(0).getValue();
     }
 
-    /**
-     * Stores the newest version of a key.
-     *
-     * @param before its top row, or null
-     */
+    /** Returns the top row that a key gets with a value, or with its deletion for null. */
+    static Top topOf(final Head head, final Key key, final byte @Nullable [] value, final long version) {
+        final byte area = value == null && head.hasFormatThree() ? Layout.DELETED : Layout.LIVE;
+        return new Top(key, Layout.row(area, key), Layout.stamped(version, value));
+    }
+
+    /** Stores a top row, in place of the one before it. */
     static Head replace(
-            final Batch batch,
-            final Head head,
-            final Key key,
-            final byte @Nullable [] before,
-            final byte @Nullable [] value,
-            final Decision decision) {
-        final byte[] row = Layout.topRow(key);
-        final byte[] stamped = Layout.stamped(decision.version(), value);
-        batch.put(row, stamped);
-        final Head written = count(head.grown(decision.version(), 0, 0), row, stamped, 1);
+            final Batch batch, final Head head, final @Nullable Top before, final Top top, final Decision decision) {
+        batch.put(top.row(), top.stamped());
+        final Sizes written = head.sizes().plus(Sizes.of(top.row(), top.stamped()));
         if (before == null) {
-            return written;
+            return head.grown(decision.version(), written);
         }
-        final Head replaced = count(written, row, before, -1);
-        if (Layout.isDeleted(before)) {
-            return replaced;
+        if (before.row()[0] != top.row()[0]) {
+            batch.delete(before.row());
         }
-        if (Layout.versionOf(before) >= decision.keepBelow()) {
-            return replaced.dropped(decision.version());
+        final Sizes replaced = written.minus(Sizes.of(before.row(), before.stamped()));
+        if (!isKept(before, decision)) {
+            return head.grown(decision.version(), replaced).dropped(before.isDeleted() ? 0 : decision.version());
         }
-        final byte[] oldRow = Layout.oldRow(row, decision.version());
-        batch.put(oldRow, before);
-        return count(replaced, oldRow, before, 1);
+        final byte[] oldRow = Layout.oldRow(
+                Layout.row(head.hasFormatThree() ? Layout.OLD : Layout.LIVE, top.key()), decision.version());
+        batch.put(oldRow, before.stamped());
+        return head.grown(decision.version(), replaced.plus(Sizes.of(oldRow, before.stamped())));
     }
 
-    /** Adds a row to the sizes in the head, or subtracts it for a sign of -1. */
-    static Head count(final Head head, final byte[] row, final byte[] stamped, final int sign) {
-        final long bytes = sign * ((long) row.length + stamped.length);
-        return Layout.isTop(row) && !Layout.isDeleted(stamped) ? head.grown(0, bytes, 0) : head.grown(0, 0, bytes);
+    /** Returns whether a commit copies the value that it replaces into an old row. */
+    static boolean isKept(final Top top, final Decision decision) {
+        return !top.isDeleted() && top.version() < decision.keepBelow();
+    }
+
+    /** Deletes a top row without a trace, because no read can see it. */
+    static Head remove(final Batch batch, final Head head, final Top top) {
+        batch.delete(top.row());
+        return head.grown(0, head.sizes().minus(Sizes.of(top.row(), top.stamped())));
     }
 
     /** Deletes the next rows that no read at or above the horizon can see. After the last row, the sweep begins at the first one again. */
     static Head sweep(final Batch batch, final Head head, final long newHorizon) {
         final long horizon = Math.max(head.horizon(), newHorizon);
         final List<byte[]> hidden = new ArrayList<>();
-        final byte[] first = Layout.topRow(head.span().from());
-        final Head swept = batch.withCursor(first, Layout.topRow(head.span().until()), rows -> {
+        final byte[] first = {head.hasFormatThree() && !head.isMixed() ? Layout.DELETED : Layout.LIVE};
+        final Head swept = batch.withCursor(first, Layout.row(Layout.OLD, Key.END), rows -> {
             long seenBytes = 0;
-            long hiddenBytes = 0;
+            Sizes left = head.sizes();
             boolean isOnRow = rows.seek(head.sweepFrom().bytes());
             for (int seen = 0; isOnRow && seen < STEP_ROWS && seenBytes < STEP_BYTES; seen++) {
                 final byte[] row = rows.key();
                 final byte[] stamped = rows.value();
-                final int bytes = row.length + stamped.length;
-                seenBytes += bytes;
+                seenBytes += (long) row.length + stamped.length;
                 if (Layout.isTop(row)
                         ? Layout.isDeleted(stamped) && Layout.versionOf(stamped) <= horizon
                         : Layout.untilVersionOf(row) <= horizon) {
                     hidden.add(row);
-                    hiddenBytes += bytes;
+                    left = left.minus(Sizes.of(row, stamped));
                 }
                 isOnRow = rows.next();
             }
-            return head.grown(0, 0, -hiddenBytes).swept(horizon, isOnRow ? Key.of(rows.key()) : Key.FIRST);
+            return head.grown(0, left).swept(horizon, isOnRow ? Key.of(rows.key()) : Key.FIRST);
         });
         hidden.forEach(batch::delete);
         return swept;
     }
 
-    /** Passes each row of a span with its value, until the visitor returns false. */
-    static void visitRows(final StateReader state, final Span span, final BiPredicate<byte[], byte[]> visitor) {
-        final byte[] first = Layout.topRow(span.from());
-        state.withCursor(first, Layout.topRow(span.until()), rows -> {
+    /** Passes each row that an area has in a span, with its value, until the visitor returns false. */
+    static void visitRows(
+            final StateReader state, final byte area, final Span span, final BiPredicate<byte[], byte[]> visitor) {
+        final byte[] first = Layout.row(area, span.from());
+        state.withCursor(first, Layout.row(area, span.until()), rows -> {
             boolean isOnRow = rows.seek(first);
             while (isOnRow && visitor.test(rows.key(), rows.value())) {
                 isOnRow = rows.next();
@@ -140,19 +197,48 @@ final class Rows {
         });
     }
 
-    /** Returns the first key after half of the bytes, or else the last key. Returns null if the range has fewer than two keys. */
+    /**
+     * Returns the first key after half of the bytes, or else the last key. Returns null if the range has fewer than two keys.
+     *
+     * <p>A range that is too large because of its old rows may have few keys with a value. So all areas count, in the order of the keys.
+     */
     static @Nullable Key middle(final StateReader state, final Head head) {
-        final long[] seenBytes = {0};
-        final byte[][] found = {new byte[0]};
-        visitRows(state, head.span(), (row, stamped) -> {
-            final boolean isCandidate = seenBytes[0] > 0 && Layout.isTop(row);
-            if (isCandidate) {
-                found[0] = row;
+        return withRows(
+                state,
+                Layout.LIVE,
+                live -> withRows(
+                        state,
+                        Layout.DELETED,
+                        deleted -> withRows(state, Layout.OLD, old -> middle(List.of(live, deleted, old), head))));
+    }
+
+    private static @Nullable Key withRows(
+            final StateReader state, final byte area, final Function<Cursor, @Nullable Key> reader) {
+        return state.withCursor(new byte[] {area}, Layout.row(area, Key.END), reader);
+    }
+
+    private static @Nullable Key middle(final List<Cursor> areas, final Head head) {
+        final PriorityQueue<Map.Entry<Key, Cursor>> next = new PriorityQueue<>(Map.Entry.comparingByKey());
+        areas.stream()
+                .filter(rows -> rows.seek(new byte[0]))
+                .forEach(rows -> next.add(Map.entry(Layout.keyOf(rows.key()), rows)));
+        Key last = null;
+        Key found = null;
+        for (long seenBytes = 0; !next.isEmpty(); ) {
+            final Map.Entry<Key, Cursor> first = next.remove();
+            if (last != null && !last.equals(first.getKey())) {
+                found = first.getKey();
+                if (2 * seenBytes >= head.bytes()) {
+                    break;
+                }
             }
-            final boolean isDone = isCandidate && 2 * seenBytes[0] >= head.bytes();
-            seenBytes[0] += (long) row.length + stamped.length;
-            return !isDone;
-        });
-        return found[0].length == 0 ? null : Layout.keyOf(found[0]);
+            last = first.getKey();
+            final Cursor rows = first.getValue();
+            seenBytes += (long) rows.key().length + rows.value().length;
+            if (rows.next()) {
+                next.add(Map.entry(Layout.keyOf(rows.key()), rows));
+            }
+        }
+        return found;
     }
 }

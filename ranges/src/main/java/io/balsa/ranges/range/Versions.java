@@ -12,6 +12,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,34 +28,27 @@ final class Versions {
     /** A commit deletes this share of a step of its cleared rows at once. So a small clear needs no keeper. */
     private static final int FIRST_CLEAR_SHARE = 16;
 
-    private static final int GAP_SHARE = 128;
+    /** A walk over this share of a step is worth a place in {@link Clears#emptied}. */
+    private static final int EMPTIED_SHARE = 128;
 
     /** Opening a cursor costs about as much as deleting this many rows. */
     private static final int CURSOR_ROWS = 4;
 
-    /** The number of rows in a cleared span is unknown. Its gap should outlast many cuts. */
-    private static final long CLEARED_ROWS = 1 << 20;
-
-    /** Gets a key with its top row, and returns whether the scan continues. */
-    @FunctionalInterface
-    interface Visitor {
-        /** @param changedVersion the version of the last change of the key, which may be a clear */
-        boolean visit(Key key, byte[] stamped, long changedVersion);
-    }
-
     private final RecentValues recent;
+    private final RecentDeletions deletions;
     private final long owner;
     private final int stepRows;
-    private final Gaps gaps;
+    /** The keys that the running command has deleted, by the versions of their commits. */
+    private final Map<Long, NavigableSet<Key>> deleted = new TreeMap<>();
+
     private volatile Clears clears;
 
     /** @param newestVersion no stored row has a higher version */
     Versions(final RecentValues recent, final int stepRows, final Clears clears, final long newestVersion) {
         this.stepRows = stepRows;
-        gaps = new Gaps(Math.max(2, stepRows / GAP_SHARE));
-        clears.emptied().forEach(span -> gaps.onCleared(new Gaps.Gap(span, newestVersion, CLEARED_ROWS)));
         this.clears = clears;
         this.recent = recent;
+        deletions = new RecentDeletions(recent, newestVersion);
         owner = recent.newOwner();
     }
 
@@ -61,8 +58,16 @@ final class Versions {
 
     /** Keeps only what concerns the keys that the range has after a split. */
     void onSplit(final Batch batch, final Span left) {
-        gaps.keepWithin(left);
         store(batch, clears.within(left));
+    }
+
+    void onMerge(final Head right) {
+        deletions.onUnknown(right.newestVersion());
+    }
+
+    /** No clear may wait, because its {@link Layout#REWRITTEN} rows would be missing. */
+    void onFormatThree(final Batch batch) {
+        store(batch, Clears.NONE);
     }
 
     private void store(final Batch batch, final Clears changed) {
@@ -72,193 +77,184 @@ final class Versions {
         }
     }
 
-    /**
-     * Visits the keys of a span, but may skip those that were deleted at or below a version. Only a query may call this, because replicas
-     * skip different keys.
-     */
+    /** Visits the keys of a span until the visitor returns false. It may skip those that have had no value since a version. */
     void scan(
             final StateReader state,
+            final Head head,
             final Span span,
             final boolean isBackward,
             final long version,
-            final Visitor visitor) {
-        final Scan scan = new Scan(isBackward, visitor);
-        Span rest = span;
-        for (final Gaps.Gap gap : gaps.in(span, isBackward)) {
-            if (gap.version() <= version) {
-                final Span skipped = gap.span().within(rest);
-                scan.pass(state, rest.after(skipped, !isBackward));
-                rest = rest.after(skipped, isBackward);
+            final Predicate<Top> visitor) {
+        if (span.isPoint()) {
+            final Top top = deletions.hasAfter(version)
+                    ? Rows.top(state, head, span.from())
+                    : Rows.get(state, Layout.LIVE, span.from());
+            if (top != null) {
+                visitor.test(top);
             }
-            if (scan.hasEnded) {
-                break;
-            }
+        } else if (head.hasFormatThree()) {
+            new Scan(state, span, isBackward, visitor)
+                    .run(clears.until(version, span), deletions.after(version, span, isBackward));
+        } else {
+            Rows.visitTops(state, Layout.LIVE, span, isBackward, visitor);
         }
-        scan.pass(state, rest);
-        scan.found.forEach(gap -> gaps.onFound(gap, isBackward));
     }
 
-    /** Returns a key of a span that has changed after a version, or null. It visits all rows, so all replicas return the same key. */
+    /** Returns the first key of a span that has changed after a version, or null. */
     @Nullable
-    Key firstChange(final StateReader state, final Span span, final long version) {
+    Key firstChange(final StateReader state, final Head head, final Span span, final long version) {
         final List<Key> changed = new ArrayList<>(1);
-        Rows.visitTops(state, span, false, (row, stamped) -> {
-            final Key key = Layout.keyOf(row);
-            return changedVersion(key, stamped) <= version || !changed.add(key);
-        });
+        scan(state, head, span, false, version, top -> changedVersion(top) <= version || !changed.add(top.key()));
         return changed.isEmpty() ? null : changed.get(0);
     }
 
-    private long changedVersion(final Key key, final byte[] stamped) {
-        final Decision cleared = clears.of(key, stamped);
-        return cleared == null ? Layout.versionOf(stamped) : cleared.version();
+    /** Returns the version of the last change of a key, which may be a clear. */
+    long changedVersion(final Top top) {
+        final Decision cleared = clears.of(top);
+        return cleared == null ? top.version() : cleared.version();
     }
 
     /** Returns the stamped value that a key had at a version below its top row. Returns null if it had none, or if that value was dropped. */
-    byte @Nullable [] earlier(final StateReader state, final Key key, final long version) {
+    byte @Nullable [] earlier(final StateReader state, final Head head, final Key key, final long version) {
         final byte[] remembered = recent.at(owner, key, version);
-        return remembered != null ? remembered : Rows.oldValue(state, key, version);
+        return remembered != null ? remembered : Rows.oldValue(state, head, key, version);
     }
 
     /** Stores the changes of a commit. */
     Head apply(final Batch batch, final Head head, final Footprint footprint, final Decision decision) {
-        Head written = footprint.clears().isEmpty() ? head : clear(batch, head, footprint, decision);
+        Head written = head;
+        if (!footprint.clears().isEmpty()) {
+            final Clears joined = clears.with(footprint.clears().list(), decision);
+            written = take(batch, head, plan(batch, head, joined, decision.version(), stepRows / FIRST_CLEAR_SHARE), 0);
+        }
         for (final Map.Entry<Key, byte @Nullable []> write : footprint.writes().entrySet()) {
-            written = write(batch, written, write.getKey(), write.getValue(), decision);
+            final Top before = Rows.top(batch, written, write.getKey());
+            written = write(batch, written, write.getKey(), before, write.getValue(), decision);
         }
         for (final Map.Entry<Key, Long> add : footprint.adds().entrySet()) {
-            final byte[] stamped = batch.get(Layout.topRow(add.getKey()));
-            final byte[] before =
-                    stamped == null || clears.of(add.getKey(), stamped) != null ? null : Layout.valueOf(stamped);
-            written = write(batch, written, add.getKey(), Footprint.sum(before, add.getValue()), decision);
+            final Top before = Rows.top(batch, written, add.getKey());
+            final byte[] value = before == null || clears.of(before) != null ? null : Layout.valueOf(before.stamped());
+            written = write(batch, written, add.getKey(), before, Footprint.sum(value, add.getValue()), decision);
         }
-        return written;
+        return noteDeletions(written);
     }
 
-    private Head clear(final Batch batch, final Head head, final Footprint footprint, final Decision decision) {
-        final Clears stored = clears;
-        clears = clears.with(footprint.clears().list(), decision);
-        final Head written = deleteCleared(batch, head, decision.version(), stepRows / FIRST_CLEAR_SHARE, stored);
-        for (final Clear left : clears.list()) {
-            if (left.decision().equals(decision)) {
-                gaps.onCleared(new Gaps.Gap(left.span(), decision.version(), CLEARED_ROWS));
+    /** Deletes the next keys of the cleared spans. Those of a clear at or below the horizon leave no row. */
+    Head deleteCleared(final Batch batch, final Head head, final long horizon) {
+        return noteDeletions(take(batch, head, plan(batch, head, clears, 0, stepRows), horizon));
+    }
+
+    /** Returns how many bytes {@link #deleteCleared} would write with a horizon. */
+    long bytesOfNextStep(final StateReader state, final Head head, final long horizon) {
+        long bytes = 0;
+        for (final Top top : plan(state, head, clears, 0, stepRows).tops.values()) {
+            final Decision cleared = clears.of(top);
+            if (cleared != null && cleared.version() > horizon) {
+                bytes += top.row().length + Long.BYTES + (Rows.isKept(top, cleared) ? top.bytes() : 0);
             }
         }
-        return written;
+        return bytes;
     }
 
-    /** Deletes the next keys of the cleared spans. */
-    Head deleteCleared(final Batch batch, final Head head) {
-        return deleteCleared(batch, head, 0, stepRows, clears);
-    }
+    /** The top rows that a step passes, and the clears before and after it. */
+    private record Step(Map<Key, Top> tops, Clears before, Clears after) {}
 
     /**
-     * @param fromVersion older clears are left alone
-     * @param stored the clears that are in the database
+     * Chooses the rows of a step. In format 3, the step of a commit ends before a value that it would copy, because only the keeper's steps
+     * can wait for room on the disk.
+     *
+     * @param fromVersion the version of that commit, or 0; older clears are left alone
      */
-    private Head deleteCleared(
-            final Batch batch, final Head head, final long fromVersion, final int mostRows, final Clears stored) {
+    private Step plan(
+            final StateReader state, final Head head, final Clears all, final long fromVersion, final int mostRows) {
+        final boolean mayCopy = fromVersion == 0 || !head.hasFormatThree();
+        final Map<Key, Top> tops = new TreeMap<>();
         final int[] rows = {mostRows};
-        Head written = head;
-        for (Clear clear = clears.first(fromVersion); clear != null && rows[0] > 0; clear = clears.first(fromVersion)) {
+        Clears left = all;
+        for (Clear clear = left.first(fromVersion); clear != null && rows[0] > 0; clear = left.first(fromVersion)) {
             rows[0] -= CURSOR_ROWS;
-            final Deque<Map.Entry<Key, byte[]>> seen = new ArrayDeque<>();
-            final boolean isDone = Rows.visitTops(batch, clear.span(), false, (row, stamped) -> {
-                seen.add(Map.entry(Layout.keyOf(row), stamped));
-                rows[0] -= Rows.weightOf(stamped);
+            final Deque<Top> seen = new ArrayDeque<>();
+            final Key[] end = {clear.span().until()};
+            Rows.visitTops(state, Layout.LIVE, clear.span(), false, top -> {
+                final Decision cleared = all.of(top);
+                if (!mayCopy && cleared != null && Rows.isKept(top, cleared)) {
+                    rows[0] = 0;
+                    end[0] = top.key();
+                    return false;
+                }
+                seen.add(top);
+                // An earlier walk of this step may have met the row. It counts as what that walk leaves of it.
+                rows[0] -= cleared != null && tops.containsKey(top.key()) ? 1 : Rows.weightOf(top.stamped());
+                end[0] = rows[0] > 0 ? end[0] : top.key().next();
                 return rows[0] > 0;
             });
-            boolean isEmpty = true;
-            for (final Map.Entry<Key, byte[]> top : seen) {
-                final Decision cleared = clears.of(top.getKey(), top.getValue());
-                if (cleared != null) {
-                    written = replace(batch, written, top.getKey(), top.getValue(), null, cleared);
-                }
-                isEmpty &= cleared != null || Layout.isDeleted(top.getValue());
-            }
-            final Span walked =
-                    isDone ? clear.span() : clear.span().through(seen.getLast().getKey(), false);
-            clears = clears.after(walked, isEmpty && seen.size() >= gaps.leastRows);
+            seen.forEach(top -> tops.put(top.key(), top));
+            final boolean isEmptied = !head.hasFormatThree()
+                    && seen.size() >= Math.max(2, stepRows / EMPTIED_SHARE)
+                    && seen.stream().allMatch(top -> top.isDeleted() || all.of(top) != null);
+            left = left.after(new Span(clear.span().from(), end[0]), isEmptied);
         }
-        final Clears left = clears;
-        clears = stored;
-        store(batch, left);
+        return new Step(tops, all, left);
+    }
+
+    private Head take(final Batch batch, final Head head, final Step step, final long horizon) {
+        Head written = head;
+        for (final Top top : step.tops.values()) {
+            final Decision cleared = step.before.of(top);
+            if (head.hasFormatThree()
+                    && step.before.isRewritten(top)
+                    && (cleared != null || !step.after.isRewritten(top))) {
+                batch.delete(Layout.row(Layout.REWRITTEN, top.key()));
+            }
+            if (cleared != null) {
+                written = cleared.version() <= horizon
+                        ? Rows.remove(batch, written, top)
+                        : replace(batch, written, top, Rows.topOf(head, top.key(), null, cleared.version()), cleared);
+            }
+        }
+        store(batch, step.after);
         return written;
     }
 
     private Head write(
-            final Batch batch, final Head head, final Key key, final byte @Nullable [] value, final Decision decision) {
-        final byte[] before = batch.get(Layout.topRow(key));
-        final Decision cleared = before == null ? null : clears.of(key, before);
-        if (cleared == null || cleared.version() == decision.version()) {
-            return replace(batch, head, key, before, value, decision);
-        }
-        final Head deleted = replace(batch, head, key, before, null, cleared);
-        return replace(batch, deleted, key, Layout.stamped(cleared.version(), null), value, decision);
-    }
-
-    private Head replace(
             final Batch batch,
             final Head head,
             final Key key,
-            final byte @Nullable [] before,
+            final @Nullable Top before,
             final byte @Nullable [] value,
             final Decision decision) {
-        if (value == null && (before == null || Layout.isDeleted(before))) {
-            return head;
+        final Top top = Rows.topOf(head, key, value, decision.version());
+        if (head.hasFormatThree() && clears.isRewritten(top)) {
+            batch.put(Layout.row(Layout.REWRITTEN, key), new byte[0]);
+        } else if (head.hasFormatThree() && before != null && clears.isRewritten(before)) {
+            batch.delete(Layout.row(Layout.REWRITTEN, key));
         }
         if (value != null) {
-            gaps.onWritten(key);
             store(batch, clears.withValueAt(key));
         }
-        recent.add(owner, key, before, decision.version());
-        return Rows.replace(batch, head, key, before, value, decision);
+        final Decision cleared = before == null ? null : clears.of(before);
+        if (cleared == null || cleared.version() == decision.version()) {
+            return replace(batch, head, before, top, decision);
+        }
+        final Top deletion = Rows.topOf(head, key, null, cleared.version());
+        return replace(batch, replace(batch, head, before, deletion, cleared), deletion, top, decision);
     }
 
-    /** One scan, which notes the runs of deleted keys that it passes. */
-    private final class Scan {
-        private final List<Gaps.Gap> found = new ArrayList<>(0);
-        private final boolean isBackward;
-        private final Visitor visitor;
-        private boolean hasEnded;
-        private @Nullable Key lastLive;
-        private Key lastDeleted = Key.FIRST;
-        private long deletedVersion;
-        private int deletedRows;
-
-        Scan(final boolean isBackward, final Visitor visitor) {
-            this.isBackward = isBackward;
-            this.visitor = visitor;
+    private Head replace(
+            final Batch batch, final Head head, final @Nullable Top before, final Top top, final Decision decision) {
+        if (top.isDeleted() && (before == null || before.isDeleted())) {
+            return head;
         }
-
-        void pass(final StateReader state, final Span part) {
-            if (hasEnded || part.isEmpty()) {
-                return;
-            }
-            lastLive = null;
-            hasEnded = !Rows.visitTops(state, part, isBackward, (row, stamped) -> {
-                final Key key = Layout.keyOf(row);
-                final long changedVersion = changedVersion(key, stamped);
-                if (Layout.isDeleted(stamped) || changedVersion > Layout.versionOf(stamped)) {
-                    lastDeleted = key;
-                    deletedVersion = Math.max(deletedVersion, changedVersion);
-                    deletedRows++;
-                } else {
-                    endRun(part);
-                    lastLive = key;
-                }
-                return visitor.visit(key, stamped, changedVersion);
-            });
-            endRun(part);
+        if (top.isDeleted()) {
+            deleted.computeIfAbsent(decision.version(), any -> new TreeSet<>()).add(top.key());
         }
+        recent.add(owner, top.key(), before == null ? null : before.stamped(), decision.version());
+        return Rows.replace(batch, head, before, top, decision);
+    }
 
-        private void endRun(final Span part) {
-            if (deletedRows >= gaps.leastRows) {
-                final Span rest = lastLive == null ? part : part.after(part.through(lastLive, isBackward), isBackward);
-                found.add(new Gaps.Gap(rest.through(lastDeleted, isBackward), deletedVersion, deletedRows));
-            }
-            deletedRows = 0;
-            deletedVersion = 0;
-        }
+    private Head noteDeletions(final Head head) {
+        deleted.forEach(deletions::add);
+        deleted.clear();
+        return head;
     }
 }

@@ -46,6 +46,11 @@ final class Outcomes {
         return version;
     }
 
+    /** Lets the next commit have a version above the given one. */
+    void skipTo(final long earlierVersion) {
+        version = Math.max(version, earlierVersion);
+    }
+
     void expire(final long timeMs, final long oldestAttempt) {
         while (!forbidden.isEmpty() && forbidden.first().version() < oldestAttempt) {
             forbidden.pollFirst();

@@ -9,10 +9,12 @@ import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.Pin;
 import io.balsa.ranges.protocol.RegisterOperation;
+import io.balsa.ranges.protocol.Restore;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
+import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateSnapshot;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The state machine of group 0. It decodes each {@link RegisterOperation}, and passes it to one of its three parts. */
 public final class Register implements TimedStateMachine {
@@ -41,27 +44,38 @@ public final class Register implements TimedStateMachine {
     private Horizon horizon = new Horizon();
     private Directory directory = new Directory();
     private long storeId = Format.NO_STORE;
+    /** The restore that has closed the store to other clients. */
+    private @Nullable Restore unfinished;
 
     @Override
     public int commandVersion() {
-        return Format.COMMAND_VERSION;
+        return Format.THIRD_COMMAND_VERSION;
+    }
+
+    @Override
+    public String whyNoBackup() {
+        return Format.NO_GROUP_BACKUP;
     }
 
     @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
         final In in = In.copyOf(command.buffer(), command.offset(), command.length());
-        final RegisterOperation operation = RegisterOperation.read(in);
+        final boolean knowsThree = command.version() >= Format.THIRD_COMMAND_VERSION;
+        final RegisterOperation first = RegisterOperation.read(in);
+        in.require(first != RegisterOperation.RESTORE || knowsThree);
+        final Restore restore = first == RegisterOperation.RESTORE ? Restore.read(in) : null;
+        final RegisterOperation operation = restore == null ? first : RegisterOperation.read(in);
         if (storeId == Format.NO_STORE && command.version() >= Format.COMMAND_VERSION) {
             // A store that replaces another one begins later, or at least with another session.
             storeId = (command.timeMs() << HASH_BITS) + Math.floorMod(command.sessionId(), 1 << HASH_BITS) + 1;
         }
         final Out out = new Out();
         switch (operation) {
-            case COMMIT -> out.number(commit(in, command.timeMs()));
+            case COMMIT -> out.number(commit(in, command.timeMs(), restore));
             case RELEASE -> in.list(In::id).forEach(outcomes::release);
             case SETTLE -> out.number(outcomes.settle(in.id()));
             case FINISHED -> outcomes.onFinished(in.id(), horizon.nowMs());
-            case PIN -> pin(in, command.timeMs(), out);
+            case PIN -> pin(in, command.timeMs(), restore, out);
             case UNPIN -> horizon.unpin(in.id());
             case HORIZON -> out.number(advance(command.timeMs()).version());
             case BEGIN_SPLIT -> write(directory.beginSplit(in.integer(), in.key()), out);
@@ -70,7 +84,8 @@ public final class Register implements TimedStateMachine {
             default -> in.require(false);
         }
         advance(command.timeMs());
-        if (sign(out) && operation == RegisterOperation.COMMIT) {
+        if (sign(out)
+                && (operation == RegisterOperation.COMMIT || (knowsThree && operation == RegisterOperation.SETTLE))) {
             out.number(horizon.keepBelow());
         }
         out.copyTo(response);
@@ -94,7 +109,14 @@ public final class Register implements TimedStateMachine {
         return horizon;
     }
 
-    private long commit(final In in, final long timeMs) {
+    /** A restore of another backup may read, and then finds the mark of the unfinished one. */
+    private void checkOpen(final @Nullable Restore restore) {
+        if (unfinished != null && restore == null) {
+            throw new CommandRejectedException(Restore.UNFINISHED);
+        }
+    }
+
+    private long commit(final In in, final long timeMs, final @Nullable Restore restore) {
         final Id id = in.id();
         final List<Span> spans = in.list(In::span);
         final List<Id> released = in.list(In::id);
@@ -105,14 +127,26 @@ public final class Register implements TimedStateMachine {
             return Commit.NONE;
         }
         released.forEach(outcomes::release);
+        if (unfinished != null && (restore == null || restore.backupId() != unfinished.backupId())) {
+            return outcomes.versionOf(id);
+        }
+        if (restore != null) {
+            outcomes.skipTo(restore.version());
+        }
         final long version = outcomes.commit(id, spans, count, advance(timeMs).oldestAttempt());
+        if (restore != null && version != Commit.NONE) {
+            unfinished = restore.isLast() ? null : restore;
+        }
         horizon.onCommit(outcomes.version());
         return version;
     }
 
-    private void pin(final In in, final long timeMs, final Out out) {
+    private void pin(final In in, final long timeMs, final @Nullable Restore restore, final Out out) {
         final long nonce = in.number();
         final boolean isRenewal = in.flag();
+        if (!isRenewal) {
+            checkOpen(restore);
+        }
         final Id id = new Id(isRenewal ? in.number() : outcomes.version(), nonce);
         final Key client = hasMore(in) ? in.key() : Key.FIRST;
         in.require(client.bytes().length <= MAX_CLIENT_BYTES);
@@ -131,8 +165,13 @@ public final class Register implements TimedStateMachine {
     public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
         final In in = In.copyOf(query, offset, length);
         final Out out = new Out();
-        switch (RegisterOperation.read(in)) {
-            case VERSION -> sign(out.number(outcomes.version()));
+        final RegisterOperation first = RegisterOperation.read(in);
+        final Restore restore = first == RegisterOperation.RESTORE ? Restore.read(in) : null;
+        switch (restore == null ? first : RegisterOperation.read(in)) {
+            case VERSION -> {
+                checkOpen(restore);
+                sign(out.number(outcomes.version()));
+            }
             case COMMITTED -> listCommitted(in.number(), in.list(In::id), out);
             case ROUTES -> {
                 final byte[] key = in.bytesOrNull();
@@ -189,14 +228,14 @@ public final class Register implements TimedStateMachine {
     }
 
     private byte[] encode() {
-        final Out out = Format.begin(storeId);
+        final Out out = new Out().number(Format.of(storeId, unfinished != null));
         outcomes.writeTo(out);
         horizon.writeTo(out);
         directory.writeTo(out);
         if (sign(out)) {
             writePins(horizon.pins().stream(), out);
         }
-        return out.toBytes();
+        return (unfinished == null ? out : unfinished.writeTo(out)).toBytes();
     }
 
     @Override
@@ -216,6 +255,7 @@ public final class Register implements TimedStateMachine {
         if (in.hasMore()) {
             in.list(Pin::read).forEach(horizon::describe);
         }
+        unfinished = in.hasMore() ? Restore.read(in) : null;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftHost;
 import io.balsa.ranges.keeper.Keeper;
 import io.balsa.ranges.protocol.Route;
+import io.balsa.ranges.range.LockHeap;
 import io.balsa.ranges.range.Range;
 import io.balsa.ranges.range.RecentValues;
 import io.balsa.ranges.range.RocksRange;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Machines {
     private final SharedDatabase database;
     private final RecentValues recent;
+    private final LockHeap lockHeap = new LockHeap(Runtime.getRuntime().maxMemory() / 8);
     private final Map<Integer, Range> ranges = new ConcurrentHashMap<>();
 
     /** @param memoryBytes the memory of the database. A sixteenth of that, or of the heap, is for the values that commits have replaced */
@@ -34,7 +36,8 @@ public final class Machines {
         if (groupId == Route.REGISTER_GROUP) {
             return new Register();
         }
-        final RocksRange machine = new RocksRange(database, groupId, recent, closed -> ranges.remove(groupId, closed));
+        final RocksRange machine =
+                new RocksRange(database, groupId, recent, lockHeap, closed -> ranges.remove(groupId, closed));
         ranges.put(groupId, machine.range());
         return machine;
     }

@@ -79,7 +79,7 @@ public final class StoreMetrics {
                 gauge("register_up", "1 if this host leads the register, and it answers.", ofRegister(any -> 1)),
                 gauge(
                         "version",
-                        "Committed transactions that wrote; only on the register's leader.",
+                        "Version of the last commit; only on the register's leader.",
                         ofRegister(RegisterWork::version)),
                 gauge(
                         "oldest_commit",

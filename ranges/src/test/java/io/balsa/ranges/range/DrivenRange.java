@@ -34,9 +34,10 @@ final class DrivenRange {
 
     final Range range = new Range(Route.FIRST_GROUP, new RecentValues(0), STEP_ROWS, () -> {});
 
-    private final MemoryRows rows = new MemoryRows(this::onSplit);
+    final MemoryRows rows = new MemoryRows(this::onSplit);
     private DrivenRange child;
     private long lastNonce;
+    private int commandVersion = Format.COMMAND_VERSION;
 
     private record Command(DirectBuffer buffer, int version, long index, long term, long sessionId, int offset)
             implements CommittedCommand {
@@ -57,18 +58,25 @@ final class DrivenRange {
 
     private void onSplit(final int groupId, final MemoryRows part) {
         child = new DrivenRange();
+        child.commandVersion = commandVersion;
         child.rows.load(part.encode());
         child.range.reload(child.rows);
     }
 
     Reply apply(final Out command) {
-        final Command entry = new Command(new UnsafeBuffer(command.toBytes()), Format.COMMAND_VERSION, 1, 1, 1, 0);
+        final Command entry = new Command(new UnsafeBuffer(command.toBytes()), commandVersion, 1, 1, 1, 0);
         return Reply.of(Answer.of(response -> range.apply(entry, rows, response)));
     }
 
     DrivenRange inFormatTwo() {
         apply(Out.of(RangeOperation.IDENTIFY).number(7));
         return this;
+    }
+
+    /** Lets the next command change the format, unless a clear waits. */
+    DrivenRange upgraded() {
+        commandVersion = Format.THIRD_COMMAND_VERSION;
+        return inFormatTwo();
     }
 
     Status prepare(final Id id, final Consumer<Footprint> work) {
@@ -110,12 +118,16 @@ final class DrivenRange {
         return child;
     }
 
-    Reply freeze(final long changeId, final boolean leftHasFormatTwo) {
-        return apply(mergeOf(changeId).writeTo(Out.of(RangeOperation.FREEZE)).flag(leftHasFormatTwo));
+    Reply freeze(final long changeId, final int formatOfLeft) {
+        return apply(mergeOf(changeId)
+                .writeTo(Out.of(RangeOperation.FREEZE))
+                .flag(formatOfLeft > 1)
+                .flag(formatOfLeft > 2));
     }
 
     void absorb(final long changeId, final DrivenRange right) {
-        final byte[] content = right.freeze(changeId, true).body().bytes();
+        final byte[] content =
+                right.freeze(changeId, range.head().format()).body().bytes();
         apply(right.mergeOf(changeId).writeTo(Out.of(RangeOperation.ABSORB)).bytes(content));
     }
 

@@ -3,8 +3,10 @@ package io.balsa.ranges.range;
 import io.balsa.ranges.protocol.In;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
+import io.balsa.ranges.protocol.Span;
 import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.Cursor;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.function.Function;
 public final class MemoryRows implements Batch {
     private final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
     private final BiConsumer<Integer, MemoryRows> onSplit;
+    private final Map<Integer, MemoryRows> children = new TreeMap<>();
     private long moves;
 
     /** @param onSplit gets the id and the rows of each child */
@@ -42,9 +45,24 @@ public final class MemoryRows implements Batch {
 
     /** Returns the bytes of the keys and their versions. */
     public long dataBytes() {
-        return between(Layout.topRow(Key.FIRST), null).entrySet().stream()
+        return between(new byte[] {Layout.LIVE}, new byte[] {Layout.REWRITTEN}).entrySet().stream()
                 .mapToLong(row -> row.getKey().length + row.getValue().length)
                 .sum();
+    }
+
+    /** Returns whether the area of rewritten keys has exactly the keys that it should. */
+    public boolean listsRewrittenKeys(final Head head) {
+        final Clears clears = Clears.load(this);
+        final List<Key> expected = new ArrayList<>();
+        Rows.visitTops(
+                this,
+                Layout.LIVE,
+                Span.ALL,
+                false,
+                top -> !head.hasFormatThree() || !clears.isRewritten(top) || expected.add(top.key()));
+        return expected.equals(between(new byte[] {Layout.REWRITTEN}, null).keySet().stream()
+                .map(Layout::keyOf)
+                .toList());
     }
 
     private NavigableMap<byte[], byte[]> between(final byte[] from, final byte[] until) {
@@ -86,11 +104,13 @@ public final class MemoryRows implements Batch {
             final byte[] untilExclusive,
             final List<Map.Entry<byte[], byte[]>> extraKeys,
             final long... timerIds) {
-        final MemoryRows child = new MemoryRows(onSplit);
+        final MemoryRows child = children.computeIfAbsent(groupId, any -> new MemoryRows(onSplit));
         child.rows.putAll(between(from, untilExclusive));
         extraKeys.forEach(row -> child.put(row.getKey(), row.getValue()));
         between(from, untilExclusive).clear();
-        onSplit.accept(groupId, child);
+        if (from[0] == Layout.REWRITTEN) {
+            onSplit.accept(groupId, children.remove(groupId));
+        }
     }
 
     @Override

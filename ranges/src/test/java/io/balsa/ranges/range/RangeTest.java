@@ -15,12 +15,22 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of one range for locks, reads, clears, splits and merges. */
+@ParameterizedClass
+@ValueSource(ints = {2, 3})
 class RangeTest {
     private static final Id LATER = new Id(1, 99);
 
-    private final DrivenRange range = new DrivenRange().inFormatTwo();
+    private final DrivenRange range;
+    private final int format;
+
+    RangeTest(final int format) {
+        this.format = format;
+        range = format == 2 ? new DrivenRange().inFormatTwo() : new DrivenRange().upgraded();
+    }
 
     private static Consumer<Footprint> put(final long value, final String... keys) {
         return footprint -> Stream.of(keys).forEach(key -> footprint.put(key(key), Footprint.sum(null, value)));
@@ -200,23 +210,23 @@ class RangeTest {
     @Test
     void shouldRefuseToFreezeWithALockAndKeepToThatAnswer() {
         final Id id = range.lock(0, put(1, "a"));
-        assertThat(range.freeze(1, true).status()).isEqualTo(Status.REFUSED);
+        assertThat(range.freeze(1, 3).status()).isEqualTo(Status.REFUSED);
 
         range.finish(id, 1);
 
-        assertThat(range.freeze(1, true).status()).isEqualTo(Status.REFUSED);
-        assertThat(range.freeze(2, true).status()).isEqualTo(Status.OK);
+        assertThat(range.freeze(1, 3).status()).isEqualTo(Status.REFUSED);
+        assertThat(range.freeze(2, 3).status()).isEqualTo(Status.OK);
     }
 
     @Test
-    void shouldRefuseToFreezeForANeighbourOfFormatOne() {
-        assertThat(range.freeze(1, false).status()).isEqualTo(Status.REFUSED);
-        assertThat(new DrivenRange().freeze(1, false).status()).isEqualTo(Status.OK);
+    void shouldRefuseToFreezeForANeighbourOfAnEarlierFormat() {
+        assertThat(range.freeze(1, format - 1).status()).isEqualTo(Status.REFUSED);
+        assertThat(new DrivenRange().freeze(1, 1).status()).isEqualTo(Status.OK);
     }
 
     @Test
     void shouldServeNothingWhenItIsFrozen() {
-        range.freeze(1, true);
+        range.freeze(1, 3);
 
         assertThat(range.read(1, null).status()).isEqualTo(Status.MOVED);
         assertThat(range.prepare(LATER, put(1, "a"))).isEqualTo(Status.MOVED);
@@ -229,6 +239,55 @@ class RangeTest {
 
         range.absorb(2, right);
 
+        assertThat(range.prepare(LATER, get("x"))).isEqualTo(Status.CONFLICT);
+    }
+
+    @Test
+    void shouldReadEveryVersionAcrossTheUpgrade() {
+        writeAndClear();
+        range.upgraded();
+        range.commit(3, put(3, "y"));
+        assertThat(range.range.head().format())
+                .as("a waiting clear delays the change")
+                .isEqualTo(format);
+        deleteCleared(range);
+        assertThat(range.range.head().format()).isEqualTo(3);
+        range.commit(4, put(4, "a", "y"));
+        range.commit(5, delete("y"));
+
+        assertThat(range.at(1)).hasSize(6).containsEntry("y", 5L);
+        assertThat(range.at(2)).isEmpty();
+        assertThat(range.at(3)).isEqualTo(Map.of("y", 3L));
+        assertThat(range.at(4)).isEqualTo(Map.of("a", 4L, "y", 4L));
+        do {
+            range.apply(Out.of(RangeOperation.SWEEP).number(5));
+        } while (range.range.head().oldBytes() > 0);
+        assertThat(range.at(5)).isEqualTo(Map.of("a", 4L));
+        assertThat(range.rows.dataBytes()).isEqualTo(range.range.head().liveBytes());
+    }
+
+    @Test
+    void shouldGiveTheChildOfASplitItsOldValuesAndRewrittenKeys() {
+        writeAndClear();
+        range.commit(3, put(3, "x", "y"));
+        range.commit(4, delete("x"));
+        final DrivenRange child = range.split(1, "m");
+
+        assertThat(child.at(1)).isEqualTo(Map.of("x", 5L, "y", 5L));
+        assertThat(child.at(3)).isEqualTo(Map.of("x", 3L, "y", 3L));
+        assertThat(child.at(4)).isEqualTo(Map.of("y", 3L));
+        assertThat(child.rows.dataBytes()).isEqualTo(child.range.head().bytes());
+        assertThat(range.rows.dataBytes()).isEqualTo(range.range.head().bytes());
+    }
+
+    @Test
+    void shouldFindAKeyThatItsNeighbourHasDeletedBeforeAMerge() {
+        final DrivenRange right = range.split(1, "m");
+        right.commit(1, put(1, "x"));
+        right.commit(2, delete("x"));
+        range.upgraded().absorb(2, right);
+
+        assertThat(range.at(1)).isEqualTo(Map.of("x", 1L));
         assertThat(range.prepare(LATER, get("x"))).isEqualTo(Status.CONFLICT);
     }
 }

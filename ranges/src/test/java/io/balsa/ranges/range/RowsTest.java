@@ -20,10 +20,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,8 +35,29 @@ class RowsTest {
     private static final int KEYS = 2 * Rows.STEP_ROWS + 10;
 
     private final MemoryRows rows = new MemoryRows((groupId, child) -> {});
-    private Versions versions = new Versions(new RecentValues(0), Rows.STEP_ROWS, Clears.NONE, 0);
-    private Head head = Head.empty(Span.ALL);
+    private final RecentValues recent = new RecentValues(1 << 20);
+    private Versions versions = new Versions(recent, Rows.STEP_ROWS, Clears.NONE, 0);
+    private Head head = Head.empty(Span.ALL).identified(1).inFormatThree();
+
+    private void restart() {
+        versions = new Versions(recent, Rows.STEP_ROWS, Clears.load(rows), head.newestVersion());
+    }
+
+    private void fill(final int count, final long version) {
+        commit(version, footprint -> IntStream.range(0, count).forEach(i -> footprint.put(key(i), new byte[1])));
+    }
+
+    private void finishClears() {
+        while (!versions.clears().list().isEmpty()) {
+            head = versions.deleteCleared(rows, head, 0);
+        }
+    }
+
+    private long movesOf(final Runnable work) {
+        final long before = rows.moves();
+        work.run();
+        return rows.moves() - before;
+    }
 
     private static Key key(final int number) {
         return Key.of(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
@@ -69,9 +92,7 @@ class RowsTest {
 
     /** Leaves the first and the last key. */
     private void writeAndDelete() {
-        for (int i = 0; i < KEYS; i++) {
-            write(key(i), new byte[1], 1);
-        }
+        fill(KEYS, 1);
         for (int i = 1; i < KEYS - 1; i++) {
             write(key(i), null, 2);
         }
@@ -81,6 +102,8 @@ class RowsTest {
     @ValueSource(booleans = {false, true})
     void shouldCrossManyDeletedKeysInBoundedPages(final boolean isBackward) {
         writeAndDelete();
+        write(key(0), new byte[1], 3);
+        restart();
         final Set<Key> found = new TreeSet<>();
         int pages = 0;
 
@@ -115,9 +138,7 @@ class RowsTest {
 
     @Test
     void shouldClearAnyNumberOfKeysInFewRows() {
-        for (int i = 0; i < KEYS; i++) {
-            write(key(i), new byte[1], 1);
-        }
+        fill(KEYS, 1);
 
         commit(2, footprint -> footprint.clear(new Span(Key.FIRST, key(KEYS - 1))));
 
@@ -126,62 +147,100 @@ class RowsTest {
         int steps = 0;
         for (; !versions.clears().list().isEmpty(); steps++) {
             assertThat(read(Span.of(key(KEYS - 2)), false, 1, 1).entries()).hasSize(1);
-            head = versions.deleteCleared(rows, head);
+            head = versions.deleteCleared(rows, head, 0);
         }
-        assertThat(steps).isEqualTo(2);
+        assertThat(steps).isEqualTo(3);
         assertThat(read(Span.of(key(KEYS - 2)), false, 1, 1).entries()).hasSize(1);
         assertThat(head.liveBytes()).isLessThan(30);
     }
 
     @Test
     void shouldSkipClearedKeysAfterASplitButNoKeysThatAMergeBringsBack() {
-        for (int i = 0; i < KEYS; i++) {
-            write(key(i), new byte[1], 1);
-        }
+        fill(KEYS, 1);
         commit(2, footprint -> footprint.clear(Span.ALL));
 
         versions.onSplit(rows, new Span(Key.FIRST, key(KEYS - 1)));
-        rows.put(Layout.topRow(key(KEYS - 1)), Layout.stamped(3, new byte[1]));
+        rows.put(Layout.row(Layout.LIVE, key(KEYS - 1)), Layout.stamped(3, new byte[1]));
 
         assertThat(firstKey(false, 3)).isEqualTo(key(KEYS - 1));
         assertThat(rows.moves()).isLessThan(KEYS / 10);
     }
 
-    @Test
-    void shouldSkipClearedKeysAfterARestart() {
-        for (int i = 0; i < KEYS; i++) {
-            write(key(i), new byte[1], 1);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldSkipClearedKeysDuringAReloadAndAfterARestart(final boolean isDeleted) {
+        fill(KEYS, 1);
+        commit(2, footprint -> footprint.clear(Span.ALL));
+        if (isDeleted) {
+            finishClears();
         }
-        commit(2, footprint -> footprint.clear(new Span(Key.FIRST, key(KEYS - 1))));
-        while (!versions.clears().list().isEmpty()) {
-            head = versions.deleteCleared(rows, head);
-        }
-        final long before = rows.moves();
+        IntStream.range(0, 100).forEach(i -> write(key(80 * i), new byte[1], 3 + i));
+        restart();
 
-        versions = new Versions(new RecentValues(0), Rows.STEP_ROWS, Clears.load(rows), head.newestVersion());
-
-        assertThat(firstKey(false, 2)).isEqualTo(key(KEYS - 1));
-        assertThat(rows.moves() - before).isLessThan(10);
-        assertThat(firstKey(false, 1)).isEqualTo(key(0));
+        assertThat(movesOf(() ->
+                        assertThat(read(Span.ALL, false, KEYS, 102).entries()).hasSize(100)))
+                .isLessThan(110);
+        assertThat(read(Span.ALL, true, 999, 1).entries()).hasSize(999);
     }
 
     @Test
-    void shouldTrimALogFromItsStartInFewRowsHoweverManyKeysAreDeleted() {
-        for (int i = 0; i < KEYS; i++) {
-            write(key(i), new byte[1], 1);
+    void shouldPollAnOutboxWithRandomKeysInFewRowsBesideABulkDelete() {
+        final Random random = new Random(1);
+        final Span outbox = new Span(key(KEYS), key(Integer.MAX_VALUE));
+        fill(KEYS, 1);
+        for (long version = 2; version < 2 * KEYS; version += 2) {
+            final Key message = key(KEYS + random.nextInt(1 << 30));
+            write(message, new byte[1], version);
+            write(message, null, version + 1);
         }
-        for (int i = 1; i < KEYS; i++) {
-            final long before = rows.moves();
-            final Key cutoff = key(i);
+        commit(2L * KEYS, footprint -> IntStream.range(0, 1_000).forEach(i -> footprint.put(key(i), null)));
 
-            commit(i + 1, footprint -> footprint.clear(new Span(Key.FIRST, cutoff)));
+        assertThat(movesOf(
+                        () -> assertThat(read(outbox, false, 9, 2L * KEYS - 2).entries())
+                                .hasSize(1)))
+                .isLessThan(5);
+    }
 
-            assertThat(rows.moves() - before).isLessThan(200);
-            assertThat(versions.clears().list()).isEmpty();
+    @Test
+    void shouldTrimAnyNumberOfLogsInFewRowsHoweverManyKeysAreDeleted() {
+        final int logs = 100;
+        final int length = 300;
+        fill(logs * length, 1);
+        long version = 1;
+        for (int until = 1; until < length; until += 7) {
+            for (int log = 0; log < logs; log++) {
+                final Span start = new Span(key(log * length), key(log * length + until));
+                final long next = ++version;
+                assertThat(movesOf(() -> {
+                            commit(next, footprint -> footprint.clear(start));
+                            finishClears();
+                        }))
+                        .isLessThan(12);
+            }
         }
-        write(key(5), new byte[1], KEYS + 1);
-        commit(KEYS + 2, footprint -> footprint.clear(new Span(Key.FIRST, key(9))));
-        assertThat(firstKey(false, KEYS + 2)).isEqualTo(key(KEYS - 1));
+        assertThat(firstKey(false, version)).isEqualTo(key(295));
+    }
+
+    @Test
+    void shouldCopyClearedValuesOnlyInStepsAndOnlyAboveTheHorizon() {
+        commit(1, footprint -> IntStream.range(0, 10).forEach(i -> footprint.put(key(i), new byte[10_000])));
+        commit(2, footprint -> footprint.clear(Span.ALL));
+        assertThat(head.oldBytes()).isZero();
+
+        assertThat(versions.bytesOfNextStep(rows, head, 1)).isBetween(100_000L, 101_000L);
+        assertThat(versions.bytesOfNextStep(rows, head, 2)).isZero();
+        head = versions.deleteCleared(rows, head, 2);
+        assertThat(rows.scan(new byte[0], null, 1)).isEmpty();
+        assertThat(head.bytes()).isZero();
+    }
+
+    @Test
+    void shouldSplitARangeThatHasOnlyOldRowsInItsMiddle() {
+        fill(100, 1);
+        commit(2, footprint -> footprint.clear(Span.ALL));
+        finishClears();
+
+        assertThat(Rows.middle(rows, head)).isBetween(key(45), key(55));
     }
 
     /** All wait for the lock that comes first. With work for each pair of them, this would not end within the timeout of a test. */
@@ -189,7 +248,6 @@ class RowsTest {
     void shouldWriteTheCommitsOfAKeyInOrderHoweverManyLocksShareIt() {
         final Locks locks = new Locks();
         final List<Long> written = new ArrayList<>();
-        head = head.identified(1);
         for (int i = 1; i < Locks.MAX_COUNT; i++) {
             final Footprint footprint = Footprint.empty();
             footprint.add(key(0), 1);
@@ -235,13 +293,16 @@ class RowsTest {
         write(key(1), null, 2);
         final Out prepare = new Lock(new Id(2, 5), new Id(2, 5), 0, footprint).writeTo(Out.of(RangeOperation.PREPARE));
 
-        assertThat(Range.copiedBytes(new In(prepare.toBytes()), rows)).isEqualTo(100_000 + Integer.BYTES + Long.BYTES);
-        assertThat(Range.copiedBytes(new In(new byte[] {'?'}), rows)).isZero();
+        final Range range = new Range(1, recent, Rows.STEP_ROWS, () -> {});
+        assertThat(Demand.of(range, new In(prepare.toBytes())).copiedBytes(rows))
+                .isBetween(100_000L, 100_100L);
+        assertThat(Demand.of(range, new In(new byte[] {'?'})).copiedBytes(rows)).isZero();
     }
 
     /** A change of these bytes needs a new format version. */
     @Test
     void shouldStoreFormatOne() {
+        head = Head.empty(Span.ALL);
         final Key key = Key.of(new byte[] {'k', 0});
         final Footprint footprint = Footprint.empty();
         footprint.reads().add(Span.of(key));
@@ -264,10 +325,31 @@ class RowsTest {
     }
 
     @Test
+    void shouldStoreFormatThree() {
+        final Key key = Key.of(new byte[] {'k'});
+        write(Key.FIRST, new byte[] {'a'}, 1);
+        commit(2, footprint -> footprint.clear(Span.ALL));
+        write(key, new byte[] {'b'}, 3);
+        write(Key.FIRST, null, 4);
+        rows.put(Layout.HEAD, head.restoring(true).encode());
+
+        assertThat(rows.scan(new byte[0], null, 9))
+                .extracting(row -> HexFormat.of().formatHex(row.getKey()) + " "
+                        + HexFormat.of().formatHex(row.getValue()))
+                .containsExactly(
+                        "0068 03010000000000030d1f010100011f",
+                        "0078 0101000002ffffffffffffffff7f00",
+                        "016b0001 000000000000000662",
+                        "020001 0000000000000005",
+                        "0300010000000000000002 000000000000000261",
+                        "046b0001 ");
+    }
+
+    @Test
     void shouldRefuseALaterFormat() {
         rows.put(Layout.HEAD, new Out().number(Format.VERSION + 1).toBytes());
 
         assertThatThrownBy(() -> new Range(5, new RecentValues(0), Rows.STEP_ROWS, () -> {}).reload(rows))
-                .hasMessageContaining("groupId=5, found=3, expected=1 to 2");
+                .hasMessageContaining("groupId=5, found=4, expected=1 to 3");
     }
 }

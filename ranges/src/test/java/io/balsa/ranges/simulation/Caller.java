@@ -179,7 +179,7 @@ final class Caller {
         final SerialStore.Run run = store.beginRun();
         final List<SerialStore.Try> attempts = new ArrayList<>();
         final boolean beginsWithRead = leavesOpen && random.happens(0.5);
-        final CompletableFuture<Object> call = client.runAsync(limits, Futures.done(), tx -> {
+        final CompletableFuture<Object> call = client.runAsync(limits, Futures::done, tx -> {
             final SerialStore.Try attempt = store.beginAttempt(run, tx);
             attempts.add(attempt);
             CompletableFuture<?> done = beginsWithRead ? steps.get(nextKey()).apply(attempt) : Futures.done();

@@ -231,7 +231,7 @@ final class CountedGroups implements Groups, AutoCloseable {
 
         @Override
         public int version() {
-            return Format.COMMAND_VERSION;
+            return Format.THIRD_COMMAND_VERSION;
         }
 
         @Override

@@ -54,6 +54,7 @@ final class ModelRun {
     /** When each group gets the new command version. */
     final Map<Integer, Long> upgradeNs = new TreeMap<>();
 
+    private final Map<Integer, Long> thirdUpgradeNs = new TreeMap<>();
     private final Program[] programs = new Program[CALLERS + KEEPERS];
     private final Caller[] callers = new Caller[CALLERS];
     private final int valueBytes;
@@ -118,7 +119,11 @@ final class ModelRun {
                 id -> seed % 4 == 3
                         ? random.between(0, id == Route.REGISTER_GROUP ? STORM_NS / 3 : STORM_NS * 2 / 3)
                         : 0);
-        return scheduler.nowNs() < atNs ? 0 : Format.COMMAND_VERSION;
+        final long thirdNs =
+                thirdUpgradeNs.computeIfAbsent(groupId, id -> seed % 2 == 1 ? random.between(0, STORM_NS) : 0);
+        return scheduler.nowNs() < atNs
+                ? 0
+                : scheduler.nowNs() < thirdNs ? Format.COMMAND_VERSION : Format.THIRD_COMMAND_VERSION;
     }
 
     private void call() {
@@ -290,6 +295,9 @@ final class ModelRun {
         public void split(final int groupId, final StateMachine part, final long... timerIds) {
             if (version > 0) {
                 upgradeNs.put(groupId, 0L);
+            }
+            if (version == Format.THIRD_COMMAND_VERSION) {
+                thirdUpgradeNs.put(groupId, 0L);
             }
             overseer.judge.require(
                     machines.put(groupId, part) == null, Invariant.ONE_OWNER, () -> "an id is used again: " + groupId);

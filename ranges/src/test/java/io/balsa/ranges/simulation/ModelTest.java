@@ -197,7 +197,7 @@ class ModelTest {
         caller.put(Key.FIRST, 30_000);
         run.scheduler().runUntil(2 * SECOND_NS);
         Futures.ignore(caller.endSnapshots(1));
-        assertThat(run.overseer.unfinished()).contains("oldBytes=300");
+        assertThat(run.overseer.unfinished()).contains("old=300");
 
         run.scheduler().runUntil(40 * SECOND_NS);
 

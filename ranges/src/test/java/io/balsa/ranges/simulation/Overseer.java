@@ -92,6 +92,7 @@ final class Overseer {
                 head.bytes() == rows.dataBytes() && head.liveBytes() >= 0 && head.oldBytes() >= 0,
                 Invariant.SOUND,
                 () -> "group=" + groupId + " has " + rows.dataBytes() + " bytes, but " + head);
+        judge.require(rows.listsRewrittenKeys(head), Invariant.SOUND, () -> "group=" + groupId + " lists wrong keys");
         judge.require(
                 head.horizon() <= horizon, Invariant.HORIZON, () -> "the register's is " + horizon + ", but " + head);
         final State before = ranges.put(

@@ -64,7 +64,7 @@ final class WatchedRange implements StateMachine {
 
     @Override
     public int commandVersion() {
-        return Format.COMMAND_VERSION;
+        return Format.THIRD_COMMAND_VERSION;
     }
 
     @Override
