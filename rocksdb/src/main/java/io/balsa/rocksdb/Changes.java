@@ -37,6 +37,9 @@ interface Changes {
             byte @Nullable [] until,
             Function<Cursor, T> reader);
 
+    /** Returns whether a cursor has passed many held deletions. After a write, it could jump over them. */
+    boolean slowsCursors();
+
     /** @param value null deletes the key */
     void set(byte[] key, byte @Nullable [] value) throws RocksDBException;
 

@@ -147,6 +147,13 @@ final class Database {
         indexAtLastLook = index;
     }
 
+    void afterQuery() {
+        checkIntact();
+        if (changes.slowsCursors()) {
+            tryWriteHeld();
+        }
+    }
+
     ParallelReads parallelReads() {
         return parallelReads;
     }

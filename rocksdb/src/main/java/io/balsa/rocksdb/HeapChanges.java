@@ -47,6 +47,7 @@ final class HeapChanges implements Changes {
     /** The head after the last held batch, or null if none is held. */
     private byte @Nullable [] heldHead;
 
+    private boolean slowsCursors;
     private long bytes;
 
     /** The part of the bytes that the host has counted. */
@@ -97,7 +98,18 @@ final class HeapChanges implements Changes {
         final NavigableMap<byte[], Row> inside =
                 until == null ? rows.tailMap(from, true) : rows.subMap(from, true, until, false);
         final Cursor written = new SkippingCursor(cursor, source, heap.emptySpans, space, from, until);
-        return reader.apply(inside.isEmpty() ? written : new MergedCursor(written, cursor, inside));
+        if (inside.isEmpty()) {
+            return reader.apply(written);
+        }
+        final MergedCursor merged = new MergedCursor(written, cursor, inside);
+        final T result = reader.apply(merged);
+        slowsCursors |= merged.passedDeletions() > SkippingCursor.MOST_SKIPPED;
+        return result;
+    }
+
+    @Override
+    public boolean slowsCursors() {
+        return slowsCursors;
     }
 
     @Override
@@ -244,6 +256,7 @@ final class HeapChanges implements Changes {
         keptSteps = 0;
         heldRecords = 0;
         heldHead = null;
+        slowsCursors = false;
         bytes = 0;
         heldBytes = 0;
     }

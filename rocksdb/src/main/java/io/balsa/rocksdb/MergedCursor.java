@@ -11,6 +11,7 @@ final class MergedCursor implements Cursor {
     private final NativeCursor borrowed;
     private final NavigableMap<byte[], HeapChanges.Row> changes;
     private boolean isBackward;
+    private int passedDeletions;
 
     /** The first written key at or beyond this position, in the direction of the last move. */
     private byte @Nullable [] writtenKey;
@@ -74,10 +75,15 @@ final class MergedCursor implements Cursor {
                 key = change.getKey();
                 return true;
             }
+            passedDeletions++;
         }
         changedValue = null;
         key = writtenKey;
         return key != null;
+    }
+
+    int passedDeletions() {
+        return passedDeletions;
     }
 
     @Override

@@ -35,6 +35,11 @@ final class NativeChanges implements Changes {
     }
 
     @Override
+    public boolean slowsCursors() {
+        return false;
+    }
+
+    @Override
     public int mostSkipped() {
         return 0;
     }

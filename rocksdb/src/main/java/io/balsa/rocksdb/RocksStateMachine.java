@@ -161,7 +161,7 @@ public abstract class RocksStateMachine implements DiskStateMachine {
             try {
                 query(query, offset, length, calls, response);
             } finally {
-                calls.database().checkIntact();
+                calls.database().afterQuery();
             }
         }
     }

@@ -23,7 +23,7 @@
  * a host has a new group and also a replica that has not applied the split yet.
  *
  * <p>A group holds its latest batches on the heap, and writes them as one: at about a thousand rows, when the host's limit is reached, when the
- * group has been idle for some seconds, and before a checkpoint, a split or a slow query.
+ * group has been idle for some seconds, before a checkpoint, a split or a slow query, and after a query that has passed many held deletions.
  *
  * <p>The node discards a state by emptying its folder. So that folder holds a <em>token</em>: an empty file with a random name. The database
  * stores its path under the highest index. It deletes the keys of a group that is removed, that opens in a folder without its token, or

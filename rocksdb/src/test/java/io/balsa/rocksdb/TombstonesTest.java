@@ -143,6 +143,21 @@ class TombstonesTest {
     }
 
     @Test
+    void shouldWriteTheHeldDeletionsThatSlowAQuery() {
+        change(IntStream.range(0, 200), true);
+        machine.run(batch -> keys.forEach(key -> batch.delete(bytes(key))));
+        machine.write(2);
+        final long written = statistics.getTickerCount(TickerType.NUMBER_KEYS_WRITTEN);
+        machine.calls.database().afterQuery();
+        assertThat(statistics.getTickerCount(TickerType.NUMBER_KEYS_WRITTEN)).isEqualTo(written);
+
+        assertThat(machine.keys()).isEmpty();
+        machine.calls.database().afterQuery();
+
+        assertThat(statistics.getTickerCount(TickerType.NUMBER_KEYS_WRITTEN)).isGreaterThan(written + 200);
+    }
+
+    @Test
     void shouldSeeTheKeysOfARestoreWhereItHasFoundNone() throws IOException {
         change(IntStream.range(0, 500), true);
         machine.beginCheckpoint(folder.resolve("copy")).finish();

@@ -22,6 +22,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -65,6 +66,9 @@ final class Call<T extends @Nullable Object> {
     /** The last attempt that has left a claim in each group. */
     private final Map<Integer, Id> claims = new TreeMap<>();
 
+    /** The bytes of the committing attempt that the {@link Admission} counts. */
+    private final AtomicLong admittedBytes = new AtomicLong();
+
     private @Nullable Id name;
     private @Nullable T result;
     private @Nullable Key lostKey;
@@ -77,6 +81,7 @@ final class Call<T extends @Nullable Object> {
     private int slowRuns;
     private boolean needsPin;
     private volatile boolean hasReportedStop;
+    private volatile boolean hasPassedTimeout;
 
     /** Why no further attempt may commit. Guarded by this, as are the fields below. */
     private @Nullable RuntimeException stop;
@@ -138,6 +143,7 @@ final class Call<T extends @Nullable Object> {
             report(new IndeterminateOutcomeException("the call has passed its timeout, and may or"
                     + " may not be committed: " + facts + "; read its keys before you run it again"));
         }
+        hasPassedTimeout = true;
     }
 
     /** Prevents further commits. Returns whether the call has ended with the cause, and has written nothing. */
@@ -166,8 +172,8 @@ final class Call<T extends @Nullable Object> {
     }
 
     /** Returns whether the call has a timeout that has not passed. It then waits for the store, however long that is down. */
-    synchronized boolean hasTimeLeft() {
-        return limits.timeout() != null && stop == null;
+    boolean hasTimeLeft() {
+        return limits.timeout() != null && !hasPassedTimeout;
     }
 
     private synchronized void checkNotStopped(final Consumer<RuntimeException> newOnStop) {
@@ -185,6 +191,13 @@ final class Call<T extends @Nullable Object> {
 
     synchronized void onCommitFailed() {
         isCommitting = false;
+    }
+
+    void releaseAdmission() {
+        final long bytes = admittedBytes.getAndSet(0);
+        if (bytes > 0) {
+            client.admission.release(bytes);
+        }
     }
 
     void onPrepare(final int groupId, final Lock lock) {
@@ -333,6 +346,7 @@ final class Call<T extends @Nullable Object> {
         if (bytes == 0) {
             return CompletableFuture.completedFuture(false);
         }
+        admittedBytes.set(bytes);
         slowRuns = 0;
         name = name == null ? attempt.id() : name;
         // The claim must last until the prepare of the next attempt.
@@ -345,7 +359,7 @@ final class Call<T extends @Nullable Object> {
                         attempt, lock, bytes, client.groups.nanoTime())
                 .whenComplete((setback, error) -> {
                     client.admission.onResult(attempt.ageNs(), setback != null && setback.isLate());
-                    client.admission.release(bytes);
+                    releaseAdmission();
                 });
         return Futures.then(
                 outcome,

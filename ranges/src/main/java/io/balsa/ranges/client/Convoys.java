@@ -258,12 +258,29 @@ final class Convoys {
                     }));
         }
 
-        /** Ends the members that wait no longer for an unknown outcome. Returns whether others are left. */
+        /**
+         * Ends the members that wait no longer for an unknown outcome. Returns whether others are left. These may wait for a day, so their bytes
+         * stop counting: other calls must get their turn, and their own errors.
+         */
         private boolean waitsOn(final IndeterminateOutcomeException unknown) {
-            members.stream()
-                    .filter(member -> !member.call.hasTimeLeft())
-                    .forEach(member -> member.outcome.completeExceptionally(unknown));
+            synchronized (Convoys.this) {
+                stopFlying();
+            }
+            for (final Ready member : members) {
+                member.call.releaseAdmission();
+                if (!member.call.hasTimeLeft()) {
+                    member.outcome.completeExceptionally(unknown);
+                }
+            }
+            drain.run();
             return members.stream().anyMatch(member -> !member.outcome.isDone());
+        }
+
+        private void stopFlying() {
+            age();
+            if (flying.remove(this)) {
+                lane.flyingBytes -= bytes;
+            }
         }
 
         private void age() {
@@ -308,14 +325,15 @@ final class Convoys {
                 members.forEach(member -> member.call.onCommitFailed());
             }
             synchronized (Convoys.this) {
-                age();
-                flying.remove(this);
-                lane.flyingBytes -= bytes;
+                stopFlying();
                 if (isCommitted) {
                     remember();
                 } else if (!isFinal) {
                     final Key key = setback == null ? null : setback.key();
-                    for (final Ready member : members) {
+                    // A caller that has got an unknown outcome may already have read its keys, and repeated the call.
+                    for (final Ready member : members.stream()
+                            .filter(each -> !each.outcome.isDone())
+                            .toList()) {
                         member.delays++;
                         queue(
                                 member,

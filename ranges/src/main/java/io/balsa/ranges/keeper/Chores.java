@@ -118,11 +118,12 @@ final class Chores {
                                         : CompletableFuture.failedFuture(error)));
     }
 
-    /** Deletes the rows of cleared keys. Without room on the disk, this fails until the horizon has passed the clear. */
-    CompletableFuture<Void> deleteCleared(final int groupId) {
+    /** Deletes the rows of cleared keys, if the horizon is high enough. Without room on the disk, this fails until it has passed the clear. */
+    CompletableFuture<Void> deleteCleared(final int groupId, final long leastHorizon) {
         return register.horizon()
-                .thenCompose(horizon ->
-                        inSteps(groupId, Out.of(RangeOperation.CLEAR_STEP).number(horizon)));
+                .thenCompose(horizon -> horizon < leastHorizon
+                        ? Futures.done()
+                        : inSteps(groupId, Out.of(RangeOperation.CLEAR_STEP).number(horizon)));
     }
 
     private CompletableFuture<Void> inSteps(final int groupId, final Out command) {

@@ -165,7 +165,7 @@ final class RangeWatch {
         if (!range.hasClears() || !clearing.isDone()) {
             return null;
         }
-        clearing = chores.deleteCleared(groupId);
+        clearing = chores.deleteCleared(groupId, range.horizonForClears());
         return clearing;
     }
 

@@ -15,6 +15,7 @@ import io.balsa.ranges.protocol.Span;
  * @param newestVersion no row and no committed lock has a higher version
  * @param sweepFrom the row at which the next step of a sweep begins
  * @param droppedUntil the last version that has replaced a value without keeping it in a row. Below it, the rows are complete only for pins
+ * @param deletedUntil no row in the area of deleted keys has a higher version
  */
 public record Head(
         Span span,
@@ -25,6 +26,7 @@ public record Head(
         Sizes sizes,
         Key sweepFrom,
         long droppedUntil,
+        long deletedUntil,
         Store store) {
 
     /**
@@ -58,7 +60,7 @@ public record Head(
     record Store(long id, boolean hasFormatThree, boolean isRestoring) {}
 
     static Head empty(final Span span) {
-        return new Head(span, false, 0, 0, 0, Sizes.NONE, Key.FIRST, 0, new Store(Format.NO_STORE, false, false));
+        return new Head(span, false, 0, 0, 0, Sizes.NONE, Key.FIRST, 0, 0, new Store(Format.NO_STORE, false, false));
     }
 
     static Head decode(final byte[] bytes, final int groupId) {
@@ -75,7 +77,17 @@ public record Head(
         final long droppedUntil = in.numberOr(0);
         final Store store = new Store(storeId, in.hasMore(), in.hasMore() && in.flag());
         final Sizes sizes = new Sizes(liveBytes, oldBytes, in.numberOr(0));
-        return new Head(span, isFrozen, lastChangeId, horizon, newestVersion, sizes, sweepFrom, droppedUntil, store);
+        return new Head(
+                span,
+                isFrozen,
+                lastChangeId,
+                horizon,
+                newestVersion,
+                sizes,
+                sweepFrom,
+                droppedUntil,
+                in.numberOr(0),
+                store);
     }
 
     byte[] encode() {
@@ -92,7 +104,10 @@ public record Head(
         if (hasFormatTwo()) {
             out.number(store.id).number(droppedUntil);
         }
-        return (hasFormatThree() ? out.flag(store.isRestoring).number(sizes.apart) : out).toBytes();
+        return (hasFormatThree()
+                        ? out.flag(store.isRestoring).number(sizes.apart).number(deletedUntil)
+                        : out)
+                .toBytes();
     }
 
     int format() {
@@ -139,6 +154,7 @@ public record Head(
                 newSizes,
                 sweepFrom,
                 droppedUntil,
+                deletedUntil,
                 store);
     }
 
@@ -152,17 +168,54 @@ public record Head(
                 sizes,
                 nextRow,
                 droppedUntil,
+                deletedUntil,
                 store);
     }
 
     Head changed(final long changeId, final Span newSpan, final boolean freezes) {
-        return new Head(newSpan, freezes, changeId, horizon, newestVersion, sizes, Key.FIRST, droppedUntil, store);
+        return new Head(
+                newSpan,
+                freezes,
+                changeId,
+                horizon,
+                newestVersion,
+                sizes,
+                Key.FIRST,
+                droppedUntil,
+                deletedUntil,
+                store);
     }
 
     Head dropped(final long version) {
         return version <= droppedUntil
                 ? this
-                : new Head(span, isFrozen, lastChangeId, horizon, newestVersion, sizes, sweepFrom, version, store);
+                : new Head(
+                        span,
+                        isFrozen,
+                        lastChangeId,
+                        horizon,
+                        newestVersion,
+                        sizes,
+                        sweepFrom,
+                        version,
+                        deletedUntil,
+                        store);
+    }
+
+    Head deleted(final long version) {
+        return version <= deletedUntil
+                ? this
+                : new Head(
+                        span,
+                        isFrozen,
+                        lastChangeId,
+                        horizon,
+                        newestVersion,
+                        sizes,
+                        sweepFrom,
+                        droppedUntil,
+                        version,
+                        store);
     }
 
     Head identified(final long storeId) {
@@ -182,6 +235,15 @@ public record Head(
         return isFrozen
                 ? this
                 : new Head(
-                        span, isFrozen, lastChangeId, horizon, newestVersion, sizes, sweepFrom, droppedUntil, changed);
+                        span,
+                        isFrozen,
+                        lastChangeId,
+                        horizon,
+                        newestVersion,
+                        sizes,
+                        sweepFrom,
+                        droppedUntil,
+                        deletedUntil,
+                        changed);
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules of a range, over any {@link Batch}. It checks the bounds and the horizon of each {@link RangeOperation}, and passes it on.
  *
- * <p>Threading: as for any state machine. A keeper's thread may call {@link #head}, {@link #locks}, {@link #load} and {@link #hasClears}.
+ * <p>Threading: as for any state machine. A keeper's thread may call {@link #head}, {@link #locks}, {@link #load}, {@link #hasClears} and {@link #horizonForClears}.
  */
 public final class Range {
     /** The content of a range must fit into one answer, and into one command. */
@@ -35,6 +35,9 @@ public final class Range {
 
     /** Less deleted data is not worth a compaction. */
     private static final long LEAST_RECLAIMED_BYTES = 1 << 20;
+
+    /** Each read passes the list of waiting clears. */
+    private static final int MOST_DELAYED_CLEARS = 16;
 
     private final int groupId;
     private final RecentValues recent;
@@ -83,6 +86,20 @@ public final class Range {
         return !versions.clears().list().isEmpty();
     }
 
+    /**
+     * Returns the horizon that the steps of the clears should wait for, or 0. Above a clear, they need no row for each deleted key. If no pin is
+     * older than the clear, that takes only seconds.
+     */
+    public long horizonForClears() {
+        final List<Clears.Clear> waiting = versions.clears().list();
+        return head.hasFormatThree()
+                        && !waiting.isEmpty()
+                        && waiting.size() <= MOST_DELAYED_CLEARS
+                        && waiting.stream().allMatch(clear -> clear.decision().keepBelow() == 0)
+                ? waiting.get(0).decision().version()
+                : 0;
+    }
+
     /** Reads the head, the locks and the clears, after the rows were replaced or a command has failed. */
     public void reload(final StateReader state) {
         final byte[] stored = state.get(Layout.HEAD);
@@ -90,7 +107,7 @@ public final class Range {
                 ? Head.decode(stored, groupId)
                 : Head.empty(groupId == Route.FIRST_GROUP ? Span.ALL : Span.NONE);
         locks = Locks.load(state);
-        versions = new Versions(recent, stepRows, Clears.load(state), head.newestVersion());
+        versions = new Versions(recent, stepRows, Clears.load(state), head.deletedUntil());
         peakBytes = head.bytes();
     }
 

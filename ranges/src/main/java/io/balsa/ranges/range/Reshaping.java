@@ -93,6 +93,7 @@ final class Reshaping {
         return head.grown(right.newestVersion(), head.sizes().plus(right.sizes()))
                 .restoring(head.store().isRestoring() || right.store().isRestoring())
                 .dropped(right.droppedUntil())
+                .deleted(right.deletedUntil())
                 .swept(right.horizon(), Key.FIRST)
                 .changed(change.id(), head.span().hull(right.span()), false);
     }

@@ -43,12 +43,12 @@ final class Versions {
 
     private volatile Clears clears;
 
-    /** @param newestVersion no stored row has a higher version */
-    Versions(final RecentValues recent, final int stepRows, final Clears clears, final long newestVersion) {
+    /** @param deletedUntil see {@link Head#deletedUntil} */
+    Versions(final RecentValues recent, final int stepRows, final Clears clears, final long deletedUntil) {
         this.stepRows = stepRows;
         this.clears = clears;
         this.recent = recent;
-        deletions = new RecentDeletions(recent, newestVersion);
+        deletions = new RecentDeletions(recent, deletedUntil);
         owner = recent.newOwner();
     }
 
@@ -62,7 +62,7 @@ final class Versions {
     }
 
     void onMerge(final Head right) {
-        deletions.onUnknown(right.newestVersion());
+        deletions.onUnknown(right.deletedUntil());
     }
 
     /** No clear may wait, because its {@link Layout#REWRITTEN} rows would be missing. */
@@ -245,11 +245,12 @@ final class Versions {
         if (top.isDeleted() && (before == null || before.isDeleted())) {
             return head;
         }
-        if (top.isDeleted()) {
+        final boolean isApart = top.row()[0] == Layout.DELETED;
+        if (isApart) {
             deleted.computeIfAbsent(decision.version(), any -> new TreeSet<>()).add(top.key());
         }
         recent.add(owner, top.key(), before == null ? null : before.stamped(), decision.version());
-        return Rows.replace(batch, head, before, top, decision);
+        return Rows.replace(batch, isApart ? head.deleted(decision.version()) : head, before, top, decision);
     }
 
     private Head noteDeletions(final Head head) {

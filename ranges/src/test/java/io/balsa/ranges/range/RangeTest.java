@@ -243,6 +243,20 @@ class RangeTest {
     }
 
     @Test
+    void shouldDelayTheStepsOfAClearOnlyIfNoPinHoldsTheHorizon() {
+        range.commit(1, put(5, "a", "b", "c"));
+        range.finish(range.lock(1, clearAll()), new Decision(2, 0), Span.ALL);
+        assertThat(range.range.horizonForClears()).isEqualTo(format == 3 ? 2 : 0);
+
+        range.commit(3, put(5, "x", "y", "z"));
+        range.finish(
+                range.lock(3, footprint -> footprint.clear(new Span(key("x"), key("zz")))),
+                new Decision(4, 4),
+                Span.ALL);
+        assertThat(range.range.horizonForClears()).isZero();
+    }
+
+    @Test
     void shouldReadEveryVersionAcrossTheUpgrade() {
         writeAndClear();
         range.upgraded();

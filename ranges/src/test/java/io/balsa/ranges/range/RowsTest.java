@@ -40,7 +40,7 @@ class RowsTest {
     private Head head = Head.empty(Span.ALL).identified(1).inFormatThree();
 
     private void restart() {
-        versions = new Versions(recent, Rows.STEP_ROWS, Clears.load(rows), head.newestVersion());
+        versions = new Versions(recent, Rows.STEP_ROWS, Clears.load(rows), head.deletedUntil());
     }
 
     private void fill(final int count, final long version) {
@@ -102,7 +102,8 @@ class RowsTest {
     @ValueSource(booleans = {false, true})
     void shouldCrossManyDeletedKeysInBoundedPages(final boolean isBackward) {
         writeAndDelete();
-        write(key(0), new byte[1], 3);
+        write(key(KEYS), new byte[1], 3);
+        write(key(KEYS), null, 4);
         restart();
         final Set<Key> found = new TreeSet<>();
         int pages = 0;
@@ -181,6 +182,17 @@ class RowsTest {
                         assertThat(read(Span.ALL, false, KEYS, 102).entries()).hasSize(100)))
                 .isLessThan(110);
         assertThat(read(Span.ALL, true, 999, 1).entries()).hasSize(999);
+    }
+
+    @Test
+    void shouldSkipTheKeysThatWereDeletedBeforeASnapshotAfterARestart() {
+        writeAndDelete();
+        write(key(0), new byte[1], 3);
+        restart();
+
+        assertThat(movesOf(
+                        () -> assertThat(read(Span.ALL, false, 9, 2).entries()).hasSize(2)))
+                .isLessThan(5);
     }
 
     @Test
@@ -337,7 +349,7 @@ class RowsTest {
                 .extracting(row -> HexFormat.of().formatHex(row.getKey()) + " "
                         + HexFormat.of().formatHex(row.getValue()))
                 .containsExactly(
-                        "0068 03010000000000030d1f010100011f",
+                        "0068 03010000000000030d1f010100011f02",
                         "0078 0101000002ffffffffffffffff7f00",
                         "016b0001 000000000000000662",
                         "020001 0000000000000005",

@@ -1,5 +1,6 @@
 package io.balsa.ranges.simulation;
 
+import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.client.RegisterClient;
 import io.balsa.ranges.protocol.Change;
@@ -36,7 +37,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.Statistics;
 import org.rocksdb.TickerType;
 
-/** The groups of three hosts in real databases, without Raft and without faults. Each command is a batch of its own, which costs the most. */
+/** The groups of three hosts in real databases, without Raft. Each command is a batch of its own, which costs the most. */
 final class CountedGroups implements Groups, AutoCloseable {
     private static final int HOSTS = 3;
     private static final int MEMORY_BYTES = 128 << 20;
@@ -54,6 +55,9 @@ final class CountedGroups implements Groups, AutoCloseable {
 
     /** Time for which each request occupies the store, which then serves one at a time. */
     long serviceNs;
+
+    /** Whether the commands to the register never arrive, and end with an unknown outcome. */
+    boolean losesRegisterCommands;
 
     private long busyUntilNs;
     private long commands;
@@ -147,6 +151,11 @@ final class CountedGroups implements Groups, AutoCloseable {
 
     @Override
     public CompletableFuture<byte[]> command(final int groupId, final byte[] command) {
+        if (losesRegisterCommands && groupId == Route.REGISTER_GROUP) {
+            return pause(COMMAND_NS).thenApply(none -> {
+                throw new IndeterminateOutcomeException("lost");
+            });
+        }
         final Entry entry = new Entry(++commands, nanoTime() / 1_000_000, new UnsafeBuffer(command), parts);
         commandBytes += command.length;
         mostCommandBytes = Math.max(mostCommandBytes, commandBytes);
