@@ -23,12 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class Machines {
     private final SharedDatabase database;
     private final RecentValues recent;
-    private final LockHeap lockHeap = new LockHeap(Runtime.getRuntime().maxMemory() / 8);
+    private final LockHeap lockHeap;
     private final Map<Integer, Range> ranges = new ConcurrentHashMap<>();
 
     /** @param memoryBytes the memory of the database. A sixteenth of that, or of the heap, is for the values that commits have replaced */
     public Machines(final SharedDatabase database, final long memoryBytes) {
         this.database = database;
+        lockHeap = new LockHeap(Math.min(memoryBytes / 2, Runtime.getRuntime().maxMemory() / 8));
         recent = new RecentValues(Math.min(memoryBytes, Runtime.getRuntime().maxMemory()) / 16);
     }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,27 @@ class BulkLoadTest {
 
             assertThat(runs).hasValue(CALLS);
             assertThat(groups.mostCommandBytes()).isBetween(VALUE_BYTES, 3 << 20);
+        }
+    }
+
+    /** Each lock takes more than half of the heap that a host has for all. */
+    @Test
+    void shouldLetBulkLoadsOfSeveralRangesTakeTurnsWhenTheirLocksFillTheHeap(@TempDir final Path folder)
+            throws IOException {
+        try (CountedGroups groups = new CountedGroups(folder, 4 << 20)) {
+            for (int table = 1; table < 9; table++) {
+                groups.splitLastAt(Keys.of(table));
+            }
+            final List<CompletableFuture<Void>> loads = IntStream.range(0, 9)
+                    .mapToObj(table -> new StoreClient(groups, () -> false).runAsync(tx -> {
+                        IntStream.range(0, 5_000).forEach(row -> tx.put(Keys.of(table, row), new byte[0]));
+                        return Futures.done();
+                    }))
+                    .toList();
+
+            groups.await(Futures.all(loads));
+
+            assertThat(groups.refusals).isPositive();
         }
     }
 

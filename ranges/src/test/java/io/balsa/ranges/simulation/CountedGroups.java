@@ -1,6 +1,7 @@
 package io.balsa.ranges.simulation;
 
 import io.balsa.client.IndeterminateOutcomeException;
+import io.balsa.client.LeaderDiskFullException;
 import io.balsa.ranges.client.Groups;
 import io.balsa.ranges.client.RegisterClient;
 import io.balsa.ranges.protocol.Change;
@@ -59,6 +60,9 @@ final class CountedGroups implements Groups, AutoCloseable {
     /** Whether the commands to the register never arrive, and end with an unknown outcome. */
     boolean losesRegisterCommands;
 
+    /** How many commands a leader has not taken. */
+    int refusals;
+
     private long busyUntilNs;
     private long commands;
     private long queries;
@@ -66,13 +70,17 @@ final class CountedGroups implements Groups, AutoCloseable {
     private int mostCommandBytes;
 
     CountedGroups(final Path folder) throws IOException {
+        this(folder, MEMORY_BYTES);
+    }
+
+    CountedGroups(final Path folder, final int memoryBytes) throws IOException {
         this.folder = folder;
         RocksDB.loadLibrary();
         statistics = new Statistics();
         for (int host = 0; host < HOSTS; host++) {
             databases.add(SharedDatabase.open(
-                    folder.resolve("database-" + host), MEMORY_BYTES, options -> options.setStatistics(statistics)));
-            hosts.add(new Machines(databases.get(host), MEMORY_BYTES));
+                    folder.resolve("database-" + host), memoryBytes, options -> options.setStatistics(statistics)));
+            hosts.add(new Machines(databases.get(host), memoryBytes));
         }
         create(Route.REGISTER_GROUP);
         create(Route.FIRST_GROUP);
@@ -154,6 +162,12 @@ final class CountedGroups implements Groups, AutoCloseable {
         if (losesRegisterCommands && groupId == Route.REGISTER_GROUP) {
             return pause(COMMAND_NS).thenApply(none -> {
                 throw new IndeterminateOutcomeException("lost");
+            });
+        }
+        if (!replicas.get(groupId).get(groupId % HOSTS).canTake(new UnsafeBuffer(command), 0, command.length, 0)) {
+            refusals++;
+            return pause(QUERY_NS).thenApply(none -> {
+                throw new LeaderDiskFullException("refused");
             });
         }
         final Entry entry = new Entry(++commands, nanoTime() / 1_000_000, new UnsafeBuffer(command), parts);
