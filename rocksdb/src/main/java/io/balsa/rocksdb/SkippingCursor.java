@@ -76,7 +76,7 @@ final class SkippingCursor implements Cursor {
         if (!isBelow(at, until)) {
             return land(false);
         }
-        if (land(isStep && !jumps ? quick.next() : quick.seek(space.plain(at))) || !quick.hasGivenUp()) {
+        if (land((isStep && !jumps) ? quick.next() : quick.seek(space.plain(at))) || !quick.hasGivenUp()) {
             return key != null;
         }
         while (key == null && isBelow(at, until)) {
@@ -97,7 +97,7 @@ final class SkippingCursor implements Cursor {
         if (!isBelow(from, at)) {
             return land(false);
         }
-        if (land(isStep && !jumps ? quick.previous() : quick.seekBefore(plainEnd(at))) || !quick.hasGivenUp()) {
+        if (land((isStep && !jumps) ? quick.previous() : quick.seekBefore(plainEnd(at))) || !quick.hasGivenUp()) {
             return key != null;
         }
         while (key == null && isBelow(from, at)) {
