@@ -31,15 +31,15 @@ final class Scan {
     }
 
     /**
+     * Returns whether the visitor has seen all keys.
+     *
      * @param cleared the keys whose rows still wait for a clear that the scan sees
      * @param deletedKeys see {@link RecentDeletions#after}; with null, the scan passes all rows of deleted keys
      */
-    void run(final Spans cleared, final @Nullable Supplier<@Nullable Key> deletedKeys) {
-        if (deletedKeys == null) {
-            Rows.withTops(state, Layout.DELETED, span, isBackward, tops -> merge(cleared, tops));
-        } else {
-            merge(cleared, () -> nextStillDeleted(deletedKeys));
-        }
+    boolean run(final Spans cleared, final @Nullable Supplier<@Nullable Key> deletedKeys) {
+        return deletedKeys == null
+                ? Rows.withTops(state, Layout.DELETED, span, isBackward, tops -> merge(cleared, tops))
+                : merge(cleared, () -> nextStillDeleted(deletedKeys));
     }
 
     private @Nullable Top nextStillDeleted(final Supplier<@Nullable Key> keys) {

@@ -77,8 +77,11 @@ final class Versions {
         }
     }
 
-    /** Visits the keys of a span until the visitor returns false. It may skip those that have had no value since a version. */
-    void scan(
+    /**
+     * Visits the keys of a span until the visitor returns false, and returns whether it has seen all. It may skip those that have had no value
+     * since a version.
+     */
+    boolean scan(
             final StateReader state,
             final Head head,
             final Span span,
@@ -89,15 +92,12 @@ final class Versions {
             final Top top = deletions.hasAfter(version)
                     ? Rows.top(state, head, span.from())
                     : Rows.get(state, Layout.LIVE, span.from());
-            if (top != null) {
-                visitor.test(top);
-            }
-        } else if (head.hasFormatThree()) {
-            new Scan(state, span, isBackward, visitor)
-                    .run(clears.until(version, span), deletions.after(version, span, isBackward));
-        } else {
-            Rows.visitTops(state, Layout.LIVE, span, isBackward, visitor);
+            return top == null || visitor.test(top);
         }
+        return head.hasFormatThree()
+                ? new Scan(state, span, isBackward, visitor)
+                        .run(clears.until(version, span), deletions.after(version, span, isBackward))
+                : Rows.visitTops(state, Layout.LIVE, span, isBackward, visitor);
     }
 
     /** Returns the first key of a span that has changed after a version, or null. */
