@@ -140,8 +140,9 @@ public final class OwnedState {
 
     /** Returns why a client may not copy the snapshots, or null if it may. */
     public @Nullable String whyNoCopy(final long connectionId, final byte[] credentials) {
+        final String refusal = whyNoAdministrator(connectionId, credentials);
         final String reason = state.machine.whyNoBackup();
-        return reason.isEmpty() ? whyNoAdministrator(connectionId, credentials) : reason;
+        return (refusal != null || reason.isEmpty()) ? refusal : reason;
     }
 
     /** Returns why a client may not administer the cluster, or null if it may; see {@link StateMachine#checkAdministrator}. */
