@@ -27,11 +27,6 @@ final class EmptySpans {
         this.maxBytes = maxBytes;
     }
 
-    /** Returns the lowest key above the given one. */
-    static byte[] after(final byte[] key) {
-        return Arrays.copyOf(key, key.length + 1);
-    }
-
     /** Returns the first span that ends above a key. */
     synchronized Map.@Nullable Entry<byte[], byte[]> ahead(final byte[] key) {
         final Map.Entry<byte[], byte[]> floor = ends.floorEntry(key);
@@ -58,7 +53,7 @@ final class EmptySpans {
         if (ends.isEmpty()) {
             return;
         }
-        final byte[] next = after(key);
+        final byte[] next = KeySpace.after(key);
         final Map.Entry<byte[], byte[]> near = ends.floorEntry(isDeleted ? next : key);
         if (near != null && Arrays.compareUnsigned(isDeleted ? key : next, near.getValue()) <= 0) {
             if (isDeleted) {

@@ -129,7 +129,7 @@ final class GroupCopies {
                 if (stepBytes < maxBytes) {
                     final byte[] from = lastKey == null || Arrays.compareUnsigned(lastKey, span.from) < 0
                             ? span.from
-                            : EmptySpans.after(lastKey);
+                            : KeySpace.after(lastKey);
                     source.scan(view, from, span.untilExclusive, (key, value) -> {
                         files.add(key, value);
                         lastKey = key;

@@ -10,6 +10,11 @@ record KeySpace(int groupId) {
 
     private static final byte[] EMPTY = {};
 
+    /** Returns the lowest key above the given one. */
+    static byte[] after(final byte[] key) {
+        return Arrays.copyOf(key, key.length + 1);
+    }
+
     /** Returns a key of the service as the database stores it. */
     byte[] stored(final byte[] key) {
         return groupId < 0 ? key : prefixed(groupId, key);

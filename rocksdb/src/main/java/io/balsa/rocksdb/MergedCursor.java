@@ -46,7 +46,7 @@ final class MergedCursor implements Cursor {
     @Override
     public boolean next() {
         final byte[] at = onKey();
-        return isBackward ? seek(Arrays.copyOf(at, at.length + 1)) : settle(pass(at));
+        return isBackward ? seek(KeySpace.after(at)) : settle(pass(at));
     }
 
     @Override

@@ -31,6 +31,10 @@ final class SkippingCursor implements Cursor {
     private byte @Nullable [] key;
     /** The value at this position, if a search has found it. The usual iterator is elsewhere then. */
     private byte @Nullable [] foundValue;
+    /** The span that lay next at the last move. Steps in the same direction need no lookup until they reach it. */
+    private Map.@Nullable Entry<byte[], byte[]> nearest;
+
+    private boolean wasBackward;
 
     SkippingCursor(
             final NativeCursor quick,
@@ -59,7 +63,7 @@ final class SkippingCursor implements Cursor {
 
     @Override
     public boolean next() {
-        return forward(EmptySpans.after(onKey()), foundValue == null);
+        return forward(KeySpace.after(onKey()), foundValue == null);
     }
 
     @Override
@@ -70,9 +74,12 @@ final class SkippingCursor implements Cursor {
     /** @param isStep whether the usual iterator is on the key just before the start */
     private boolean forward(final byte[] start, final boolean isStep) {
         quick.checkOpen();
-        final Map.Entry<byte[], byte[]> first = spans.ahead(start);
-        final boolean jumps = first != null && !isBelow(start, first.getKey());
-        byte[] at = first != null && jumps ? first.getValue() : start;
+        if (!isStep || wasBackward || (nearest != null && !isBelow(start, nearest.getKey()))) {
+            nearest = spans.ahead(start);
+            wasBackward = false;
+        }
+        final boolean jumps = nearest != null && !isBelow(start, nearest.getKey());
+        byte[] at = nearest != null && jumps ? nearest.getValue() : start;
         if (!isBelow(at, until)) {
             return land(false);
         }
@@ -91,9 +98,12 @@ final class SkippingCursor implements Cursor {
     /** @param isStep whether the usual iterator is on the end */
     private boolean backward(final byte[] end, final boolean isStep) {
         quick.checkOpen();
-        final Map.Entry<byte[], byte[]> first = spans.behind(end);
-        final boolean jumps = first != null && !isBelow(first.getValue(), end);
-        byte[] at = first != null && jumps ? first.getKey() : end;
+        if (!isStep || !wasBackward || (nearest != null && !isBelow(nearest.getValue(), end))) {
+            nearest = spans.behind(end);
+            wasBackward = true;
+        }
+        final boolean jumps = nearest != null && !isBelow(nearest.getValue(), end);
+        byte[] at = nearest != null && jumps ? nearest.getKey() : end;
         if (!isBelow(from, at)) {
             return land(false);
         }
@@ -105,7 +115,7 @@ final class SkippingCursor implements Cursor {
             search(span == null ? from : max(from, span.getValue()), at, true);
             at = span == null ? from : span.getKey();
         }
-        spans.add(key == null ? from : EmptySpans.after(key), end);
+        spans.add(key == null ? from : KeySpace.after(key), end);
         return key != null;
     }
 
