@@ -14,6 +14,7 @@ import io.balsa.ranges.backup.BackupWriter;
 import io.balsa.ranges.client.ConnectedGroups;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Restore;
+import io.balsa.ranges.protocol.Route;
 import io.balsa.rig.Background;
 import io.balsa.testing.Spin;
 import java.io.IOException;
@@ -239,6 +240,28 @@ class BackupTest {
                     }))
                     .hasMessageContaining("unfinished");
             assertThat(restorer.<byte[]>run(tx -> tx.get(bytes("early")))).isNull();
+        }
+    }
+
+    @Test
+    void shouldWarnOfTornTransactionsWhenAGroupIsRecovered() throws IOException {
+        try (LocalStore hosts = LocalStore.unstarted(folder, 2, SMALL)) {
+            hosts.changes.setProperty("admin.users", "*");
+            hosts.start(1);
+            hosts.start(2);
+            try (RangeStore store = hosts.open()) {
+                LocalStore.awaitFormatTwo(store);
+            }
+            hosts.stop(2);
+
+            for (final int groupId : new int[] {Route.REGISTER_GROUP, Route.FIRST_GROUP}) {
+                Spin.until(() -> hosts.server(1).host().group(groupId).status().leaderId() == 0);
+                final List<String> notes = new ArrayList<>();
+                GroupBackups.of(ClientConfig.of(hosts.addresses()), notes::add)
+                        .recover(groupId, folder.resolve("group-" + groupId), losses -> true);
+
+                assertThat(notes).anyMatch(note -> note.matches("warning: .*parts of transactions.*"));
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
+import io.balsa.ranges.protocol.RangeSize;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.protocol.Status;
@@ -33,8 +34,6 @@ final class Committer {
 
     /** The register is asked for an unknown outcome for this many request timeouts. */
     private static final int SETTLE_TIMEOUTS = 3;
-
-    private static final int SIZE_FIELDS = 3;
 
     /**
      * Why an attempt is not committed, and never will be.
@@ -167,19 +166,14 @@ final class Committer {
                 return CompletableFuture.failedFuture(error);
             }
             return client.router.query(route, Out.of(RangeOperation.SIZE)).handle((size, failure) -> {
-                throw failure == null && size.status() == Status.OK && lacksHeap(size.body())
+                throw failure == null
+                                && size.status() == Status.OK
+                                && RangeSize.read(size.body()).lacksHeap()
                         ? new Hindrance(
                                 Hindrance.Kind.OVERLOADED, "the locks of other transactions fill the heap of a host")
                         : full;
             });
         });
-    }
-
-    private static boolean lacksHeap(final In size) {
-        for (int skipped = 0; skipped < SIZE_FIELDS; skipped++) {
-            size.number();
-        }
-        return size.hasMore() && size.flag();
     }
 
     private CompletableFuture<@Nullable Setback> awaitPrepares() {

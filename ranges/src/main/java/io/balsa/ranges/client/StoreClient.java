@@ -9,6 +9,7 @@ import io.balsa.ranges.Transaction;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
+import io.balsa.ranges.protocol.RangeSize;
 import io.balsa.ranges.protocol.Restore;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
@@ -168,9 +169,10 @@ public final class StoreClient {
                 ? null
                 : route.span().until().bytes().clone();
         return groups.query(route.groupId(), Out.of(RangeOperation.SIZE).toBytes())
-                .thenApply(bytes -> Router.Reply.of(bytes).body())
-                .handle((in, error) -> error == null
-                        ? new RangeStatus(route.groupId(), from, until, in.number(), in.number(), in.integer(), "")
+                .thenApply(bytes -> RangeSize.read(Router.Reply.of(bytes).body()))
+                .handle((size, error) -> error == null
+                        ? new RangeStatus(
+                                route.groupId(), from, until, size.liveBytes(), size.oldBytes(), size.lockCount(), "")
                         : new RangeStatus(
                                 route.groupId(),
                                 from,

@@ -14,6 +14,7 @@ import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
+import io.balsa.ranges.protocol.RangeSize;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Status;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +59,8 @@ final class Chores {
     CompletableFuture<Void> merge(final int groupId, final Key start, final long maxLeftBytes) {
         return router.findAfresh(start, true)
                 .thenCompose(left -> router.query(left, Out.of(RangeOperation.SIZE)))
-                .thenCompose(size -> size.status() == Status.OK && size.body().number() <= maxLeftBytes
+                .thenCompose(size -> size.status() == Status.OK
+                                && RangeSize.read(size.body()).liveBytes() <= maxLeftBytes
                         ? begin(Out.of(RegisterOperation.BEGIN_MERGE)
                                 .number(groupId)
                                 .key(start))
@@ -141,6 +143,11 @@ final class Chores {
                                     onDone.accept(Chore.SWEEP);
                                     return horizon;
                                 }));
+    }
+
+    /** Moves the old rows of an earlier format out of the way of scans. Unlike a plain sweep, this fails without room on the disk. */
+    CompletableFuture<Void> separate(final int groupId) {
+        return inSteps(groupId, Out.of(RangeOperation.SWEEP).number(0).flag(true));
     }
 
     /** A record outlives its locks, so a lock whose attempt is forgotten was not committed. */

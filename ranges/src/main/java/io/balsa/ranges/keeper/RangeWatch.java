@@ -186,7 +186,10 @@ final class RangeWatch {
         sweptNs = nowNs;
         // A late finish, a merge or an interrupted sweep can leave rows below the horizon. So it repeats at times.
         final long skipped = ++sweeps % SWEEPS_PER_REPEAT == 0 ? -1 : sweptHorizon;
-        work = chores.sweep(groupId, skipped).thenAccept(horizon -> sweptHorizon = horizon);
+        work = chores.sweep(groupId, skipped).thenCompose(horizon -> {
+            sweptHorizon = horizon;
+            return range.head().hasFormatThree() && range.head().isMixed() ? chores.separate(groupId) : Futures.done();
+        });
         return work;
     }
 }

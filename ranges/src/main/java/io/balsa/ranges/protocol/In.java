@@ -27,6 +27,10 @@ public final class In {
         return new In(bytes);
     }
 
+    public int length() {
+        return buffer.length;
+    }
+
     public <E extends Enum<E>> E code(final E[] known) {
         return known[count(known.length - 1)];
     }

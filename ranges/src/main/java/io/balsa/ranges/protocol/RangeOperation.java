@@ -8,7 +8,7 @@ public enum RangeOperation {
     /** Query: {@link Read} &rarr; {@link Page}. */
     READ,
 
-    /** Query &rarr; bytes of current values, bytes of old versions, number of locks, [whether the last command that the leader has refused lacked only heap]. */
+    /** Query &rarr; {@link RangeSize}. */
     SIZE,
 
     /** Query &rarr; the key that halves the range by bytes. */
@@ -26,7 +26,10 @@ public enum RangeOperation {
     /** Id of a call, id of an attempt. Removes the claim of the call, unless a later attempt has renewed it. */
     DROP_CLAIM,
 
-    /** Horizon &rarr; whether more is left. Deletes the next versions that no read at or above the horizon can see. */
+    /**
+     * Horizon, [in format 3, whether to move the other old rows of an earlier format] &rarr; whether more is left. Deletes the next versions that no
+     * read at or above the horizon can see.
+     */
     SWEEP,
 
     /** {@link Change}. */

@@ -119,7 +119,7 @@ public record Head(
         return store.id != Format.NO_STORE;
     }
 
-    boolean hasFormatThree() {
+    public boolean hasFormatThree() {
         return store.hasFormatThree;
     }
 

@@ -78,12 +78,16 @@ public final class Held {
     }
 
     /** Returns about how much heap a lock takes, with its entries in the {@link Locks}. */
-    static long heapBytes(final Lock lock, final int encodedLength) {
+    static long heapBytes(final int encodedLength, final int changeCount, final int spanCount) {
+        return LOCK_BYTES + 2L * encodedLength + CHANGE_BYTES * changeCount + SPAN_BYTES * spanCount;
+    }
+
+    long heapBytes() {
         final Footprint footprint = lock.footprint();
-        return LOCK_BYTES
-                + 2L * encodedLength
-                + CHANGE_BYTES * (footprint.writes().size() + footprint.adds().size())
-                + SPAN_BYTES * (footprint.reads().size() + footprint.clears().size());
+        return heapBytes(
+                encoded.length,
+                footprint.writes().size() + footprint.adds().size(),
+                footprint.reads().size() + footprint.clears().size());
     }
 
     public Lock lock() {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * The first byte names the <em>area</em> of a row. Formats 1 and 2 have all top rows and old rows in area 1. After the change to format 3,
- * these stay there until they are replaced or swept.
+ * a sweep deletes or moves those that do not belong there.
  *
  * <p>A zero byte in a key is stored as 0 255, so rows sort like their keys. Numbers are big-endian. A get of the newest version reads one row
  * by its name, which needs no iterator and lets RocksDB use its filters.

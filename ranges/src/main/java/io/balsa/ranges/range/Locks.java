@@ -310,7 +310,7 @@ public final class Locks {
         final Id name = nameOf(kind, held);
         ofKind(kind).put(name, held);
         bytes += held.encoded().length;
-        heapBytes += Held.heapBytes(held.lock(), held.encoded().length);
+        heapBytes += held.heapBytes();
         if (kind == Layout.CLAIMS) {
             return;
         }
@@ -333,7 +333,7 @@ public final class Locks {
             return false;
         }
         bytes -= held.encoded().length;
-        heapBytes -= Held.heapBytes(held.lock(), held.encoded().length);
+        heapBytes -= held.heapBytes();
         if (kind == Layout.LOCKS) {
             forChangedKeys(
                     held.lock().footprint(),

@@ -45,7 +45,7 @@ final class PageReader {
     static Out answer(
             final Read read, final StateReader state, final Head head, final Versions versions, final Locks locks) {
         final PageReader page = new PageReader(read);
-        versions.scan(state, head, read.span(), read.isBackward(), read.version(), top -> {
+        final Top.Visitor visitor = top -> {
             final Key key = top.key();
             if (top.version() <= read.version()) {
                 final long changedVersion = versions.changedVersion(top);
@@ -55,7 +55,10 @@ final class PageReader {
             final byte[] earlier = versions.earlier(state, head, key, read.version());
             page.needsPin |= earlier == null && read.version() < head.droppedUntil();
             return page.add(key, earlier == null ? null : Layout.valueOf(earlier));
-        });
+        };
+        if (versions.scan(state, head, read.span(), read.isBackward(), read.version(), read.isPinned(), visitor)) {
+            page.needsPin |= read.version() < head.droppedUntil();
+        }
         if (page.needsPin && !read.isPinned()) {
             return Out.of(Status.TOO_OLD);
         }

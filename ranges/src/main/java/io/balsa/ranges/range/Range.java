@@ -10,6 +10,7 @@ import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
+import io.balsa.ranges.protocol.RangeSize;
 import io.balsa.ranges.protocol.Read;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
@@ -125,7 +126,7 @@ public final class Range {
                     case PREPARE_MORE -> head.hasFormatTwo() ? prepare(batch, in) : Out.of(Status.REFUSED);
                     case FINISH -> finish(batch, in);
                     case DROP_CLAIM -> dropClaim(batch, in.id(), in.id());
-                    case SWEEP -> sweep(batch, in.number());
+                    case SWEEP -> sweep(batch, in.number(), head.hasFormatThree() && in.hasMore() && in.flag());
                     case CLEAR_STEP -> deleteCleared(batch, knowsThree ? in.numberOr(0) : 0);
                     case SPLIT -> store(batch, Reshaping.split(batch, head, versions, locks, Change.read(in)));
                     case FREEZE -> freeze(batch, Change.read(in), formatOfLeft(in));
@@ -253,11 +254,14 @@ public final class Range {
         return Out.of(Status.OK);
     }
 
-    private Out sweep(final Batch batch, final long horizon) {
+    private Out sweep(final Batch batch, final long horizon, final boolean separates) {
         if (head.isFrozen()) {
             return Out.of(Status.MOVED);
         }
-        store(batch, Rows.sweep(batch, head, horizon));
+        store(batch, Rows.sweep(batch, head, horizon, separates));
+        if (separates) {
+            versions.onMovedIn(head.deletedUntil());
+        }
         return reclaimUnless(!head.sweepFrom().equals(Key.FIRST));
     }
 
@@ -299,11 +303,8 @@ public final class Range {
             case READ -> read(Read.read(in), state).copyTo(response);
             case CHECK -> check(in.span(), in.number(), state).copyTo(response);
             case SIZE ->
-                Out.of(Status.OK)
-                        .number(now.liveBytes())
-                        .number(now.oldBytes())
-                        .number(locks.locks().size())
-                        .flag(lacksHeap)
+                new RangeSize(now.liveBytes(), now.oldBytes(), locks.locks().size(), lacksHeap)
+                        .writeTo(Out.of(Status.OK))
                         .copyTo(response);
             case MIDDLE ->
                 later.accept((view, late) -> {
@@ -337,7 +338,7 @@ public final class Range {
         }
         final Out[] answer = {Out.of(Status.OK).span(span)};
         final int[] rows = {0};
-        versions.scan(state, head, span, false, version, top -> {
+        versions.scan(state, head, span, false, version, false, top -> {
             if (versions.changedVersion(top) > version) {
                 answer[0] = Out.of(Status.CONFLICT).key(top.key()).number(0);
                 return false;

@@ -31,12 +31,10 @@ final class RecentDeletions {
     private final Deque<Commit> commits = new ArrayDeque<>(0);
 
     private long completeFrom;
-    private long newestVersion;
 
     /** @param newestVersion no stored deletion has a higher version */
     RecentDeletions(final RecentValues host, final long newestVersion) {
         this.host = host;
-        this.newestVersion = newestVersion;
         completeFrom = newestVersion;
     }
 
@@ -53,7 +51,7 @@ final class RecentDeletions {
         Commit(final long version, final NavigableSet<Key> keys) {
             this.version = version;
             this.keys = keys;
-            ceiling = newestVersion;
+            ceiling = commits.isEmpty() ? version : Math.max(version, commits.getLast().ceiling);
             bytes = COMMIT_BYTES
                     + keys.stream()
                             .mapToLong(key -> KEY_BYTES + key.bytes().length)
@@ -80,7 +78,6 @@ final class RecentDeletions {
     void add(final long version, final NavigableSet<Key> keys) {
         final Commit commit;
         synchronized (this) {
-            newestVersion = Math.max(newestVersion, version);
             commit = new Commit(version, keys);
             commits.add(commit);
             if (commits.size() > MOST_COMMITS) {
@@ -93,12 +90,6 @@ final class RecentDeletions {
     /** Notes that the range has got the rows of other deletions, up to a version. */
     synchronized void onUnknown(final long version) {
         completeFrom = Math.max(completeFrom, version);
-        newestVersion = Math.max(newestVersion, version);
-    }
-
-    /** Returns whether a key may have been deleted after a version. */
-    synchronized boolean hasAfter(final long version) {
-        return newestVersion > version;
     }
 
     /** Returns the keys of a span that were deleted after a version, one after the other, and then null. Returns null if they are not all known. */

@@ -89,7 +89,7 @@ final class Reshaping {
         for (int left = in.integer(); left > 0; left--) {
             batch.put(in.bytes(), in.bytes());
         }
-        versions.onMerge(right);
+        versions.onMovedIn(right.deletedUntil());
         return head.grown(right.newestVersion(), head.sizes().plus(right.sizes()))
                 .restoring(head.store().isRestoring() || right.store().isRestoring())
                 .dropped(right.droppedUntil())

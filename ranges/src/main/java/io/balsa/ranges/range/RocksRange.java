@@ -1,8 +1,8 @@
 package io.balsa.ranges.range;
 
 import io.balsa.ranges.protocol.Format;
+import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.In;
-import io.balsa.ranges.protocol.Lock;
 import io.balsa.ranges.protocol.RangeOperation;
 import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.RocksStateMachine;
@@ -18,6 +18,9 @@ import org.agrona.DirectBuffer;
 public final class RocksRange extends RocksStateMachine {
     /** A longer command is decoded before it enters the log, to count the heap of its lock. */
     private static final int LONG_COMMAND_BYTES = 16 << 10;
+
+    /** Covers the operation and the id. */
+    private static final int START_BYTES = 32;
 
     private final SharedDatabase database;
     private final int groupId;
@@ -65,14 +68,19 @@ public final class RocksRange extends RocksStateMachine {
         range.apply(command, batch, response);
         countHeap(range.locks().heapBytes());
         if (command.length() > LONG_COMMAND_BYTES && isPrepare(command.buffer(), command.offset())) {
-            final In start = In.copyOf(command.buffer(), command.offset() + 1, LONG_COMMAND_BYTES);
-            lockHeap.onApplied(groupId, start.id());
+            lockHeap.onApplied(groupId, idOfLongPrepare(command.buffer(), command.offset()));
         }
     }
 
     private void countHeap(final long bytes) {
         lockHeap.add(bytes - countedHeapBytes);
         countedHeapBytes = bytes;
+    }
+
+    private static Id idOfLongPrepare(final DirectBuffer command, final int offset) {
+        final In start = In.copyOf(command, offset, START_BYTES);
+        RangeOperation.read(start);
+        return start.id();
     }
 
     private static boolean isPrepare(final DirectBuffer command, final int offset) {
@@ -104,9 +112,9 @@ public final class RocksRange extends RocksStateMachine {
             range.lacksHeap = false;
             return false;
         }
-        final Lock lock = length > LONG_COMMAND_BYTES ? demand.get().lock() : null;
-        final boolean hasHeap = lock != null
-                ? lockHeap.tryPromise(groupId, lock.id(), Held.heapBytes(lock, length), System.nanoTime())
+        final long lockBytes = length > LONG_COMMAND_BYTES ? demand.get().lockHeapBytes() : 0;
+        final boolean hasHeap = lockBytes > 0
+                ? lockHeap.tryPromise(groupId, idOfLongPrepare(command, offset), lockBytes, System.nanoTime())
                 : length == 0 || !isPrepare(command, offset) || lockHeap.hasRoomForShort();
         range.lacksHeap |= !hasHeap;
         return hasHeap;

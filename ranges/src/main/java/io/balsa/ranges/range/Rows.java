@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ final class Rows {
     /** A step of a sweep, and a page of a scan, end after this many rows, so that other requests get their turn. */
     static final int STEP_ROWS = 4096;
 
-    private static final int STEP_BYTES = 2 << 20;
+    static final int STEP_BYTES = 2 << 20;
 
     private Rows() {}
 
@@ -44,57 +43,72 @@ final class Rows {
         return live != null || head.sizes().apart() == 0 ? live : get(state, Layout.DELETED, key);
     }
 
-    /** Lends the top rows that an area has in a span, one after the other, and then null. */
-    static <T> T withTops(
-            final StateReader state,
-            final byte area,
-            final Span span,
-            final boolean isBackward,
-            final Function<Supplier<@Nullable Top>, T> reader) {
-        return state.withCursor(
-                Layout.row(area, span.from()),
-                Layout.row(area, span.until()),
-                rows -> reader.apply(new Tops(rows, isBackward)));
+    private static <T> T withCursor(
+            final StateReader state, final byte area, final Span span, final Function<Cursor, T> reader) {
+        return state.withCursor(Layout.row(area, span.from()), Layout.row(area, span.until()), reader);
     }
 
-    /** Passes these rows to a visitor until it returns false. Returns whether it has seen all. */
+    private static boolean begin(final Cursor rows, final boolean isBackward) {
+        return isBackward ? rows.seekBefore(null) : rows.seek(new byte[0]);
+    }
+
+    private static boolean step(final Cursor rows, final boolean isBackward) {
+        return isBackward ? rows.previous() : rows.next();
+    }
+
+    /** Passes the top rows that an area has in a span to a visitor. Returns whether it has seen all. */
     static boolean visitTops(
             final StateReader state,
             final byte area,
             final Span span,
             final boolean isBackward,
-            final Predicate<Top> visitor) {
-        return withTops(state, area, span, isBackward, tops -> {
-            Top top = tops.get();
-            while (top != null && visitor.test(top)) {
-                top = tops.get();
+            final Top.Visitor visitor) {
+        return withCursor(state, area, span, rows -> {
+            for (boolean isOnRow = begin(rows, isBackward); isOnRow; ) {
+                final byte[] row = rows.key();
+                if (!Layout.isTop(row)) {
+                    isOnRow = isBackward ? rows.seekBefore(Layout.afterTopOf(row)) : rows.seek(Layout.afterKeyOf(row));
+                } else if (visitor.visit(new Top(Layout.keyOf(row), row, rows.value()))) {
+                    isOnRow = step(rows, isBackward);
+                } else {
+                    return false;
+                }
             }
-            return top == null;
+            return true;
         });
     }
 
-    private static final class Tops implements Supplier<@Nullable Top> {
+    /** Lends the keys of a span that have rows in an area: each key once, and then null. */
+    static <T> T withKeys(
+            final StateReader state,
+            final byte area,
+            final Span span,
+            final boolean isBackward,
+            final Function<Supplier<@Nullable Key>, T> reader) {
+        return withCursor(state, area, span, rows -> reader.apply(new DistinctKeys(rows, isBackward)));
+    }
+
+    private static final class DistinctKeys implements Supplier<@Nullable Key> {
         private final Cursor rows;
         private final boolean isBackward;
-        private boolean hasBegun;
+        private @Nullable Key last;
 
-        Tops(final Cursor rows, final boolean isBackward) {
+        DistinctKeys(final Cursor rows, final boolean isBackward) {
             this.rows = rows;
             this.isBackward = isBackward;
         }
 
         @Override
-        public @Nullable Top get() {
-            boolean isOnRow = hasBegun
-                    ? isBackward ? rows.previous() : rows.next()
-                    : isBackward ? rows.seekBefore(null) : rows.seek(new byte[0]);
-            hasBegun = true;
+        public @Nullable Key get() {
+            boolean isOnRow = last == null ? begin(rows, isBackward) : step(rows, isBackward);
             while (isOnRow) {
                 final byte[] row = rows.key();
-                if (Layout.isTop(row)) {
-                    return new Top(Layout.keyOf(row), row, rows.value());
+                final Key key = Layout.keyOf(row);
+                if (!key.equals(last)) {
+                    last = key;
+                    return key;
                 }
-                isOnRow = isBackward ? rows.seekBefore(Layout.afterTopOf(row)) : rows.seek(Layout.afterKeyOf(row));
+                isOnRow = isBackward ? rows.seekBefore(Layout.row(row[0], key)) : rows.seek(Layout.afterKeyOf(row));
             }
             return null;
         }
@@ -102,21 +116,19 @@ final class Rows {
 
     /** Returns the old row that has the value of a key at a version, or null. */
     static byte @Nullable [] oldValue(final StateReader state, final Head head, final Key key, final long version) {
-        // The rows of an earlier format are the older ones.
-        final byte[] mixed = head.isMixed() ? firstReplacedAfter(state, Layout.LIVE, key, version) : null;
-        final byte[] old = mixed != null || head.sizes().apart() == 0
-                ? mixed
-                : firstReplacedAfter(state, Layout.OLD, key, version);
-        // Only the first value that was replaced after the version can be the one. A deletion has no old row.
-        return old == null || Layout.versionOf(old) > version ? null : old;
+        final byte[] mixed = head.isMixed() ? oldValueIn(state, Layout.LIVE, key, version) : null;
+        return mixed != null || head.sizes().apart() == 0 ? mixed : oldValueIn(state, Layout.OLD, key, version);
     }
 
-    private static byte @Nullable [] firstReplacedAfter(
+    /** Only the first value that was replaced after the version can be the one. A deletion has no old row. */
+    private static byte @Nullable [] oldValueIn(
             final StateReader state, final byte area, final Key key, final long version) {
         final byte[] row = Layout.row(area, key);
         final List<Map.Entry<byte[], byte[]>> old =
                 state.scan(Layout.oldRow(row, version + 1), Layout.afterKeyOf(row), 1);
-        return old.isEmpty() ? null : old.get(0).getValue();
+        return old.isEmpty() || Layout.versionOf(old.get(0).getValue()) > version
+                ? null
+                : old.get(0).getValue();
     }
 
     /** Returns the top row that a key gets with a value, or with its deletion for null. */
@@ -151,45 +163,63 @@ final class Rows {
         return !top.isDeleted() && top.version() < decision.keepBelow();
     }
 
-    /** Deletes a top row without a trace, because no read can see it. */
-    static Head remove(final Batch batch, final Head head, final Top top) {
-        batch.delete(top.row());
-        return head.grown(0, head.sizes().minus(Sizes.of(top.row(), top.stamped())));
+    /** Deletes a row without a trace, because no read needs it. */
+    static Head remove(final Batch batch, final Head head, final byte[] row, final byte[] stamped) {
+        batch.delete(row);
+        return head.grown(0, head.sizes().minus(Sizes.of(row, stamped)));
     }
 
-    /** Deletes the next rows that no read at or above the horizon can see. After the last row, the sweep begins at the first one again. */
-    static Head sweep(final Batch batch, final Head head, final long newHorizon) {
+    /**
+     * Deletes the next rows that no read at or above the horizon can see. After the last row, the sweep begins at the first one again.
+     *
+     * @param separates whether the other old rows and deleted keys of an earlier format move to their own areas
+     */
+    static Head sweep(final Batch batch, final Head head, final long newHorizon, final boolean separates) {
         final long horizon = Math.max(head.horizon(), newHorizon);
-        final List<byte[]> hidden = new ArrayList<>();
+        final List<Map.Entry<byte[], byte[]>> seen = new ArrayList<>();
         final byte[] first = {head.hasFormatThree() && !head.isMixed() ? Layout.DELETED : Layout.LIVE};
-        final Head swept = batch.withCursor(first, Layout.row(Layout.OLD, Key.END), rows -> {
-            long seenBytes = 0;
-            Sizes left = head.sizes();
+        final Key nextRow = batch.withCursor(first, Layout.row(Layout.OLD, Key.END), rows -> {
             boolean isOnRow = rows.seek(head.sweepFrom().bytes());
-            for (int seen = 0; isOnRow && seen < STEP_ROWS && seenBytes < STEP_BYTES; seen++) {
-                final byte[] row = rows.key();
-                final byte[] stamped = rows.value();
-                seenBytes += (long) row.length + stamped.length;
-                if (Layout.isTop(row)
-                        ? Layout.isDeleted(stamped) && Layout.versionOf(stamped) <= horizon
-                        : Layout.untilVersionOf(row) <= horizon) {
-                    hidden.add(row);
-                    left = left.minus(Sizes.of(row, stamped));
-                }
+            for (long seenBytes = 0; isOnRow && seen.size() < STEP_ROWS && seenBytes < STEP_BYTES; ) {
+                final Map.Entry<byte[], byte[]> row = Map.entry(rows.key(), rows.value());
+                seen.add(row);
+                seenBytes += (long) row.getKey().length + row.getValue().length;
                 isOnRow = rows.next();
             }
-            return head.grown(0, left).swept(horizon, isOnRow ? Key.of(rows.key()) : Key.FIRST);
+            return isOnRow ? Key.of(rows.key()) : Key.FIRST;
         });
-        hidden.forEach(batch::delete);
+        Head swept = head.swept(horizon, nextRow);
+        for (final Map.Entry<byte[], byte[]> row : seen) {
+            swept = sweepRow(batch, swept, row.getKey(), row.getValue(), separates);
+        }
         return swept;
+    }
+
+    private static Head sweepRow(
+            final Batch batch, final Head head, final byte[] row, final byte[] stamped, final boolean separates) {
+        final boolean isTop = Layout.isTop(row);
+        if (isTop && !Layout.isDeleted(stamped)) {
+            return head;
+        }
+        final long untilVersion = isTop ? Layout.versionOf(stamped) : Layout.untilVersionOf(row);
+        if (untilVersion <= head.horizon()) {
+            return remove(batch, head, row, stamped);
+        }
+        if (!separates || row[0] != Layout.LIVE) {
+            return head;
+        }
+        final byte[] moved = row.clone();
+        moved[0] = isTop ? Layout.DELETED : Layout.OLD;
+        batch.put(moved, stamped);
+        final Head copied = head.grown(0, head.sizes().plus(Sizes.of(moved, stamped)));
+        return remove(batch, isTop ? copied.deleted(untilVersion) : copied, row, stamped);
     }
 
     /** Passes each row that an area has in a span, with its value, until the visitor returns false. */
     static void visitRows(
             final StateReader state, final byte area, final Span span, final BiPredicate<byte[], byte[]> visitor) {
-        final byte[] first = Layout.row(area, span.from());
-        state.withCursor(first, Layout.row(area, span.until()), rows -> {
-            boolean isOnRow = rows.seek(first);
+        withCursor(state, area, span, rows -> {
+            boolean isOnRow = begin(rows, false);
             while (isOnRow && visitor.test(rows.key(), rows.value())) {
                 isOnRow = rows.next();
             }

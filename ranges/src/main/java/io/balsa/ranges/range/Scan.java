@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +17,11 @@ final class Scan {
     private final StateReader state;
     private final Span span;
     private final boolean isBackward;
-    private final Predicate<Top> visitor;
-    private Supplier<@Nullable Top> deleted = () -> null;
-    private @Nullable Top nextDeleted;
+    private final Top.Visitor visitor;
+    private Supplier<@Nullable Key> candidates = () -> null;
+    private @Nullable Key candidate;
 
-    /** @param visitor returns whether the scan continues */
-    Scan(final StateReader state, final Span span, final boolean isBackward, final Predicate<Top> visitor) {
+    Scan(final StateReader state, final Span span, final boolean isBackward, final Top.Visitor visitor) {
         this.state = state;
         this.span = span;
         this.isBackward = isBackward;
@@ -34,27 +32,11 @@ final class Scan {
      * Returns whether the visitor has seen all keys.
      *
      * @param cleared the keys whose rows still wait for a clear that the scan sees
-     * @param deletedKeys see {@link RecentDeletions#after}; with null, the scan passes all rows of deleted keys
+     * @param mayBeDeleted all deleted keys that the scan needs, in its order, and then null. Other keys among them only cost time
      */
-    boolean run(final Spans cleared, final @Nullable Supplier<@Nullable Key> deletedKeys) {
-        return deletedKeys == null
-                ? Rows.withTops(state, Layout.DELETED, span, isBackward, tops -> merge(cleared, tops))
-                : merge(cleared, () -> nextStillDeleted(deletedKeys));
-    }
-
-    private @Nullable Top nextStillDeleted(final Supplier<@Nullable Key> keys) {
-        for (Key key = keys.get(); key != null; key = keys.get()) {
-            final Top top = Rows.get(state, Layout.DELETED, key);
-            if (top != null) {
-                return top;
-            }
-        }
-        return null;
-    }
-
-    private boolean merge(final Spans cleared, final Supplier<@Nullable Top> deletedTops) {
-        deleted = deletedTops;
-        nextDeleted = deleted.get();
+    boolean run(final Spans cleared, final Supplier<@Nullable Key> mayBeDeleted) {
+        candidates = mayBeDeleted;
+        candidate = candidates.get();
         final List<Span> parts = new ArrayList<>(cleared.outside(span));
         parts.addAll(cleared.list());
         parts.sort(Comparator.comparing(Span::from));
@@ -77,17 +59,28 @@ final class Scan {
     }
 
     private boolean visit(final Top live) {
-        return visitDeletedBefore(live.key()) && visitor.test(live);
+        return visitDeletedBefore(live.key()) && visitor.visit(live);
     }
 
     /** @param end null for the end of the scan */
     private boolean visitDeletedBefore(final @Nullable Key end) {
-        while (nextDeleted != null && (end == null || nextDeleted.key().isBelow(end) != isBackward)) {
-            if (!visitor.test(nextDeleted)) {
+        for (; candidate != null; candidate = candidates.get()) {
+            if (candidate.equals(end)) {
+                continue;
+            }
+            if (end != null && candidate.isBelow(end) == isBackward) {
+                return true;
+            }
+            if (!visitor.visit(deletionOf(candidate))) {
                 return false;
             }
-            nextDeleted = deleted.get();
         }
         return true;
+    }
+
+    /** The visitor also gets a key that is swept or cleared, so that it can limit the work of a page. */
+    private Top deletionOf(final Key key) {
+        final byte[] row = Layout.row(Layout.DELETED, key);
+        return new Top(key, row, Objects.requireNonNullElseGet(state.get(row), () -> Layout.stamped(0, null)));
     }
 }

@@ -5,6 +5,12 @@ import io.balsa.ranges.protocol.Key;
 /** The newest version of a key: the name of its top row, and the stamped value of that row. See {@link Layout}. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record Top(Key key, byte[] row, byte[] stamped) {
+    @FunctionalInterface
+    interface Visitor {
+        /** Returns whether the walk continues. */
+        boolean visit(Top top);
+    }
+
     long version() {
         return Layout.versionOf(stamped);
     }

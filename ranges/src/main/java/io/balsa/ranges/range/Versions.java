@@ -4,6 +4,7 @@ import io.balsa.ranges.protocol.Decision;
 import io.balsa.ranges.protocol.Footprint;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.protocol.Spans;
 import io.balsa.ranges.range.Clears.Clear;
 import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.StateReader;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +62,9 @@ final class Versions {
         store(batch, clears.within(left));
     }
 
-    void onMerge(final Head right) {
-        deletions.onUnknown(right.deletedUntil());
+    /** Notes that deleted keys up to a version have got their rows without a commit: by a merge, or from an earlier format. */
+    void onMovedIn(final long deletedUntil) {
+        deletions.onUnknown(deletedUntil);
     }
 
     /** No clear may wait, because its {@link Layout#REWRITTEN} rows would be missing. */
@@ -78,8 +80,10 @@ final class Versions {
     }
 
     /**
-     * Visits the keys of a span until the visitor returns false, and returns whether it has seen all. It may skip those that have had no value
-     * since a version.
+     * Visits the keys of a span until the visitor returns false. It may skip those that have had no value since a version.
+     *
+     * @param isPinned whether the visitor needs only the values at this version, and a pin keeps them
+     * @return whether the scan has relied on that pin
      */
     boolean scan(
             final StateReader state,
@@ -87,24 +91,46 @@ final class Versions {
             final Span span,
             final boolean isBackward,
             final long version,
-            final Predicate<Top> visitor) {
+            final boolean isPinned,
+            final Top.Visitor visitor) {
         if (span.isPoint()) {
-            final Top top = deletions.hasAfter(version)
+            final Top top = head.deletedUntil() > version
                     ? Rows.top(state, head, span.from())
                     : Rows.get(state, Layout.LIVE, span.from());
-            return top == null || visitor.test(top);
+            if (top != null) {
+                visitor.visit(top);
+            }
+            return false;
         }
-        return head.hasFormatThree()
-                ? new Scan(state, span, isBackward, visitor)
-                        .run(clears.until(version, span), deletions.after(version, span, isBackward))
-                : Rows.visitTops(state, Layout.LIVE, span, isBackward, visitor);
+        if (!head.hasFormatThree()) {
+            Rows.visitTops(state, Layout.LIVE, span, isBackward, visitor);
+            return false;
+        }
+        final Scan scan = new Scan(state, span, isBackward, visitor);
+        final Spans cleared = clears.until(version, span);
+        final Supplier<@Nullable Key> known = deletions.after(version, span, isBackward);
+        if (known != null) {
+            scan.run(cleared, known);
+            return false;
+        }
+        // Each deleted key that a pin can see has an old row. A key that came and went after all pins has none.
+        final byte area = isPinned && !head.isMixed() ? Layout.OLD : Layout.DELETED;
+        Rows.withKeys(state, area, span, isBackward, keys -> scan.run(cleared, keys));
+        return area == Layout.OLD;
     }
 
     /** Returns the first key of a span that has changed after a version, or null. */
     @Nullable
     Key firstChange(final StateReader state, final Head head, final Span span, final long version) {
         final List<Key> changed = new ArrayList<>(1);
-        scan(state, head, span, false, version, top -> changedVersion(top) <= version || !changed.add(top.key()));
+        scan(
+                state,
+                head,
+                span,
+                false,
+                version,
+                false,
+                top -> changedVersion(top) <= version || !changed.add(top.key()));
         return changed.isEmpty() ? null : changed.get(0);
     }
 
@@ -208,7 +234,7 @@ final class Versions {
             }
             if (cleared != null) {
                 written = cleared.version() <= horizon
-                        ? Rows.remove(batch, written, top)
+                        ? Rows.remove(batch, written, top.row(), top.stamped())
                         : replace(batch, written, top, Rows.topOf(head, top.key(), null, cleared.version()), cleared);
             }
         }

@@ -281,6 +281,21 @@ class RangeTest {
     }
 
     @Test
+    void shouldFindADeletedKeyThatASweepHasMoved() {
+        range.commit(1, put(1, "x"));
+        range.commit(2, delete("x"));
+        final Out separate = Out.of(RangeOperation.SWEEP).number(0).flag(true);
+        range.apply(separate);
+        assertThat(range.range.head().isMixed()).isEqualTo(format == 2);
+
+        range.upgraded().apply(separate);
+
+        assertThat(range.range.head().isMixed()).isFalse();
+        assertThat(range.at(1)).isEqualTo(Map.of("x", 1L));
+        assertThat(range.prepare(LATER, get("x"))).isEqualTo(Status.CONFLICT);
+    }
+
+    @Test
     void shouldGiveTheChildOfASplitItsOldValuesAndRewrittenKeys() {
         writeAndClear();
         range.commit(3, put(3, "x", "y"));

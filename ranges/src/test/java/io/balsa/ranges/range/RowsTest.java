@@ -39,6 +39,9 @@ class RowsTest {
     private Versions versions = new Versions(recent, Rows.STEP_ROWS, Clears.NONE, 0);
     private Head head = Head.empty(Span.ALL).identified(1).inFormatThree();
 
+    private long keepBelow = Decision.KEEP_ALL;
+    private boolean isPinned;
+
     private void restart() {
         versions = new Versions(recent, Rows.STEP_ROWS, Clears.load(rows), head.deletedUntil());
     }
@@ -66,7 +69,7 @@ class RowsTest {
     private void commit(final long version, final Consumer<Footprint> changes) {
         final Footprint footprint = Footprint.empty();
         changes.accept(footprint);
-        head = versions.apply(rows, head, footprint, Decision.keepingAll(version));
+        head = versions.apply(rows, head, footprint, new Decision(version, keepBelow));
     }
 
     private void write(final Key key, final byte[] value, final long version) {
@@ -74,7 +77,7 @@ class RowsTest {
     }
 
     private Page read(final Span span, final boolean isBackward, final int limit, final long version) {
-        final Read read = new Read(span, isBackward, limit, version, null, false);
+        final Read read = new Read(span, isBackward, limit, version, null, isPinned);
         return Page.read(Router.Reply.of(PageReader.answer(read, rows, head, versions, new Locks())
                         .toBytes())
                 .body());
@@ -195,6 +198,82 @@ class RowsTest {
                 .isLessThan(5);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldScanALongSnapshotInFewRowsHoweverManyKeysCameAndWent(final boolean isBackward) {
+        keepBelow = 0;
+        writeAndDelete();
+        keepBelow = 3;
+        isPinned = true;
+        fill(2 * KEYS, 3);
+        commit(4, footprint -> IntStream.range(0, 2 * KEYS).forEach(i -> footprint.put(key(i), null)));
+        restart();
+
+        assertThat(movesOf(() ->
+                        assertThat(read(Span.ALL, isBackward, 9, 2).entries()).containsOnlyKeys(key(0), key(KEYS - 1))))
+                .isLessThan(10);
+    }
+
+    @Test
+    void shouldAskForThePinWhenADeletedKeyMayHaveLeftNoOldRow() {
+        keepBelow = 0;
+        isPinned = true;
+        writeAndDelete();
+        restart();
+
+        assertThat(read(new Span(key(1), key(9)), false, 9, 1).needsPin()).isTrue();
+    }
+
+    /** The old rows belong to keys that have a value, or that a waiting clear hides. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldBoundThePagesOfASnapshotAmongManyOldRows(final boolean isBackward) {
+        isPinned = true;
+        IntStream.rangeClosed(1, 3).forEach(version -> fill(KEYS, version));
+        commit(4, footprint -> footprint.clear(Span.ALL));
+        write(key(KEYS), new byte[1], 5);
+        write(key(KEYS), null, 6);
+        restart();
+
+        assertThat(movesOf(() ->
+                        assertThat(read(Span.ALL, isBackward, 2, 1).entries()).hasSize(2)))
+                .isLessThan(20);
+        final Page cleared = read(Span.ALL, isBackward, 2, 4);
+        assertThat(cleared.entries()).isEmpty();
+        assertThat(cleared.covered()).isNotEqualTo(Span.ALL);
+    }
+
+    /** Each key has three rows, so a step ends between the old rows of a key. */
+    @Test
+    void shouldReadEveryVersionWhileTheRowsOfAnEarlierFormatMove() {
+        head = Head.empty(Span.ALL).identified(1);
+        isPinned = true;
+        fill(KEYS, 1);
+        fill(KEYS, 2);
+        commit(3, footprint -> IntStream.range(0, KEYS).forEach(i -> footprint.put(key(i), null)));
+        head = head.inFormatThree();
+
+        while (head.isMixed()) {
+            head = Rows.sweep(rows, head, 0, true);
+            restart();
+            assertThat(List.of(keyCount(0), keyCount(1), keyCount(2), keyCount(3)))
+                    .containsExactly(0, KEYS, KEYS, 0);
+            assertThat(rows.dataBytes()).isEqualTo(head.bytes());
+        }
+
+        assertThat(movesOf(() -> keyCount(3))).isLessThan(5);
+    }
+
+    private int keyCount(final long version) {
+        int count = 0;
+        for (Span rest = Span.ALL; !rest.isEmpty(); ) {
+            final Page page = read(rest, false, KEYS, version);
+            count += page.entries().size();
+            rest = rest.after(page.covered(), false);
+        }
+        return count;
+    }
+
     @Test
     void shouldPollAnOutboxWithRandomKeysInFewRowsBesideABulkDelete() {
         final Random random = new Random(1);
@@ -285,7 +364,7 @@ class RowsTest {
         int steps = 0;
 
         do {
-            head = Rows.sweep(rows, head, 2);
+            head = Rows.sweep(rows, head, 2, false);
             steps++;
         } while (!head.sweepFrom().equals(Key.FIRST));
 
@@ -309,6 +388,40 @@ class RowsTest {
         assertThat(Demand.of(range, new In(prepare.toBytes())).copiedBytes(rows))
                 .isBetween(100_000L, 100_100L);
         assertThat(Demand.of(range, new In(new byte[] {'?'})).copiedBytes(rows)).isZero();
+    }
+
+    private Demand demandOf(final Out command) {
+        return Demand.of(new Range(1, recent, Rows.STEP_ROWS, () -> {}), new In(command.toBytes()));
+    }
+
+    @Test
+    void shouldNeedRoomOnlyForASweepThatMovesRows() {
+        final Demand plain = demandOf(Out.of(RangeOperation.SWEEP).number(1));
+        final Demand moving = demandOf(Out.of(RangeOperation.SWEEP).number(0).flag(true));
+
+        assertThat(List.of(plain.addsData(), moving.addsData())).containsExactly(false, true);
+        assertThat(plain.copiedBytes(rows)).isZero();
+        assertThat(moving.copiedBytes(rows)).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delete", "put", "add"})
+    void shouldKnowTheHeapOfALockFromItsPrepare(final String change) {
+        final Footprint footprint = Footprint.empty();
+        footprint.reads().add(Span.of(key(0)));
+        footprint.clear(new Span(key(1), key(2)));
+        footprint.put(key(3), change.equals("put") ? new byte[0] : null);
+        if (change.equals("add")) {
+            footprint.add(key(4), -1);
+        }
+        final Lock lock = new Lock(new Id(2, 5), new Id(1, 6), 300, footprint);
+
+        final Demand demand = demandOf(footprint.writeMoreTo(lock.writeTo(Out.of(RangeOperation.PREPARE_MORE))));
+
+        assertThat(demand.addsData()).isEqualTo(!change.equals("delete"));
+        assertThat(Held.of(lock, head).heapBytes() - demand.lockHeapBytes())
+                .as("the stored lock also has its decision")
+                .isBetween(0L, 30L);
     }
 
     /** A change of these bytes needs a new format version. */

@@ -54,7 +54,7 @@ final class ModelRun {
     /** When each group gets the new command version. */
     final Map<Integer, Long> upgradeNs = new TreeMap<>();
 
-    private final Map<Integer, Long> thirdUpgradeNs = new TreeMap<>();
+    final Map<Integer, Long> thirdUpgradeNs = new TreeMap<>();
     private final Program[] programs = new Program[CALLERS + KEEPERS];
     private final Caller[] callers = new Caller[CALLERS];
     private final int valueBytes;

@@ -83,6 +83,26 @@ class ModelTest {
         assertThat(run.overseer.serving().keySet()).containsExactly(1, 2);
     }
 
+    @Test
+    void shouldSeparateTheOldRowsOfASnapshotThatOutlastsAnUpgrade() {
+        final ModelRun run = new ModelRun(2);
+        final Caller caller = run.caller(0);
+        run.thirdUpgradeNs.put(Route.FIRST_GROUP, 4 * SECOND_NS);
+        caller.put(Key.FIRST, 1);
+        run.scheduler().runUntil(SECOND_NS);
+        final CompletableFuture<?> snapshot = caller.readSnapshot(25 * SECOND_NS);
+        run.scheduler().runUntil(2 * SECOND_NS);
+        Futures.ignore(caller.run(caller.steps().delete(Key.FIRST)));
+        run.scheduler().runUntil(3 * SECOND_NS);
+        assertThat(run.overseer.headOf(Route.FIRST_GROUP).isMixed()).isTrue();
+
+        run.scheduler().runUntil(20 * SECOND_NS);
+
+        assertThat(run.overseer.headOf(Route.FIRST_GROUP).isMixed()).isFalse();
+        run.scheduler().runUntil(55 * SECOND_NS);
+        assertThat(snapshot).isCompleted();
+    }
+
     /** Random runs rarely merge a range between a read and its prepare. Returns the number of ranges at the end. */
     private static int mergeAfterARead(final boolean isLeftOlder) {
         final ModelRun run = new ModelRun(2);

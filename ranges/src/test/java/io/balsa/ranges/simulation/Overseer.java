@@ -140,6 +140,10 @@ final class Overseer {
         return spans;
     }
 
+    Head headOf(final int groupId) {
+        return ranges.get(groupId).head;
+    }
+
     void onRegister(final In request, final In response, final long commandTimeMs) {
         timeMs += Math.min(commandTimeMs - lastCommandTimeMs, LONGEST_STEP_MS);
         lastCommandTimeMs = commandTimeMs;
