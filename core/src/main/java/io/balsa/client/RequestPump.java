@@ -82,6 +82,9 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     private final UnsafeBuffer bytes;
     private volatile boolean closed;
+    /** What has stopped the client. With a full heap, it takes several steps to tell all callers. */
+    private @Nullable Throwable failure;
+
     private volatile @Nullable ClientException end;
 
     /**
@@ -263,6 +266,9 @@ final class RequestPump implements Runnable, ReplyHandler {
     /** Does the pending work and waits for the next event; returns false once the client has ended. */
     boolean step() {
         try {
+            if (failure != null) {
+                throw failure;
+            }
             if (!closed) {
                 final CompletableFuture<Boolean> awaited = nextStep == null ? null : takeAwaitedStep();
                 work();
@@ -275,8 +281,10 @@ final class RequestPump implements Runnable, ReplyHandler {
             }
             finish(new ClientException("client is closed: the request was not sent"));
         } catch (final ClientException e) {
+            failure = e;
             finish(e);
         } catch (final Throwable e) {
+            failure = e;
             finish(new ClientException("client failed: " + e, e));
             LOGGER.log(Level.ERROR, "the client has stopped: groupId=" + config.groupId() + "; open a new one", e);
         }

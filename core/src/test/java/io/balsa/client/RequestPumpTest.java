@@ -174,6 +174,19 @@ class RequestPumpTest {
         assertThat(second).isCompletedExceptionally();
     }
 
+    @Test
+    void shouldNameTheErrorWhenTheHeapIsTooFullToReportItAtOnce() {
+        for (int i = 0; i < 3; i++) {
+            pump.submitAtOnce(new FutureRequest(null, new byte[0], Long.MAX_VALUE, new FutureThatFindsNoRoom()));
+        }
+        pump.close();
+
+        pump.run();
+
+        assertThatThrownBy(() -> client.commandAsync(FakeCluster.bytes("a")).getNow(null))
+                .hasRootCauseInstanceOf(OutOfMemoryError.class);
+    }
+
     /** Otherwise, its selector would stay open. */
     @Test
     void shouldCloseTheClientWhenTheSystemHasNoThreadForIt() {
