@@ -32,6 +32,9 @@ final class RangeWatch {
     /** A sweep of an earlier format reads the whole range. So it is due when the old rows are a quarter of the live ones. Before that, it needs the budget. */
     private static final int OLD_SHARE = 4;
 
+    /** After the change to format 3, such a sweep is the last one. So it is due as soon as the old rows can slow a scan. */
+    private static final int HINDERING_BYTES = 128 << 10;
+
     /** Old versions do not count as size, unless a snapshot keeps this many times the size of a range. A split or a move copies them all. */
     private static final int MOST_OLD_SIZES = 8;
 
@@ -169,6 +172,12 @@ final class RangeWatch {
         return clearing;
     }
 
+    private static boolean needsBudget(final Head head) {
+        return head.isMixed()
+                && head.oldBytes() * OLD_SHARE < head.liveBytes()
+                && (!head.hasFormatThree() || head.oldBytes() < HINDERING_BYTES);
+    }
+
     /** Starts a sweep if one is due, and returns it. */
     @Nullable
     CompletableFuture<?> sweep(final Chores chores, final SweepBudget budget, final long nowNs) {
@@ -177,9 +186,7 @@ final class RangeWatch {
                 || head.oldBytes() == 0
                 || head.isFrozen()
                 || nowNs - sweptNs < SWEEP_AGAIN_NS
-                || (head.isMixed()
-                        && head.oldBytes() * OLD_SHARE < head.liveBytes()
-                        && !budget.tryTake(head.bytes(), nowNs))) {
+                || (needsBudget(head) && !budget.tryTake(head.bytes(), nowNs))) {
             return null;
         }
         isSweeping = true;

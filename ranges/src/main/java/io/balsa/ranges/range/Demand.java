@@ -33,7 +33,9 @@ record Demand(boolean addsData, long lockHeapBytes, ToLongFunction<StateReader> 
                 }
                 case SWEEP -> {
                     command.number();
-                    yield command.hasMore() && command.flag() ? new Demand(true, 0, state -> Rows.STEP_BYTES) : NONE;
+                    yield command.hasMore() && command.flag()
+                            ? new Demand(true, 0, state -> Rows.bytesToSeparate(state, range.head()))
+                            : NONE;
                 }
                 default -> NONE;
             };

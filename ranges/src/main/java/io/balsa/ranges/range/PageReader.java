@@ -19,21 +19,27 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Answers one {@link Read} from the versions and the locks. */
-final class PageReader {
+final class PageReader implements Top.Visitor {
     /** A page ends with the entry that reaches this length. */
     static final int PAGE_BYTES = 128 << 10;
 
     private static final int ENTRY_BYTES = 8;
 
     private final Read read;
+    private final StateReader state;
+    private final Head head;
+    private final Versions versions;
     private NavigableMap<Key, byte @Nullable []> entries = new TreeMap<>();
     private Span covered;
     private boolean needsPin;
     private int bytes;
     private int visited;
 
-    private PageReader(final Read read) {
+    private PageReader(final Read read, final StateReader state, final Head head, final Versions versions) {
         this.read = read;
+        this.state = state;
+        this.head = head;
+        this.versions = versions;
         covered = read.span();
     }
 
@@ -44,19 +50,8 @@ final class PageReader {
      */
     static Out answer(
             final Read read, final StateReader state, final Head head, final Versions versions, final Locks locks) {
-        final PageReader page = new PageReader(read);
-        final Top.Visitor visitor = top -> {
-            final Key key = top.key();
-            if (top.version() <= read.version()) {
-                final long changedVersion = versions.changedVersion(top);
-                final boolean isCleared = changedVersion > top.version() && changedVersion <= read.version();
-                return page.add(key, isCleared ? null : Layout.valueOf(top.stamped()));
-            }
-            final byte[] earlier = versions.earlier(state, head, key, read.version());
-            page.needsPin |= earlier == null && read.version() < head.droppedUntil();
-            return page.add(key, earlier == null ? null : Layout.valueOf(earlier));
-        };
-        if (versions.scan(state, head, read.span(), read.isBackward(), read.version(), read.isPinned(), visitor)) {
+        final PageReader page = new PageReader(read, state, head, versions);
+        if (versions.scan(state, head, read.span(), read.isBackward(), read.version(), read.isPinned(), page)) {
             page.needsPin |= read.version() < head.droppedUntil();
         }
         if (page.needsPin && !read.isPinned()) {
@@ -73,6 +68,25 @@ final class PageReader {
             return Out.of(Status.LOCKED).list(open, Out::id);
         }
         return new Page(page.covered, page.entries, head.store().id(), page.needsPin).writeTo(Out.of(Status.OK));
+    }
+
+    @Override
+    public boolean visit(final Top top) {
+        final Key key = top.key();
+        if (top.version() <= read.version()) {
+            final long changedVersion = versions.changedVersion(top);
+            final boolean isCleared = changedVersion > top.version() && changedVersion <= read.version();
+            return add(key, isCleared ? null : Layout.valueOf(top.stamped()));
+        }
+        final byte[] earlier = versions.earlier(state, head, key, read.version());
+        needsPin |= earlier == null && read.version() < head.droppedUntil();
+        return add(key, earlier == null ? null : Layout.valueOf(earlier));
+    }
+
+    /** The key of the row counts when it is visited. */
+    @Override
+    public void onPassed(final byte[] stamped) {
+        visited += Rows.weightOf(stamped) - 1;
     }
 
     /** Applies the committed locks, which are newer than any row of their keys. Returns false if the reader must ask the register. */

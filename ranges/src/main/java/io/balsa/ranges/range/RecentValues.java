@@ -24,6 +24,16 @@ public final class RecentValues {
         public int compareTo(final Name other) {
             return owner != other.owner ? Long.compare(owner, other.owner) : key.compareTo(other.key);
         }
+
+        /** The hash of a key is part of format 2. It is too weak here, because keys with consecutive numbers collide. */
+        @Override
+        public int hashCode() {
+            long hash = owner;
+            for (final byte value : key.bytes()) {
+                hash = hash * 1_000_003 + value;
+            }
+            return Long.hashCode(hash);
+        }
     }
 
     /** Something that shares the limit. */

@@ -21,7 +21,7 @@ final class Rows {
     /** A step of a sweep, and a page of a scan, end after this many rows, so that other requests get their turn. */
     static final int STEP_ROWS = 4096;
 
-    static final int STEP_BYTES = 2 << 20;
+    private static final int STEP_BYTES = 2 << 20;
 
     private Rows() {}
 
@@ -78,17 +78,17 @@ final class Rows {
         });
     }
 
-    /** Lends the keys of a span that have rows in an area: each key once, and then null. */
-    static <T> T withKeys(
+    /** Lends one row of each key that an area has in a span, and then null. It may be a former top row. */
+    static <T> T withRowOfEachKey(
             final StateReader state,
             final byte area,
             final Span span,
             final boolean isBackward,
-            final Function<Supplier<@Nullable Key>, T> reader) {
+            final Function<Supplier<@Nullable Top>, T> reader) {
         return withCursor(state, area, span, rows -> reader.apply(new DistinctKeys(rows, isBackward)));
     }
 
-    private static final class DistinctKeys implements Supplier<@Nullable Key> {
+    private static final class DistinctKeys implements Supplier<@Nullable Top> {
         private final Cursor rows;
         private final boolean isBackward;
         private @Nullable Key last;
@@ -99,14 +99,14 @@ final class Rows {
         }
 
         @Override
-        public @Nullable Key get() {
+        public @Nullable Top get() {
             boolean isOnRow = last == null ? begin(rows, isBackward) : step(rows, isBackward);
             while (isOnRow) {
                 final byte[] row = rows.key();
                 final Key key = Layout.keyOf(row);
                 if (!key.equals(last)) {
                     last = key;
-                    return key;
+                    return new Top(key, row, rows.value());
                 }
                 isOnRow = isBackward ? rows.seekBefore(Layout.row(row[0], key)) : rows.seek(Layout.afterKeyOf(row));
             }
@@ -175,10 +175,29 @@ final class Rows {
      * @param separates whether the other old rows and deleted keys of an earlier format move to their own areas
      */
     static Head sweep(final Batch batch, final Head head, final long newHorizon, final boolean separates) {
-        final long horizon = Math.max(head.horizon(), newHorizon);
         final List<Map.Entry<byte[], byte[]>> seen = new ArrayList<>();
+        Head swept = head.swept(newHorizon, readSweepStep(batch, head, seen));
+        for (final Map.Entry<byte[], byte[]> row : seen) {
+            swept = sweepRow(batch, swept, row.getKey(), row.getValue(), separates);
+        }
+        return separates && !swept.isMixed() ? swept.swept(0, Key.FIRST) : swept;
+    }
+
+    /** Returns how many bytes the next step of a sweep may move. */
+    static long bytesToSeparate(final StateReader state, final Head head) {
+        final List<Map.Entry<byte[], byte[]>> seen = new ArrayList<>();
+        readSweepStep(state, head, seen);
+        return seen.stream()
+                .map(row -> Sizes.of(row.getKey(), row.getValue()))
+                .mapToLong(sizes -> sizes.old() - sizes.apart())
+                .sum();
+    }
+
+    /** Adds the rows of the next step to a list, and returns where the step after it begins. */
+    private static Key readSweepStep(
+            final StateReader state, final Head head, final List<Map.Entry<byte[], byte[]>> seen) {
         final byte[] first = {head.hasFormatThree() && !head.isMixed() ? Layout.DELETED : Layout.LIVE};
-        final Key nextRow = batch.withCursor(first, Layout.row(Layout.OLD, Key.END), rows -> {
+        return state.withCursor(first, Layout.row(Layout.OLD, Key.END), rows -> {
             boolean isOnRow = rows.seek(head.sweepFrom().bytes());
             for (long seenBytes = 0; isOnRow && seen.size() < STEP_ROWS && seenBytes < STEP_BYTES; ) {
                 final Map.Entry<byte[], byte[]> row = Map.entry(rows.key(), rows.value());
@@ -188,11 +207,6 @@ final class Rows {
             }
             return isOnRow ? Key.of(rows.key()) : Key.FIRST;
         });
-        Head swept = head.swept(horizon, nextRow);
-        for (final Map.Entry<byte[], byte[]> row : seen) {
-            swept = sweepRow(batch, swept, row.getKey(), row.getValue(), separates);
-        }
-        return swept;
     }
 
     private static Head sweepRow(

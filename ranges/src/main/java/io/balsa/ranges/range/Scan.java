@@ -18,8 +18,8 @@ final class Scan {
     private final Span span;
     private final boolean isBackward;
     private final Top.Visitor visitor;
-    private Supplier<@Nullable Key> candidates = () -> null;
-    private @Nullable Key candidate;
+    private Supplier<@Nullable Top> candidates = () -> null;
+    private @Nullable Top candidate;
 
     Scan(final StateReader state, final Span span, final boolean isBackward, final Top.Visitor visitor) {
         this.state = state;
@@ -32,9 +32,9 @@ final class Scan {
      * Returns whether the visitor has seen all keys.
      *
      * @param cleared the keys whose rows still wait for a clear that the scan sees
-     * @param mayBeDeleted all deleted keys that the scan needs, in its order, and then null. Other keys among them only cost time
+     * @param mayBeDeleted the top row or an old row of each deleted key that the scan needs, in its order, and then null. Other keys only cost time
      */
-    boolean run(final Spans cleared, final Supplier<@Nullable Key> mayBeDeleted) {
+    boolean run(final Spans cleared, final Supplier<@Nullable Top> mayBeDeleted) {
         candidates = mayBeDeleted;
         candidate = candidates.get();
         final List<Span> parts = new ArrayList<>(cleared.outside(span));
@@ -54,6 +54,14 @@ final class Scan {
         return visitDeletedBefore(null);
     }
 
+    /** As {@link #run}, with the result of {@link RecentDeletions#after}. */
+    boolean runWithKeys(final Spans cleared, final Supplier<@Nullable Key> deleted) {
+        return run(cleared, () -> {
+            final Key key = deleted.get();
+            return key == null ? null : deletionOf(key);
+        });
+    }
+
     private Top valueOf(final Key listed) {
         return Objects.requireNonNull(Rows.get(state, Layout.LIVE, listed), "a rewritten key has no value");
     }
@@ -65,13 +73,13 @@ final class Scan {
     /** @param end null for the end of the scan */
     private boolean visitDeletedBefore(final @Nullable Key end) {
         for (; candidate != null; candidate = candidates.get()) {
-            if (candidate.equals(end)) {
-                continue;
-            }
-            if (end != null && candidate.isBelow(end) == isBackward) {
+            final Key key = candidate.key();
+            final boolean hasValue = key.equals(end);
+            if (end != null && !hasValue && key.isBelow(end) == isBackward) {
                 return true;
             }
-            if (!visitor.visit(deletionOf(candidate))) {
+            visitor.onPassed(candidate.stamped());
+            if (!hasValue && !visitor.visit(candidate.isDeleted() ? candidate : deletionOf(key))) {
                 return false;
             }
         }

@@ -9,6 +9,9 @@ record Top(Key key, byte[] row, byte[] stamped) {
     interface Visitor {
         /** Returns whether the walk continues. */
         boolean visit(Top top);
+
+        /** Reports a row that the walk has read in search of deleted keys. */
+        default void onPassed(final byte[] stamped) {}
     }
 
     long version() {

@@ -110,12 +110,12 @@ final class Versions {
         final Spans cleared = clears.until(version, span);
         final Supplier<@Nullable Key> known = deletions.after(version, span, isBackward);
         if (known != null) {
-            scan.run(cleared, known);
+            scan.runWithKeys(cleared, known);
             return false;
         }
         // Each deleted key that a pin can see has an old row. A key that came and went after all pins has none.
         final byte area = isPinned && !head.isMixed() ? Layout.OLD : Layout.DELETED;
-        Rows.withKeys(state, area, span, isBackward, keys -> scan.run(cleared, keys));
+        Rows.withRowOfEachKey(state, area, span, isBackward, rows -> scan.run(cleared, rows));
         return area == Layout.OLD;
     }
 

@@ -243,6 +243,19 @@ class RowsTest {
         assertThat(cleared.covered()).isNotEqualTo(Span.ALL);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldEndAPageSoonAmongTheLongValuesOfAnOlderSnapshot(final boolean areDeleted) {
+        isPinned = true;
+        IntStream.range(0, 40).forEach(i -> write(key(i), new byte[256 << 10], 1));
+        IntStream.range(1, 40).forEach(i -> write(key(i), areDeleted ? null : new byte[1], 2));
+        write(key(0), null, 3);
+        restart();
+
+        assertThat(read(new Span(key(1), Key.END), false, 99, 2).covered().until())
+                .isLessThan(key(10));
+    }
+
     /** Each key has three rows, so a step ends between the old rows of a key. */
     @Test
     void shouldReadEveryVersionWhileTheRowsOfAnEarlierFormatMove() {
@@ -261,6 +274,7 @@ class RowsTest {
             assertThat(rows.dataBytes()).isEqualTo(head.bytes());
         }
 
+        assertThat(head.sweepFrom()).isEqualTo(Key.FIRST);
         assertThat(movesOf(() -> keyCount(3))).isLessThan(5);
     }
 
@@ -396,12 +410,15 @@ class RowsTest {
 
     @Test
     void shouldNeedRoomOnlyForASweepThatMovesRows() {
+        head = Head.empty(Span.ALL).identified(1);
+        write(key(0), new byte[1_000], 1);
+        write(key(0), new byte[5_000], 2);
         final Demand plain = demandOf(Out.of(RangeOperation.SWEEP).number(1));
         final Demand moving = demandOf(Out.of(RangeOperation.SWEEP).number(0).flag(true));
 
         assertThat(List.of(plain.addsData(), moving.addsData())).containsExactly(false, true);
         assertThat(plain.copiedBytes(rows)).isZero();
-        assertThat(moving.copiedBytes(rows)).isPositive();
+        assertThat(moving.copiedBytes(rows)).isBetween(1_000L, 1_100L);
     }
 
     @ParameterizedTest

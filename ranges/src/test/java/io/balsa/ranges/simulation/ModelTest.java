@@ -83,23 +83,26 @@ class ModelTest {
         assertThat(run.overseer.serving().keySet()).containsExactly(1, 2);
     }
 
+    /** The first sweep, after eight seconds, uses up the budget for fourteen more. */
     @Test
-    void shouldSeparateTheOldRowsOfASnapshotThatOutlastsAnUpgrade() {
-        final ModelRun run = new ModelRun(2);
+    void shouldSoonSeparateTheOldRowsOfASnapshotThatOutlastsAnUpgrade() {
+        final ModelRun run = new ModelRun(16);
         final Caller caller = run.caller(0);
-        run.thirdUpgradeNs.put(Route.FIRST_GROUP, 4 * SECOND_NS);
-        caller.put(Key.FIRST, 1);
+        run.thirdUpgradeNs.put(Route.FIRST_GROUP, 10 * SECOND_NS);
+        caller.put(Key.FIRST, 200_000);
+        IntStream.range(0, 18).forEach(i -> caller.put(Key.of(new byte[] {(byte) i}), 200_000));
         run.scheduler().runUntil(SECOND_NS);
-        final CompletableFuture<?> snapshot = caller.readSnapshot(25 * SECOND_NS);
+        final CompletableFuture<?> snapshot = caller.readSnapshot(20 * SECOND_NS);
         run.scheduler().runUntil(2 * SECOND_NS);
         Futures.ignore(caller.run(caller.steps().delete(Key.FIRST)));
-        run.scheduler().runUntil(3 * SECOND_NS);
+        run.scheduler().runUntil(11 * SECOND_NS);
         assertThat(run.overseer.headOf(Route.FIRST_GROUP).isMixed()).isTrue();
 
-        run.scheduler().runUntil(20 * SECOND_NS);
+        caller.put(Key.of(new byte[] {99}), 1);
+        run.scheduler().runUntil(18 * SECOND_NS);
 
         assertThat(run.overseer.headOf(Route.FIRST_GROUP).isMixed()).isFalse();
-        run.scheduler().runUntil(55 * SECOND_NS);
+        run.scheduler().runUntil(130 * SECOND_NS);
         assertThat(snapshot).isCompleted();
     }
 
