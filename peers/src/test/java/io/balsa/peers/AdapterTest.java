@@ -53,6 +53,10 @@ final class AdapterTest {
         return VARIANTS.getOrDefault(systems().get(0).name(), List.of()).stream();
     }
 
+    static Stream<String> manyGroups() {
+        return systems().stream().map(PeerSystem::name).filter("jraft"::equals).map(name -> name + "@100");
+    }
+
     static Stream<String> largeStates() {
         return systems().stream().map(PeerSystem::name).filter(PeerModules.LARGE_STATE::equals);
     }
@@ -87,6 +91,16 @@ final class AdapterTest {
 
         assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
         assertThat(trial.loads()).allMatch(figures -> figures.nodeMicrosPerCommand() >= 0);
+    }
+
+    /** The groups of a process share pools of threads. If a full pool drops a task, its group never answers again. */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("manyGroups")
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    void shouldAnswerEachCommandWhenAllGroupsAreBusy(final String name) throws Exception {
+        final PeerTrial trial = run(name, List.of(PeerLoad.closed(1_024, 256), PeerLoad.closed(512, 256)));
+
+        assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
     }
 
     /** A trial fails if the accounts do not show exactly the answered transfers of all client processes. */

@@ -9,10 +9,13 @@ import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import io.balsa.bench.peers.system.PeerSetup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ import org.agrona.IoUtil;
 /** A node of SOFAJRaft. This is the main class of its process. */
 final class JraftNode {
     private static final int GROUP_RING_SLOTS = 2048;
+    private static final int THREADS_PER_CORE = 4;
 
     private JraftNode() {}
 
@@ -40,6 +44,9 @@ final class JraftNode {
         final PeerId member = JraftSystem.member(setup, self);
         final List<Node> nodes = new ArrayList<>();
         final RpcServer server = RaftRpcServerFactory.createRaftRpcServer(JraftSystem.listener(setup, self));
+        if (machines.length > 1) {
+            shareQueuedPool(machines.length);
+        }
         for (int group = 0; group < machines.length; group++) {
             nodes.add(new RaftGroupService(
                             JraftSystem.group(group),
@@ -55,6 +62,19 @@ final class JraftNode {
             nodes.forEach(JraftNode::keepFirstLeader);
         }
         Thread.currentThread().join();
+    }
+
+    /**
+     * Replaces the default pool, which has no queue. When that pool is busy, it rejects the task that wakes the replication of a group.
+     * JRaft does not repeat the task, so the group would never commit again.
+     */
+    private static void shareQueuedPool(final int groups) {
+        final int threads = THREADS_PER_CORE * Runtime.getRuntime().availableProcessors();
+        final ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+        for (int group = 0; group < groups; group++) {
+            ThreadPoolsFactory.registerThreadPool(JraftSystem.group(group), pool);
+        }
     }
 
     /** Prevents an election after each rest. The first election needs the short timeout. The heartbeats keep their interval. */
