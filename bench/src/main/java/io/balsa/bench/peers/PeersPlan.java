@@ -48,7 +48,7 @@ public record PeersPlan(
     /** Seconds to start a cluster, elect a leader and end a trial. */
     private static final double START_SECONDS = 6;
 
-    /** Seconds to measure an idle cluster with many groups, a kill or a restart. */
+    /** Seconds to measure an idle cluster with many groups, a kill, a return or a restart. */
     private static final double GROUP_CASE_SECONDS = 13;
 
     /** Approximate seconds to fill the logs of hosts twice. */
@@ -171,7 +171,7 @@ public record PeersPlan(
         if (load.groupCase() == GroupCase.COLLECTION) {
             return COLLECTION_SECONDS;
         }
-        if (load.groupCase() != null && !load.hasRate()) {
+        if (load.groupCase() == GroupCase.RETURN || (load.groupCase() != null && !load.hasRate())) {
             return GROUP_CASE_SECONDS;
         }
         final StoreLoad store = load.store();

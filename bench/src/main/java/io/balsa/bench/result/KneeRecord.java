@@ -21,7 +21,8 @@ public record KneeRecord(
      * @param commandsPerSecond commands answered per second
      * @param latencyNs the response time at the percentile of the search; null if no command was answered
      * @param kept whether the load reached its rate and met the objective
-     * @param failure the error, such as a missed rate, or null
+     * @param failure the error, such as a missed rate, or null. A latency above the objective is no error, and a failed step leaves the run
+     *     valid
      * @param hlog file of the raw latencies, relative to the run's directory
      */
     public record Step(

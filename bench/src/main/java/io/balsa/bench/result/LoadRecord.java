@@ -69,7 +69,7 @@ public record LoadRecord(
      *     if unknown
      * @param othersShare share of the machine's processor time that other programs used, 0 to 1; null if unknown
      * @param compilerShare share of the JIT compilers in the processor time of nodes and load generators, 0 to 1; null if unknown
-     * @param cpuMicrosPerCommand CPU time of all nodes for one command
+     * @param cpuMicrosPerCommand CPU time of all nodes for one command; includes the load generator if the nodes ran in its JVM
      * @param allocatedBytesPerCommand heap allocated by the leader's agent threads for one command
      * @param syncsPerCommand syncs of the log per command, on all nodes together
      * @param collections garbage collections on all nodes together

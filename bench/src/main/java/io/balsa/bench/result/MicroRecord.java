@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param score mean over all measured iterations
  * @param scoreError half the width of the 99.9% confidence interval over all iterations; null if there were too few iterations
  * @param unit unit of score and error
- * @param allocatedBytesPerOp JMH's gc.alloc.rate.norm
+ * @param allocatedBytesPerOp JMH's gc.alloc.rate.norm; below 0.01 means no allocation, because the profiler never reports 0
  * @param cpuNsPerOp processor time of one operation, without the time of the JIT compiler. This value and the following values are null if
  *     the system does not report them.
  * @param cpuPressure share of the time during which at least one task on the machine waited for a processor, 0 to 1

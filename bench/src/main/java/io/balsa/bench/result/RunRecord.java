@@ -11,15 +11,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run, saved as {@code run.json}. The fields of this record define the file's format. A test checks that docs/internals/result-files.md documents
+ * One run, saved as {@code run.json}. The fields of this record define the file's format. A test checks that docs/internals/result-files.md lists
  * each of them.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
  * @param id name of the run's directory
  * @param startedAt start time in UTC, ISO 8601
+ * @param elapsedSeconds length of the run, without the report
+ * @param commit full hash, or {@code unknown}
+ * @param dirty whether the work tree differed from the commit, except in {@code results}
  * @param durable whether the nodes synced before they acknowledged
  * @param cluster the cluster that was measured
- * @param problems what could not be measured or went wrong; empty if there were no problems
+ * @param problems what could not be measured or went wrong; empty if there were no problems. Until the run ends, one line says that it did
+ *     not finish
  * @param regressions the problems that are faults of the measured build, such as a benchmark that allocates although it must not
  * @param settings effective values of the profile's {@code bench.properties}
  * @param nodeProperties effective settings of each node, without its id and addresses

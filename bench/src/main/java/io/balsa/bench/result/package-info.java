@@ -3,7 +3,7 @@
  *
  * <pre>
  *   results/runs/20261123T084000Z-quick-86efc49/
- *     run.json            the results, {@link io.balsa.bench.result.RunRecord}; docs/internals/result-files.md describes every field
+ *     run.json            the results, {@link io.balsa.bench.result.RunRecord}; docs/internals/result-files.md lists every field
  *     env.json            the environment, {@link io.balsa.compare.environment.Environment}
  *     stages.json         time of commands in each stage, {@link io.balsa.bench.result.StagesRecord}; only if recorded
  *     hlog/NAME.hlog      raw latencies of each load, per interval

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A candidate of the race, which is the second phase of a search.
  *
- * @param name name within the search
+ * @param name name within the search; {@code +2} has two changes
  * @param changes changes to the profile, by the name of the factor
  * @param rounds number of rounds in which it ran
  * @param estimate logarithm of the ratio of its cost to the unchanged profile's cost; below 0 if the candidate is better

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One search, saved as {@code tuning.json}. The fields of this record define the file's format. A test checks that docs/internals/result-files.md
- * documents each of them.
+ * lists each of them.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
  * @param id name of the search's directory
@@ -59,7 +59,7 @@ public record TuningRecord(
      *
      * @param commandBytes size of each command
      * @param outstanding number of outstanding commands in the warm-up and the closed loop
-     * @param ratePerSecond rate of the open loop
+     * @param ratePerSecond rate of the open loop; by default 30% of the unchanged profile's throughput
      * @param warmupSeconds length of the warm-up before the loops
      * @param closedSeconds length of the closed loop; the first fifth is not measured
      * @param openSeconds length of the open loop; the first fifth is not measured

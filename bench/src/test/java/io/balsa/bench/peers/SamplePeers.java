@@ -190,7 +190,7 @@ public final class SamplePeers {
                 hlog,
                 name.startsWith("slower") ? 0.3 : 0.02,
                 load.groupCase() == GroupCase.COLLECTION ? collection() : null,
-                Map.of());
+                load.groupCase() == GroupCase.RETURN ? Map.of(GroupCase.CATCH_UP_SECONDS, cost) : Map.of());
     }
 
     private static CollectionCourse collection() {

@@ -8,6 +8,7 @@ import java.util.Locale;
  * The environment of a measurement, saved as {@code env.json}. A value that the system does not provide is {@value #UNKNOWN}.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increases if a field changes its meaning or is removed
+ * @param cpuModel name of the processor, and then the value of {@code --quota} if it was given
  * @param cpuGeneration family and model number of the processor, such as {@code 26-2}; useful if a virtual machine hides the full name
  * @param cores number of processors that the JVM may use
  * @param memoryBytes memory of the machine

@@ -12,7 +12,8 @@ import java.util.Map;
  * @param fixtures how often setups and tear-downs ran
  * @param singleShot whether each iteration was one call, or one batch of calls
  * @param remarks what the reader of a verdict must know about this fork
- * @param settings what the fork ran with, by name; empty in old records and for clusters
+ * @param settings what the fork ran with, by name; empty in old records and for clusters. A checksum stands for each value that may be a
+ *     secret
  */
 public record ForkDetails(
         List<Double> operations,

@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param block zero-based number of the block. In each block, every arm runs every benchmark once, in random order. Forks of the same
  *     block and benchmark are a pair
  * @param order zero-based position of the fork in the whole comparison
- * @param arm the arm that ran: {@code A}, {@code B}, ...
+ * @param arm {@code A} or {@code B}; {@code A1} or {@code A2} if a build is compared with itself. {@code --record} adds {@code SLOW}, which
+ *     is 10% slower
  * @param benchmark class and method
  * @param parameters parameters of the benchmark, as text
  * @param unit unit of the times, such as {@code ns/op}; a lower time is better
  * @param iterationMs planned length of each iteration in ms; 0 in old records
  * @param startedAt start time in UTC, ISO 8601
- * @param seconds duration of the fork, including the start of its JVM
+ * @param seconds duration of the fork, including the start of its JVM; if forks take turns, its share of their time
  * @param warmup wall time per operation in each unmeasured iteration
  * @param iterations the measured iterations, in order; empty if the fork failed
  * @param percentiles latencies of all measured operations of the fork, by name: {@code p50}, {@code p99}, {@code p99.9}, {@code max}; empty

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * @param metric name, such as {@code load.closed-16.p50} or {@code fork.LogAppendBenchmark.append.time}
  * @param unit unit of {@code value} and {@code spread}
  * @param better whether a lower or a higher value is better
- * @param value the number
- * @param spread how much the single measurements typically differ from {@code value}; {@code null} if there were too few
+ * @param value for a load, the value of its whole measured part; for forks and kills, their median
+ * @param spread for a load, half of the interquartile range of its intervals; for forks and kills, the median absolute deviation; for a
+ *     score, JMH's error; for the limit, half of its range. {@code null} below four intervals, or below two forks or kills
  * @param n number of single measurements (parts), such as forks, intervals of a load, or failovers
  */
 public record Figure(

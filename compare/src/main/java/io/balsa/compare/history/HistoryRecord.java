@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param kind type of the measurement
  * @param directory directory of the run or comparison, relative to {@code results}
  * @param measuredAt time of the measurement in UTC, ISO 8601
- * @param profile profile of a run; {@code null} for forks, whose figures do not depend on a profile
+ * @param profile profile of a run, with its topology unless that is the default; {@code null} for forks, whose figures do not depend on a
+ *     profile
  * @param fingerprint name of the hardware
  * @param jvm version of the JVM
  * @param commit full hash
@@ -54,7 +55,8 @@ public record HistoryRecord(
      * A comparison of this history record's commit with another commit. Both commits were measured at the same time.
      *
      * @param commit full hash of the other commit
-     * @param effects differences between the two commits, keyed by the name of the metric
+     * @param effects differences between the two commits, keyed by the name of the metric. Allocated bytes are compared with one byte added
+     *     to both
      */
     public record Against(String commit, Map<String, Estimate> effects) {}
 

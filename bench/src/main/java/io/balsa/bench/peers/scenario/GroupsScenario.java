@@ -43,7 +43,7 @@ final class GroupsScenario extends Scenario {
             paramLabel = "CASE",
             split = ",",
             description = "With --groups: measure only these cases beside rate and latency: flood, slow, idle, kill,"
-                    + " create, restart, collection. Default: all.")
+                    + " return, create, restart, collection. Default: all.")
     private @Nullable List<String> cases;
 
     @Option(

@@ -6,6 +6,7 @@ import io.balsa.bench.load.CommandPort;
 import io.balsa.bench.load.CountedLoop;
 import io.balsa.bench.peers.balsa.BadGroup;
 import io.balsa.bench.peers.balsa.CollectorState;
+import io.balsa.bench.peers.balsa.MissedEntries;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSystem;
 import java.io.IOException;
@@ -25,6 +26,12 @@ final class GroupEvents {
 
     /** Rate at which the groups of a host report their last commits to the other members. */
     private static final double REPORTS_PER_SECOND = 1_000;
+
+    /** What a returning host has missed: 256 MiB. The commands are long, so that many groups write them in a few seconds. */
+    private static final int MISSED_COMMANDS = 65_536;
+
+    private static final int MISSED_COMMAND_BYTES = 4_096;
+    private static final int MISSED_OUTSTANDING = 256;
 
     private final PeerSystem system;
     private final TrialNodes nodes;
@@ -47,6 +54,7 @@ final class GroupEvents {
             case FLOOD, SLOW -> besideBadGroup(load, round);
             case IDLE -> idle(load, meter.port(load));
             case KILL -> kill(load, victim, meter.port(load));
+            case RETURN -> whileHostReturns(load, round, victim);
             case CREATE -> LoadFigures.ofRecovery(load, createNs(load), 0);
             case RESTART -> {
                 takeNewCluster(load);
@@ -92,6 +100,23 @@ final class GroupEvents {
         nodes.start(node);
         sleep(2 * SETTLE_SECONDS);
         return LoadFigures.ofRecovery(load, lengthNs, 0);
+    }
+
+    private LoadFigures whileHostReturns(final PeerLoad load, final int round, final int node)
+            throws IOException, InterruptedException {
+        nodes.kill(node);
+        try (PeerClient writer = system.connect(nodes.setup(), MISSED_COMMAND_BYTES)) {
+            CountedLoop.send(writer, MISSED_COMMANDS, MISSED_OUTSTANDING);
+        }
+        // The search for the new leaders belongs to the kill, not to the return.
+        everyGroupNs(meter.port(load));
+        final MissedEntries missed = new MissedEntries(nodes.setup(), node);
+        return meter.measure(load, round, notes -> {
+            final long startNs = System.nanoTime();
+            nodes.start(node);
+            missed.awaitApplied();
+            notes.fact(GroupCase.CATCH_UP_SECONDS, (System.nanoTime() - startNs) / 1e9);
+        });
     }
 
     /** Sends one command to each group, and returns the time until the last answer. */

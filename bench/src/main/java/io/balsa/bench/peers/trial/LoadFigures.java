@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param hlog file of the raw latencies, relative to the run's folder
  * @param compilerShare the JIT compilers' share of the processor time of nodes and client; null if it is unknown
  * @param collection the rate over time; null unless the load is a {@link GroupCase#COLLECTION}
- * @param facts the figures that a {@link PeerLoad#event} has added, by name
+ * @param facts the figures that a {@link PeerLoad#event} or a {@link GroupCase#RETURN} has added, by name
  */
 public record LoadFigures(
         PeerLoad load,

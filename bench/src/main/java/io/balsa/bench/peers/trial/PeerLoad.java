@@ -90,7 +90,7 @@ public record PeerLoad(
 
     /** Returns whether this load lasts as long as its event. */
     boolean endsWithEvent() {
-        return event != null && !isCold();
+        return (event != null && !isCold()) || groupCase == GroupCase.RETURN;
     }
 
     /** Returns this load with another delay between nodes. */
@@ -99,9 +99,11 @@ public record PeerLoad(
                 outstanding, ratePerSecond, commandBytes, killsLeader, logMegabytes, store, ms, groupCase, event);
     }
 
-    /** Returns this load in a special case. Only a flood and a slow group keep the rate, and only a collection keeps the outstanding commands. */
+    /** Returns this load in a special case. Only a flood, a slow group and a return keep the rate, and only a collection keeps the outstanding commands. */
     public PeerLoad in(final GroupCase special) {
-        final int rate = special == GroupCase.FLOOD || special == GroupCase.SLOW ? ratePerSecond : 0;
+        final int rate = special == GroupCase.FLOOD || special == GroupCase.SLOW || special == GroupCase.RETURN
+                ? ratePerSecond
+                : 0;
         return new PeerLoad(
                 special == GroupCase.COLLECTION ? outstanding : 0,
                 rate,

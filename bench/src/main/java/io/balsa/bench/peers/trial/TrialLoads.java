@@ -160,7 +160,7 @@ final class TrialLoads {
                 load.endsWithEvent() ? PeerSender.UNTIL_FINISHED : plan.seconds());
     }
 
-    /** Measures a load. A load with a {@link PeerLoad#event} ends with that event, and any other load after the planned time. */
+    /** Measures a load. It ends after the planned time, unless it {@linkplain PeerLoad#endsWithEvent ends with its event}. */
     LoadFigures measure(final PeerLoad load, final int round, final Event event)
             throws IOException, InterruptedException {
         final EventNotes notes = new EventNotes(plan.seconds());

@@ -20,6 +20,7 @@ enum PeerMeasure {
     OUTAGE("longest latency when a node is killed"),
     RECOVERY("time from restart of all nodes to first answer"),
     EVERY_GROUP("time until every group answers"),
+    CATCH_UP("time to catch up"),
     COLLECTION("rate to the rate before"),
     IDLE_SHARE("share of a core per node"),
     MEMORY("memory of a node");
@@ -48,6 +49,9 @@ enum PeerMeasure {
         if (load.groupCase() == GroupCase.COLLECTION) {
             return List.of(COLLECTION);
         }
+        if (load.groupCase() == GroupCase.RETURN) {
+            return List.of(P99, LONGEST, CATCH_UP);
+        }
         if (load.groupCase() != null) {
             return load.kills() ? List.of(EVERY_GROUP) : load.hasRate() ? List.of(P99) : List.of(IDLE_SHARE, MEMORY);
         }
@@ -66,16 +70,25 @@ enum PeerMeasure {
         if (load.hasRate()) {
             return List.of(MEDIAN, P99, PROCESSOR);
         }
-        return load.outstanding() == 1 ? List.of(MEDIAN, P99) : List.of(RATE, PROCESSOR);
+        return load.outstanding() == 1 ? List.of(MEDIAN, P99) : List.of(RATE, P99, PROCESSOR);
     }
 
     /** Returns whether this is one of the most important figures of a load. */
     boolean isHeadline(final PeerLoad load) {
         return switch (this) {
-            case RATE, LONGEST, DURATION, FAILOVER, OUTAGE, RECOVERY, EVERY_GROUP, COLLECTION, IDLE_SHARE, MEMORY ->
-                true;
+            case RATE,
+                    LONGEST,
+                    DURATION,
+                    FAILOVER,
+                    OUTAGE,
+                    RECOVERY,
+                    EVERY_GROUP,
+                    CATCH_UP,
+                    COLLECTION,
+                    IDLE_SHARE,
+                    MEMORY -> true;
             case MEDIAN -> load.outstanding() == 1;
-            case P99 -> load.hasRate() || load.store() != null || load.isCold();
+            case P99 -> load.outstanding() != 1 || load.store() != null || load.isCold();
             case PROCESSOR -> !load.hasRate();
         };
     }
@@ -93,6 +106,7 @@ enum PeerMeasure {
             case P99 -> latency.p99Ns();
             case OUTAGE, LONGEST, DURATION -> latency.maxNs();
             case PROCESSOR -> figures.nodeMicrosPerCommand() * NS_PER_US;
+            case CATCH_UP -> figures.facts().getOrDefault(GroupCase.CATCH_UP_SECONDS, Double.NaN) * 1e9;
             case COLLECTION -> {
                 final CollectionCourse course = figures.collection();
                 yield course == null ? Double.NaN : course.rateDuring() / course.rateBefore();

@@ -103,6 +103,20 @@ final class TrialTest {
 
     @Test
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    void shouldMeasureALoadUntilAReturningHostHasCaughtUp() throws Exception {
+        final PeerLoad load = PeerLoad.open(200, 256).in(GroupCase.RETURN);
+
+        final PeerTrial trial = run("balsa@4", 1, CLOSED, load).get(0);
+
+        assertThat(trial.failure()).isNull();
+        assertThat(trial.loads()).last().satisfies(figures -> {
+            assertThat(figures.latency()).isNotNull();
+            assertThat(figures.facts().get(GroupCase.CATCH_UP_SECONDS)).isPositive();
+        });
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldRecordTheFactsAndTheLatenciesOfEvents() throws Exception {
         register(RestartingSystem.class);
 

@@ -41,7 +41,7 @@ class PeersPageTest {
         final String banner = page.substring(page.indexOf("class=\"result"), page.indexOf("</section>"));
 
         assertThat(banner)
-                .contains("Of 14 comparisons, Balsa wins 7 and another system wins 4; 3 are undecided")
+                .contains("Of 16 comparisons, Balsa wins 8 and another system wins 5; 3 are undecided")
                 .contains("Faster 2 is ahead: commands/s, 256 outstanding (0.50×)")
                 .doesNotContain("Slower");
     }
@@ -120,6 +120,7 @@ class PeersPageTest {
                 .contains(
                         "rate, to a RaftNode | 0.50 | 0.33 | 0.25 |",
                         "rate, to other | - | 1.67 | - |",
+                        "time to catch up, 10,000/s while a host returns | - | - | 6.00 s | 8.00 s | - |",
                         "to without it | - | 2.00 | 2.00 |",
                         "while the log is collected, to before | - | - | 0.70 |",
                         "to as many state machines in 3 groups | - | - | 0.67 |",
