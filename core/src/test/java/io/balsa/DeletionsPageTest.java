@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DeletionsPageTest {
+    private static final Path CHECKLIST = Path.of("../core/src/test/java/io/balsa/deletions.md");
     private static final Pattern DELETES = Pattern.compile(
             "(disk|disk\\(\\)|Files|Folders|IoUtil)\\s*(\\.|::)(delete|rename|move)"
                     + "|REPLACE_EXISTING|TRUNCATE_EXISTING|\\.(deleteRange|deleteFilesInRanges|dropColumnFamily|destroyDB)\\(");
@@ -19,13 +20,13 @@ class DeletionsPageTest {
     @ValueSource(strings = {"core", "rocksdb", "ranges"})
     void shouldNameEachClassThatDeletesFiles(final String module) throws IOException {
         // FileDisk only executes the calls of the others.
-        final String page = Files.readString(Path.of("../docs/internals/deletions.md")) + "`FileDisk`";
+        final String page = Files.readString(CHECKLIST) + "`FileDisk`";
         try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
                 final String name = file.getFileName().toString().replace(".java", "");
                 assertThat(page.contains("`" + name + "`")
                                 || !DELETES.matcher(Files.readString(file)).find())
-                        .as("%s deletes or replaces files; add it to docs/internals/deletions.md, with its proof", name)
+                        .as("%s deletes or replaces files; add it to %s, with its proof", name, CHECKLIST)
                         .isTrue();
             }
         }

@@ -19,6 +19,11 @@ class ManualTest {
     private static final Path ROOT = ReadmeTest.ROOT;
     private static final Path OPERATE = ROOT.resolve("docs/operate");
 
+    /** Words with a meaning of their own in the code. "Rest" and "mark" count only in the forms that plain English rarely has. */
+    private static final String JARGON =
+            "[\\s\\[*](class archive|archive|campaign|convoy|duty cycle|keeper|origin|register"
+                    + "|survey|sweep|tombstone|turn|verdict|rests|resting|(?:a|the|no|loss|commit) mark)s?\\b";
+
     @Test
     void shouldGiveOperatorsOnlyTheCommandsOfThePackage() throws IOException {
         for (final Path page : ReadmeTest.pages()) {
@@ -34,6 +39,21 @@ class ManualTest {
     void shouldKeepEmergenciesOnThePagesForOperators() {
         assertThat(OPERATE.resolve("failures.md")).content().doesNotContain("internals/");
         assertThat(OPERATE.resolve("troubleshooting.md")).content().doesNotContain("internals/");
+    }
+
+    @Test
+    void shouldShowUsersOnlyTheJargonThatTheGlossaryDefines() throws IOException {
+        final List<String> glossary = find(ROOT.resolve("docs/start/concepts.md"), "(?m)^\\| \\[?([a-z ]+[a-z])");
+
+        for (final Path page : ReadmeTest.pages()) {
+            if (Stream.of("docs/internals", "docs/architecture.md", "CONTRIBUTING.md")
+                    .map(ROOT::resolve)
+                    .noneMatch(page::startsWith)) {
+                assertThat(find(page, JARGON))
+                        .as("%s: use the usual term", page)
+                        .isSubsetOf(glossary);
+            }
+        }
     }
 
     @Test

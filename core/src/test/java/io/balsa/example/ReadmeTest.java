@@ -97,7 +97,13 @@ class ReadmeTest {
     static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
-                            Stream.of("README.md", "CONTRIBUTING.md", "compare/README.md", "results/README.md")
+                            Stream.of(
+                                            "README.md",
+                                            "CONTRIBUTING.md",
+                                            "compare/README.md",
+                                            "results/README.md",
+                                            "protobuf/README.md",
+                                            "peers/ignite/README.md")
                                     .map(ROOT::resolve),
                             docs.filter(page -> page.toString().endsWith(".md")))
                     .toList();

@@ -116,6 +116,11 @@ final class MixedHosts implements AutoCloseable {
         }
 
         void start(final Path build) throws IOException {
+            start(build, 0);
+        }
+
+        /** @param peerVersion 0 for the newest that the build has */
+        void start(final Path build, final int peerVersion) throws IOException {
             System.out.println(this + " starts: " + build);
             jar = build;
             final JavaProgram program = JavaProgram.of(
@@ -125,6 +130,7 @@ final class MixedHosts implements AutoCloseable {
                     "members=" + hosts.stream().map(Host::member).collect(joining(",")),
                     "data.dir=" + folder.resolve("host-" + id),
                     "election.ticks=" + ELECTION_TIMEOUT_MS / 10,
+                    "peer.version=" + peerVersion,
                     "segment.bytes=1048576",
                     "snapshot.log.bytes=4194304",
                     "snapshot.entries=100",

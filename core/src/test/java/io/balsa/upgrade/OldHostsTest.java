@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -20,16 +21,18 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @ParameterizedClass
-@ValueSource(strings = {"237dc85", "6353196", "b8cd5d4"})
+@CsvSource({"237dc85, 8", "6353196, 9", "b8cd5d4, 10"})
 class OldHostsTest {
     private static final Path TODAY = Path.of("target/balsa.jar");
     private static final int IDLE_TIMEOUTS = 10;
 
     private final String commit;
+    private final int oldPeerVersion;
     private final Path old;
 
-    OldHostsTest(final String commit) {
+    OldHostsTest(final String commit, final int oldPeerVersion) {
         this.commit = commit;
+        this.oldPeerVersion = oldPeerVersion;
         old = Path.of(System.getProperty("balsa.releases", ""), commit + ".jar");
     }
 
@@ -88,22 +91,29 @@ class OldHostsTest {
 
     @Test
     @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
-    void shouldUpgradeHostByHostUnderLoad() throws Exception {
+    void shouldUpgradeAndGoBackHostByHostUnderLoad() throws Exception {
         try (MixedHosts cluster = start("upgrade", 3);
                 OldClient client = new OldClient(old, GroupsLoad.class, cluster.addresses())) {
-            // In the second pass, each host recovers from what both builds have written.
-            for (int pass = 0; pass < 2; pass++) {
-                for (final Host host : cluster.hosts()) {
-                    cluster.spreadLeaders();
-                    client.awaitProgress();
-                    host.stop();
-                    client.awaitProgress();
-                    host.start(TODAY);
-                    cluster.awaitCaughtUp();
-                }
-            }
+            restartEachHost(cluster, TODAY, oldPeerVersion, client);
+            restartEachHost(cluster, old, 0, client);
+            restartEachHost(cluster, TODAY, 0, client);
+            // Each host recovers from what both builds have written.
+            restartEachHost(cluster, TODAY, 0, client);
             cluster.spreadLeaders();
             client.awaitProgress();
+        }
+    }
+
+    private static void restartEachHost(
+            final MixedHosts cluster, final Path build, final int peerVersion, final OldClient client)
+            throws Exception {
+        for (final Host host : cluster.hosts()) {
+            cluster.spreadLeaders();
+            client.awaitProgress();
+            host.stop();
+            client.awaitProgress();
+            host.start(build, peerVersion);
+            cluster.awaitCaughtUp();
         }
     }
 
