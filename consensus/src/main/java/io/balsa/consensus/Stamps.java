@@ -13,7 +13,7 @@ package io.balsa.consensus;
  * commit. When the follower receives this entry, it compares both stamps with its own log. If the stamp of the current term differs, the
  * current term has two leaders. If the repeated stamp differs, the previous term had two leaders.
  *
- * <p>A stamp is not compared if the leader sends none, or if the follower's log no longer has the term's first entry.
+ * <p>A stamp is not compared if the leader sends none, or if the follower has neither the term's first entry nor a memory of it.
  *
  * <p>Threading: called on the thread that owns the {@link Raft}. An implementation must not change the core.
  */

@@ -2,13 +2,16 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.KvServer;
+import io.balsa.testing.ChildJvm;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Compares the page of settings with the code. */
+/** Compares the page of settings, and the help, with the code. */
 class SettingsPageTest {
     private static final Path PAGE = Path.of("..", "docs", "reference", "settings.md");
 
@@ -33,5 +36,17 @@ class SettingsPageTest {
                     .hasSize(1);
         }
         assertThat(rows).hasSize(NodeConfig.keys().size());
+    }
+
+    /** A few settings have a flag of their own, such as {@code --data-dir}. */
+    @Test
+    void shouldNameEverySettingInTheHelpOfANode() throws IOException {
+        final Process node = new ProcessBuilder(ChildJvm.command(List.of(), KvServer.class, "--help"))
+                .redirectErrorStream(true)
+                .start();
+        final String help = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(NodeConfig.keys())
+                .allMatch(key -> help.contains(" " + key) || help.contains("--" + key.replace('.', '-')));
     }
 }

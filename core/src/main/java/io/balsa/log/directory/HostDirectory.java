@@ -13,6 +13,8 @@ import org.agrona.CloseHelper;
  * <pre>
  *   LOCK, addresses   as in format 1
  *   node.id           the owner, and the number of loops
+ *   inventory         the replicas that should exist on all hosts
+ *   placement         the pause of placement, and the drained hosts
  *   loops/N/log/      the shared log of loop N: manifest and segments, see {@link io.balsa.log.shared}
  *   loops/N/damaged-n/  the log before repair number n
  *   groups/ID/        snapshots/ and state/ of a group; exists only if the group has had such files

@@ -136,6 +136,8 @@ public final class ServerProgram implements Callable<Integer> {
                         + " SHARED_INLINE_SYNC: one thread does everything",
                 "  tls.mode=OFF                      encrypt connections: OFF, OPTIONAL or REQUIRED",
                 "  tls.certificate, tls.key, tls.authorities=FILE    PEM files, see docs/operate/security.md",
+                "  archive.dir=DIR                   keep a copy of the log there, see docs/operate/backups.md",
+                "  admin.users=NAMES                 only on a host: the users that may change its groups",
                 "  etcd.port=PORT                    also serve clients of etcd, see docs/build/etcd.md"));
         for (final NodeSetting setting : NodeSetting.values()) {
             lines.add(String.format("  %-33s %s", setting.key() + "=" + setting.defaultValue(), setting.meaning()));
