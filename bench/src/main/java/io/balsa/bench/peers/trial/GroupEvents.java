@@ -110,7 +110,7 @@ final class GroupEvents {
         }
         // The search for the new leaders belongs to the kill, not to the return.
         everyGroupNs(meter.port(load));
-        final MissedEntries missed = new MissedEntries(nodes.setup(), node);
+        final MissedEntries missed = MissedEntries.of(nodes.setup(), node);
         return meter.measure(load, round, notes -> {
             final long startNs = System.nanoTime();
             nodes.start(node);
