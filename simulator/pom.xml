@@ -131,6 +131,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
+          <!-- The plugin does not tell Javadoc where the other classes are. -->
+          <additionalOptions>
+            <additionalOption>--source-path '${project.build.sourceDirectory}${path.separator}${project.basedir}/../consensus/src/fixtures/java'</additionalOption>
+          </additionalOptions>
           <sourceFileIncludes>
             <include>io/balsa/simulation/run/ServiceRun.java</include>
           </sourceFileIncludes>
