@@ -9,21 +9,28 @@ import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
+import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import io.balsa.bench.peers.system.PeerSetup;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /** A node of SOFAJRaft. This is the main class of its process. */
 final class JraftNode {
     private static final int GROUP_RING_SLOTS = 2048;
+    private static final long GROUP_WRITE_BUFFER_BYTES = 8 << 20;
+    private static final int STARTING_THREADS = 16;
     private static final int THREADS_PER_CORE = 4;
 
     private JraftNode() {}
@@ -42,26 +49,39 @@ final class JraftNode {
         final PeerSetup setup = PeerSetup.parse(arguments);
         System.setProperty("bolt.tcp.server.idle.interval", Long.toString(PeerSetup.LONGEST_REST.toMillis()));
         final PeerId member = JraftSystem.member(setup, self);
-        final List<Node> nodes = new ArrayList<>();
         final RpcServer server = RaftRpcServerFactory.createRaftRpcServer(JraftSystem.listener(setup, self));
         if (machines.length > 1) {
             shareQueuedPool(machines.length);
+            shrinkWriteBuffers();
         }
-        for (int group = 0; group < machines.length; group++) {
-            nodes.add(new RaftGroupService(
-                            JraftSystem.group(group),
-                            member,
-                            options(setup, self, group, machines[group]),
-                            server,
-                            true)
-                    .start(false));
-        }
+        final List<Node> nodes = start(IntStream.range(0, machines.length)
+                .mapToObj(group -> new RaftGroupService(
+                        JraftSystem.group(group), member, options(setup, self, group, machines[group]), server, true))
+                .toList());
         server.registerProcessor(new Processor(nodes, List.of(machines)));
         server.init(null);
         if (!setup.killsNodes()) {
             nodes.forEach(JraftNode::keepFirstLeader);
         }
         Thread.currentThread().join();
+    }
+
+    /** Starts several groups at a time, because each waits for many syncs while it opens its RocksDB. */
+    private static List<Node> start(final List<RaftGroupService> groups) {
+        final ExecutorService threads = Executors.newFixedThreadPool(STARTING_THREADS);
+        final List<CompletableFuture<Node>> nodes = groups.stream()
+                .map(group -> CompletableFuture.supplyAsync(() -> group.start(false), threads))
+                .toList();
+        threads.shutdown();
+        return nodes.stream().map(CompletableFuture::join).toList();
+    }
+
+    /** RocksDB reserves disk space for whole write buffers. With the default size, 100 groups on three nodes take 43 GB. */
+    private static void shrinkWriteBuffers() {
+        StorageOptionsFactory.registerRocksDBColumnFamilyOptions(
+                RocksDBLogStorage.class,
+                StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions()
+                        .setWriteBufferSize(GROUP_WRITE_BUFFER_BYTES));
     }
 
     /**
