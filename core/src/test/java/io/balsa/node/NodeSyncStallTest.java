@@ -102,11 +102,12 @@ class NodeSyncStallTest {
                 .members(member)
                 .dataDirectory(directory)
                 .threadingMode(ThreadingMode.SHARED_INLINE_SYNC)
-                .set(NodeSetting.SYNC_STALL_MS, 300)
+                // The real syncs count too, so the limit is far above those of a busy disk.
+                .set(NodeSetting.SYNC_STALL_MS, 20_000)
                 .build();
         final Disk disk = WatchedDisk.of((operation, file) -> {
             if (operation.equals("force") && slow.getAndSet(false)) {
-                aheadNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(400));
+                aheadNs.addAndGet(TimeUnit.SECONDS.toNanos(21));
             }
         });
         try (RaftNode node = RaftNode.launch(
