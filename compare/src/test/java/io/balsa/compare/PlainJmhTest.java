@@ -15,11 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -29,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plain JMH is the referee. It runs both commits of each {@link Layout} in fresh clones, as the project itself would. Versus must agree, or refuse
- * with the cause. {@code -Dbalsa.layouts=REGEX} selects layouts by name.
+ * with the cause. {@code -Dbalsa.layouts=REGEX} selects layouts by name, and {@code -Dbalsa.half=1} or {@code 2} selects every second one.
  */
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 @Timeout(900)
@@ -44,8 +47,11 @@ class PlainJmhTest {
         build() { mvn -q -B -Dmaven.repo.local="$R" -DskipTests "$@"; }
         jmh() {
           J=$R/org/openjdk/jmh/jmh-core/1.37/jmh-core-1.37.jar:$R/net/sf/jopt-simple/jopt-simple/5.0.4/jopt-simple-5.0.4.jar
-          java -Djmh.ignoreLock=true -cp "$1:$J:$R/org/apache/commons/commons-math3/3.6.1/commons-math3-3.6.1.jar" org.openjdk.jmh.Main \\
-            -foe true -f 1 -wi 1 -w 50ms -i "${ITERATIONS:-5}" -r 50ms -rf csv -rff "$R/scores.csv" "${@:2}"
+          for run in 1 2; do
+            java -Djmh.ignoreLock=true -cp "$1:$J:$R/org/apache/commons/commons-math3/3.6.1/commons-math3-3.6.1.jar" org.openjdk.jmh.Main \\
+              -foe true -f 1 -wi 1 -w 50ms -i "${ITERATIONS:-5}" -r 50ms -rf csv -rff "$R/run.csv" "${@:2}" || return
+            cat "$R/run.csv" >>"$R/scores.csv"
+          done
         }
         """;
 
@@ -68,7 +74,11 @@ class PlainJmhTest {
     }
 
     static List<Layout> layouts() {
-        return Layout.all().stream()
+        final List<Layout> all = Layout.all();
+        final int half = Integer.getInteger("balsa.half", 0);
+        return IntStream.range(0, all.size())
+                .filter(index -> half == 0 || half == 1 + index % 2)
+                .mapToObj(all::get)
                 .filter(layout -> layout.name().matches(System.getProperty("balsa.layouts", ".*")))
                 .toList();
     }
@@ -142,17 +152,20 @@ class PlainJmhTest {
         }
     }
 
+    /** Returns the best score of each benchmark. A run is so short that one pause of the machine can exceed the margin. */
     private Map<String, Score> plain(final Layout layout, final String tag) throws Exception {
         new Git(folder).carryOut("not cloned", "clone", "--branch", tag, "origin", tag);
         shell(folder.resolve(tag), layout.plain());
         final List<String> lines = Files.readAllLines(plugins.resolve("scores.csv"));
         Files.delete(plugins.resolve("scores.csv"));
         return lines.stream()
-                .skip(1)
+                .filter(line -> !line.equals(lines.get(0)))
                 .map(line -> line.replace("\"", "").split(",", -1))
                 .filter(cells -> !PERCENTILE.matcher(cells[0]).find())
-                .collect(
-                        Collectors.toMap(cells -> cells[0].replace("bench.", "").replace(':', ' '), Score::of));
+                .collect(Collectors.toMap(
+                        cells -> cells[0].replace("bench.", "").replace(':', ' '),
+                        Score::of,
+                        BinaryOperator.minBy(Comparator.comparingDouble(Score::cost))));
     }
 
     private static Outcome outcome(final double ratio) {
