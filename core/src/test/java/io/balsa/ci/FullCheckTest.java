@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code .ci/full} passes a stage only on proof, and remembers that proof. */
@@ -204,6 +205,17 @@ class FullCheckTest {
         assertThat(outcome.output())
                 .contains("# head\nbug 0.4 simulator/src/test/mutations/nodes/lost.patch\n", "long 7.5 " + LOG_TEST)
                 .doesNotContain("long 1.0", "GoneTest");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"long-layouts, 15.0", "long-layouts-1, 900.0", "long-layouts-2, 900.0"})
+    void shouldRecordASplitClassOnlyAsAWhole(final String stages, final String seconds) throws Exception {
+        final String test = "compare/src/test/java/io/balsa/compare/PlainJmhTest.java";
+        checkout.write(".ci/seconds", "long 900.0 " + test);
+
+        checkout.succeed(".ci/full long-core " + stages + " && .ci/record");
+
+        assertThat(checkout.succeed("cat .ci/seconds").output()).contains("long " + seconds + " " + test);
     }
 
     @Test
