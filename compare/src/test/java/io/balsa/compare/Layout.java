@@ -201,7 +201,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
                         "a profile that runs JMH",
                         ".",
                         List.of("-Pbenchmark"),
-                        "build test -Pbenchmark",
+                        "twice build test -Pbenchmark",
                         "",
                         one -> one.oneModule(MAIN, PROFILE, "")),
                 new Layout("a deleted resource", ".", NONE, "build package && jmh target/classes", "", one -> {

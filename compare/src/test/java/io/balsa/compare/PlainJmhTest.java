@@ -45,13 +45,11 @@ class PlainJmhTest {
     /** The functions of {@link Layout#plain}. {@code $R} is Maven's local repository. */
     private static final String FUNCTIONS = """
         build() { mvn -q -B -Dmaven.repo.local="$R" -DskipTests "$@"; }
+        twice() { "$@" && mv "$R/scores.csv" "$R/first.csv" && "$@" && cat "$R/first.csv" >>"$R/scores.csv"; }
         jmh() {
           J=$R/org/openjdk/jmh/jmh-core/1.37/jmh-core-1.37.jar:$R/net/sf/jopt-simple/jopt-simple/5.0.4/jopt-simple-5.0.4.jar
-          for run in 1 2; do
-            java -Djmh.ignoreLock=true -cp "$1:$J:$R/org/apache/commons/commons-math3/3.6.1/commons-math3-3.6.1.jar" org.openjdk.jmh.Main \\
-              -foe true -f 1 -wi 1 -w 50ms -i "${ITERATIONS:-5}" -r 50ms -rf csv -rff "$R/run.csv" "${@:2}" || return
-            cat "$R/run.csv" >>"$R/scores.csv"
-          done
+          twice java -Djmh.ignoreLock=true -cp "$1:$J:$R/org/apache/commons/commons-math3/3.6.1/commons-math3-3.6.1.jar" org.openjdk.jmh.Main \\
+            -foe true -f 1 -wi 1 -w 50ms -i "${ITERATIONS:-5}" -r 50ms -rf csv -rff "$R/scores.csv" "${@:2}"
         }
         """;
 
