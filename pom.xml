@@ -98,6 +98,14 @@
     -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.pages}</test.jvm.flags>
     <test.jvm.pages/>
+    <!-- The tags that are left out. The profile of the same name replaces one with a tag that no test has. -->
+    <excluded.slow>slow</excluded.slow>
+    <excluded.thorough>thorough</excluded.thorough>
+    <excluded.releases>releases</excluded.releases>
+    <excluded.slowdowns>slowdowns</excluded.slowdowns>
+    <excludedGroups>${excluded.slow},${excluded.thorough},${excluded.releases},${excluded.slowdowns}</excludedGroups>
+    <!-- These variables would give the programs of a test the user's cluster, repository or JVM flags. -->
+    <surefire.excludedEnvironmentVariables>BALSA_AT,BALSA_CACHE,BALSA_NODE_FLAGS,BALSA_TLS,BALSA_USER,CDPATH,GIT_DIR,GIT_INDEX_FILE,GIT_WORK_TREE,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</surefire.excludedEnvironmentVariables>
 
     <!-- The format is checked in the files that differ from this commit. NONE means all files. -->
     <format.since>NONE</format.since>
@@ -516,6 +524,28 @@
 
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <!-- Tells scripts where the classes and libraries of the tests are; its age says when they were compiled. -->
+          <execution>
+            <id>test-classpath</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <target>
+                <pathconvert property="test.classpath" refid="maven.test.classpath"/>
+                <echo file="${project.build.directory}/test-classpath.txt" message="${test.classpath}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.0</version>
         <configuration>
@@ -524,6 +554,8 @@
           <environmentVariables>
             <!-- The profiler unpacks itself there. The default is in the home folder, which some users lack. -->
             <XDG_DATA_HOME>${project.build.directory}/user-data</XDG_DATA_HOME>
+            <!-- The user's settings could sign the commits of a test, or run hooks. -->
+            <GIT_CONFIG_GLOBAL>${project.build.directory}/no-gitconfig</GIT_CONFIG_GLOBAL>
           </environmentVariables>
           <useModulePath>false</useModulePath>
           <!-- That jar would be started by its real path, and Java splits a path at a colon. -->
@@ -692,6 +724,33 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <id>slow</id>
+      <activation>
+        <property><name>balsa.slow</name><value>true</value></property>
+      </activation>
+      <properties>
+        <excluded.slow>nothing</excluded.slow>
+      </properties>
+    </profile>
+    <profile>
+      <id>releases</id>
+      <activation>
+        <property><name>balsa.releases</name></property>
+      </activation>
+      <properties>
+        <excluded.releases>nothing</excluded.releases>
+      </properties>
+    </profile>
+    <profile>
+      <id>slowdowns</id>
+      <activation>
+        <property><name>balsa.slowdowns</name></property>
+      </activation>
+      <properties>
+        <excluded.slowdowns>nothing</excluded.slowdowns>
+      </properties>
+    </profile>
     <!--
       The tests as `.ci/full` runs them: with optimized code, which also shows other races. Compiler and collector share two processors with
       the tests. With less inlining and the serial collector, they take much less of that time.
@@ -705,6 +764,8 @@
         </property>
       </activation>
       <properties>
+        <excluded.slow>nothing</excluded.slow>
+        <excluded.thorough>nothing</excluded.thorough>
         <test.jvm.flags>-XX:+UseSerialGC -XX:InlineSmallCode=1000 -XX:FreqInlineSize=80</test.jvm.flags>
         <!-- Some long tests compute for a minute. The limit is for tests that hang, so a busy machine must not reach it. -->
         <test.timeout>600 s</test.timeout>
@@ -718,6 +779,9 @@
           <name>test</name>
         </property>
       </activation>
+      <properties>
+        <excluded.slow>nothing</excluded.slow>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -752,6 +816,12 @@
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution><id>quiet-tests</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution><id>test-classpath</id><phase>none</phase></execution>
             </executions>
           </plugin>
           <plugin>

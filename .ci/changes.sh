@@ -2,8 +2,8 @@
 
 # In a fresh clone of main, the change is the commits of this many hours up to the last one.
 SERIES_HOURS=6
-# The table that .ci/record writes.
-RECORDS='^\.ci/seconds$'
+# The rules of the build, which concern all modules.
+RULES='^(pom\.xml|\.mvn/|bench/fixtures/src/quiet/)'
 
 # changed_since REVISION: includes new files, deleted files, and both names of a renamed file.
 changed_since() {
@@ -12,7 +12,7 @@ changed_since() {
 
 # Returns whether there is uncommitted work. The recorded seconds do not count, nor do new files outside the sources.
 is_edited() {
-  { git diff --name-only HEAD && git ls-files --others --exclude-standard '*/src/*'; } 2>/dev/null | grep -vE "$RECORDS" >/dev/null
+  { git diff --name-only HEAD && git ls-files --others --exclude-standard '*/src/*'; } 2>/dev/null | grep -vx .ci/seconds >/dev/null
 }
 
 # Prints where this branch has left main, if it has work of its own. Otherwise prints the commit before the last series of commits.
@@ -64,4 +64,41 @@ modules_of() {
 # unusual character.
 classes_of() {
   LC_ALL=C sed '/\.java$/!d; s,.*/,,; s,\.java$,,; s/[^A-Za-z0-9_-]/*/g' | sort -u
+}
+
+# code_of MODULE...: prints patterns for the files of these modules and of the modules that they use, without pages and tests.
+code_of() {
+  local module name all=" $* "
+  while module=${1:-} && shift; do
+    echo "^$module/(pom\\.xml|src/(main|fixtures|test/shared)/)"
+    [ "$module" != core ] || echo '^(scripts|profiles)/'
+    for name in $(sed -nE 's,.*<artifactId>balsa-([a-z]*)<.*,\1 bench/\1,p; s,.*<artifactId>versus<.*,compare,p' "$module/pom.xml" 2>/dev/null); do
+      [[ $all = *" $name "* || ! -f $name/pom.xml ]] || { all+="$name " && set -- "$@" "$name"; }
+    done
+  done
+}
+
+# inputs_of STAGE [TEST_CLASS...]: prints patterns for the files that the result of a stage depends on. In doubt, those are all files.
+inputs_of() {
+  printf '%s\n' "$RULES" '^(scripts/lib\.sh|LICENSE|NOTICE|\.ci/(full|.*\.sh))'
+  case $1 in
+    format | style) echo '\.java$|pom\.xml$' ;;
+    workflows) echo '^(\.ci|\.github|scripts|compare/action|dist/systems)/' ;;
+    allocation) code_of bench ;;
+    javadoc) code_of core ;;
+    package | rehearsal-*) code_of dist && echo '^dist/|pom\.xml$' ;;
+    simulation*) code_of simulator && echo '^simulator/src/' ;;
+    overload) code_of bench/faults ;;
+    api | projects) echo '/src/(main|fixtures)/|pom\.xml$|^(\.ci/released|examples/projects/)' ;;
+    long-peers) code_of peers peers/* && echo '^peers/' ;;
+    *)
+      [ $# -gt 1 ] || { echo . && return; }
+      for module in $(printf '%s\n' "${@:2}" | modules_of); do
+        code_of "$module" bench/fixtures && echo "^$module/(src/|action)"
+      done
+      # What the tests and their helpers read outside their module.
+      dirname "${@:2}" | sort -u | xargs -I % find % -maxdepth 1 -type f -exec grep -ohE '"\.\./[.a-z][a-z][A-Za-z/.-]*|[A-Za-z-]+\.(md|args|txt)"' {} + |
+        sed 's,^"\.\./,^,; s,"$,$,' | sort -u || true
+      ;;
+  esac
 }

@@ -12,13 +12,14 @@ COMMIT=$(git rev-parse -q --verify HEAD 2>/dev/null || echo 1)
 SEED=$((16#${COMMIT:0:7}))
 # Whether a test may skip itself because the machine lacks something.
 MAY_SKIP=yes
-built=
-remarks=
+# On a build server, missing conformance files fail their tests.
+[[ ! -d ../shared/conformance && ${CI:-} != true ]] || export BALSA_CONFORMANCE=${BALSA_CONFORMANCE:-$PWD/../shared/conformance}
+built='' remarks='' classes='*' only=''
 passed_tests=0 failed_tests=0 skipped_tests=0
 
-# remark TEXT: adds lines to the summary.
+# remark TEXT: adds lines to the summary, if there are any.
 remark() {
-  remarks+=$1$'\n'
+  [ -z "$1" ] || remarks+=$(awk 'NF && ++n <= 20 { print substr($0, 1, 220) } END { if (n > 20) print "and " n - 20 " more" }' <<<"$1")$'\n'
 }
 
 # maven ARGUMENT...: Maven continues after a failed test, so that the tests of later modules run, too. So its output decides the status.
@@ -30,21 +31,22 @@ maven() {
     ! grep -qE '\[ERROR\] (Failed to execute goal|Tests run:)|for the individual test results' "$LOGS/maven.log"
 }
 
-# Prints the reports that the last maven_tests has written: a row "class FILE SECONDS TESTS FAILED SKIPPED" for each class, and a row
-# "lacks TEST: REASON" for each skipped test. Tests that wait for a property of Balsa are left out, because another stage sets it.
+# Prints the reports that the last maven_tests has written: a row "class FILE SECONDS TESTS FAILED SKIPPED" for each class, a row
+# "test FILE METHOD SECONDS" for each test, and a row "lacks TEST: REASON" for each skipped test.
 read_reports() {
   find ./*/target/surefire-reports {bench,peers}/*/target/surefire-reports -name 'TEST-*.xml' -newer "$LOGS/tests-began" -exec awk '
     function value(name) { return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : "" }
+    function seconds(    text) { text = value("time"); gsub(/,/, "", text); return text }
     /^<testsuite / {
       module = FILENAME; sub(/^\.\//, "", module); sub(/\/target\/.*/, "", module); sub(/^peers.*/, "peers", module)
       class = value("name"); sub(/\$.*/, "", class); file = class; gsub(/\./, "/", file); sub(/.*\./, "", class)
-      seconds = value("time"); gsub(/,/, "", seconds)
-      print "class", module "/src/test/java/" file ".java", seconds, value("tests"), value("failures") + value("errors"), value("skipped")
+      file = module "/src/test/java/" file ".java"
+      print "class", file, seconds(), value("tests"), value("failures") + value("errors"), value("skipped")
       # Surefire does not report a factory of tests that has skipped itself.
       if (value("tests") == 0) print "lacks", class ": no test has run"
     }
-    /^  <testcase / { test = value("name") }
-    /^    <skipped/ && !/message="System property \[balsa\.[a-z.]*\] does not exist"/ {
+    /^  <testcase / { method = test = value("name"); sub(/[^A-Za-z0-9_].*/, "", method); print "test", file, method, seconds() }
+    /^    <skipped/ {
       reason = value("message")
       if (reason == "") { reason = $0; sub(/.*CDATA\[[^ ]* */, "", reason) }
       print "lacks", class "." test ": " reason
@@ -59,7 +61,7 @@ judge_tests() {
   passed_tests=$((passed_tests + all - failed - skipped)) failed_tests=$((failed_tests + failed)) skipped_tests=$((skipped_tests + skipped))
   lacking=$(sed -n "s/^lacks /$stage: skipped /p" "$reports")
   absent=$(grep -vxFf <(awk '$1 == "class" { print $2 }' "$reports") <<<"$1" | sed -n "s/^./$stage: did not run &/p")
-  [ -z "$lacking$absent" ] || remark "$(printf '%s\n' "$lacking" "$absent" | grep . | cut -c1-220 | awk 'NR <= 20; END { if (NR > 20) print "and " NR - 20 " more" }')"
+  remark "$lacking" && remark "$absent"
   [ "$all" -gt 0 ] && [ "$failed" -eq 0 ] && [ -z "$absent" ] && [[ -n $MAY_SKIP || (-z $lacking && $all -gt $skipped) ]]
 }
 
@@ -80,27 +82,29 @@ forget_classes() {
   done
 }
 
-# verify ARGUMENT...: `mvn verify` with Error Prone and NullAway.
+# verify ARGUMENT...: `mvn verify` with Error Prone and NullAway. The adapters of other systems are only compiled.
 verify() {
-  forget_classes ./*/ bench/*/ peers/*/
   built=yes
-  maven_tests '' verify -Panalysis,-checks -Dcheckstyle.skip --fail-at-end "$@" && return
+  maven_tests '' verify -Panalysis,-checks,idle-peers -Dcheckstyle.skip --fail-at-end "$@" && return
   # If only the analysis has rejected the code, the tests can still run.
-  ! grep -q 'COMPILATION ERROR' "$LOGS/maven.log" || maven_tests '' verify -P-checks --fail-at-end "$@"
+  ! grep -q 'COMPILATION ERROR' "$LOGS/maven.log" || maven_tests '' verify -P-checks,idle-peers --fail-at-end "$@"
   return 1
 }
 
-# Builds the project for a stage that runs alone.
+# need_build ARGUMENT...: builds once for a run; if `only` is set, just those modules.
 need_build() {
-  [ -n "$built" ] || { maven -q package -P-checks -DskipTests && built=yes; }
+  [ -n "$built" ] || { maven -q package -P-checks -DskipTests ${only:+-pl "$only" -am} "$@" && built=yes; }
 }
 
 # run_tests CLASSES ARGUMENT...: runs compiled test classes, which are given as files. jar:jar tells each module where the jars of the
 # others are.
 run_tests() {
   [ -n "$1" ] || { echo "a stage has no tests to run: stage=$stage" >&2 && return 1; }
-  need_build && maven_tests "$1" jar:jar surefire:test "${@:2}" \
-    "-Dtest=$(sed 's|.*/src/test/java/||; s|\.java$||' <<<"$1" | paste -sd , -)"
+  need_build && maven_tests "$1" jar:jar surefire:test "${@:2}" "$(naming "$1")"
+}
+
+naming() {
+  echo "-Dtest=$(sed 's|.*/src/test/java/||; s|\.java$||' <<<"$1" | paste -sd , -)"
 }
 
 # run_long_tests CLASSES ARGUMENT...: like run_tests, with all their cases.
@@ -111,23 +115,16 @@ run_long_tests() {
 # simulate ARGUMENTS...: runs one simulator for each string of arguments, all at the same time. A simulator is one thread, and its result
 # does not depend on the load of the machine.
 simulate() {
-  local arguments pids=() number status=0 shown=yes
+  local arguments pids=() pid status=0
   need_build || return 1
   # Background jobs ignore Ctrl-C.
   trap 'kill "${pids[@]}" 2>/dev/null' EXIT
   for arguments; do
     echo "started: scripts/simulate ${arguments:0:300}"
-    : >"$LOGS/$stage-${#pids[@]}.log"
-    # shellcheck disable=SC2086 # several words are meant
-    "${LIMIT[@]}" scripts/simulate $arguments >"$LOGS/$stage-${#pids[@]}.log" 2>&1 &
+    "${LIMIT[@]}" scripts/simulate $arguments > >(tee "$LOGS/$stage-${#pids[@]}.log" 8>&-) 2>&1 &
     pids+=($!)
   done
-  for number in "${!pids[@]}"; do
-    # With GNU's tail, the output appears while the simulator runs.
-    tail -n +1 -s 0.1 -F --pid "${pids[number]}" "$LOGS/$stage-$number.log" 2>/dev/null || shown=
-    wait "${pids[number]}" || status=1
-    [ -n "$shown" ] || cat "$LOGS/$stage-$number.log"
-  done
+  for pid in "${pids[@]}"; do wait "$pid" || status=1; done
   trap - EXIT
   return "$status"
 }
@@ -137,18 +134,19 @@ path_pattern() {
   echo ".*/($(sed 's/\*/.*/g' <<<"$1" | paste -sd '|' -))\\.java"
 }
 
-# check_format GOAL NAMES ARGUMENT...: runs the formatter on the Java files with these names.
-check_format() {
-  maven -q --fail-never "spotless:$1" "${@:3}" "-DspotlessFiles=$(path_pattern "$2")"
+# The stages format and style check the Java files whose names are in the variable `classes`.
+stage_format() {
+  [ -n "$classes" ] || { not_needed "no Java file has changed" && return; }
+  maven -q --fail-never "spotless:${FORMAT_GOAL:-check}" ${only:+-pl "$only"} "-DspotlessFiles=$(path_pattern "$classes")"
 }
 
-# check_style NAMES ARGUMENT...: like check_format, for Checkstyle.
-check_style() {
-  maven -q --fail-never -Panalysis checkstyle:check@style "${@:2}" "-Dcheckstyle.includes=$(sed 's|.*|**/&.java|' <<<"$1" | paste -sd , -)"
+stage_style() {
+  [ -n "$classes" ] || { not_needed "no Java file has changed" && return; }
+  maven -q --fail-never -Panalysis checkstyle:check@style ${only:+-pl "$only"} "-Dcheckstyle.includes=$(sed 's|.*|**/&.java|' <<<"$classes" | paste -sd , -)"
 }
 
 # analysed FOLDERS NAMES: prints the argument that limits Error Prone to the main code of some modules, and to the Java files with some
-# names. NullAway needs all of the main code, because a changed declaration can break a caller that has not changed.
+# names. NullAway needs whole modules, because a changed declaration can break a caller that has not changed.
 analysed() {
   echo "-Danalysis.files=.*/($(paste -sd '|' - <<<"$1"))/src/(main|fixtures)/.*|$(path_pattern "$2")"
 }
@@ -194,9 +192,9 @@ choose_stages() {
   done
 }
 
-# run_stage: runs the stage that the variable `stage` names, and sets its verdict. A script may replace this function.
+# run_stage: runs the stage that the variable `stage` names, which may set `verdict`. A script may replace this function.
 run_stage() {
-  "stage_$stage" && verdict=${verdict:-passed}
+  "stage_$stage"
 }
 
 # Two runs would overwrite each other's classes and logs. The programs of a run inherit the lock, so it outlasts a killed script.
@@ -214,7 +212,7 @@ run_stages() {
   trap 'exit 130' INT
   for stage in $STAGES; do
     printf '\n=== %s\n' "$stage"
-    began=$SECONDS verdict=
+    began=$SECONDS verdict=passed
     run_stage || verdict=FAILED red+=" $stage"
     times+=$(printf '\n%-17s %5d s  %s' "$stage" $((SECONDS - began)) "$verdict")
     echo && echo "=== ${times##*$'\n'}" | tr -s ' '
@@ -223,7 +221,7 @@ run_stages() {
   echo
   echo "commit   $(git describe --always --dirty 2>/dev/null || echo unknown)${CHANGE_TITLE:+, $CHANGE_TITLE}"
   echo "jdk      $JDK_MAJOR ($JAVA_HOME)"
-  [ -z "$has_test_programs" ] || printf 'etcd     %s\nbrowser  %s\n' "$(etcd_on_path)" "${browser:-none}"
+  [ "$has_test_programs" != yes ] || printf 'etcd     %s\nbrowser  %s\n' "$(etcd_on_path)" "${browser:-none}"
   printf '%s\n%-17s %5d s\n\n%s' "$times" total "$SECONDS" "${remarks:+$remarks$'\n'}"
   if [ -z "$red" ]; then echo "result: GREEN"; else echo "result: RED; repeat with: ${CHANGE_TITLE:+${BASE:+BASE=$BASE }}$0$red"; fi
   echo "tests: $passed_tests passed, $failed_tests failed, $skipped_tests skipped"

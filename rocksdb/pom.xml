@@ -108,27 +108,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <!-- Tells scripts where the classes and libraries of the tests are; its age says when they were compiled. -->
-          <execution>
-            <id>test-classpath</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <target>
-                <pathconvert property="test.classpath" refid="maven.test.classpath"/>
-                <echo file="${project.build.directory}/test-classpath.txt" message="${test.classpath}"/>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -47,7 +47,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: mvn -B -ntp verify
+      - run: mvn -B -ntp verify -Dbalsa.slow=true
       # With the system's own bash, which is 3.2.
       - run: PATH=/bin:$PATH scripts/bench
 

@@ -1,8 +1,10 @@
 package jobs;
 
+import io.balsa.testing.Slow;
 import io.balsa.testkit.Simulated;
 import io.balsa.testkit.UnderFaults;
 
+@Slow
 class JobsFaultsTest {
     @UnderFaults
     void shouldAgreeOnWhatIsDue(final long seed) {

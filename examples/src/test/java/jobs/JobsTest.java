@@ -10,6 +10,7 @@ import io.balsa.client.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.typed.Codec;
 import io.balsa.typed.TypedClient;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class JobsTest implements TypedEventHandler<Jobs.Job> {
     /** Names of the jobs that were started. A job can be repeated if it fails or if another node becomes leader. */
     private final Set<String> done = ConcurrentHashMap.newKeySet();

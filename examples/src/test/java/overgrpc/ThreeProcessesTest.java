@@ -3,16 +3,16 @@ package overgrpc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class ThreeProcessesTest {
     @Test
     void shouldAgreeAfterTheLeaderIsKilledAndRestarted(@TempDir final Path root) throws Exception {

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.balsa.consensus.raw.Message;
 import io.balsa.consensus.raw.MessageType;
+import io.balsa.testing.Thorough;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class TransportTest implements Transport.Listener {
     private final BlockingQueue<Message> inbox = new ArrayBlockingQueue<>(1);
     private final BlockingQueue<Boolean> outcomes = new ArrayBlockingQueue<>(1);

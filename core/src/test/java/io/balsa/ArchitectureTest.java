@@ -29,6 +29,7 @@ import io.balsa.apply.StateHashes;
 import io.balsa.apply.StateSnapshots;
 import io.balsa.apply.call.ThrownExceptions;
 import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.testing.Slow;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -66,6 +67,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which packages may depend on each other, and which may access files, sockets and threads. */
+@Slow
 class ArchitectureTest {
 
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(

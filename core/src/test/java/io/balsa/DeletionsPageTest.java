@@ -2,6 +2,7 @@ package io.balsa;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class DeletionsPageTest {
     private static final Path CHECKLIST = Path.of("../core/src/test/java/io/balsa/deletions.md");
     private static final Pattern DELETES = Pattern.compile(

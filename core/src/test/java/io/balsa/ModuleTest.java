@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.consensus.Raft;
 import io.balsa.node.RaftNode;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Uses the library on the module path. All other tests use the class path, and so cannot find a mistake in the descriptor. */
+@Slow
 class ModuleTest {
     private static final String NAME = "io.balsa.core";
     private static final String CONSENSUS = "io.balsa.consensus";

@@ -9,6 +9,7 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The components of a public record are API: record patterns and JSON depend on their names, types and order. japicmp, in
  * {@code .ci/full api}, sees only constructors and methods. This test reads sources, because the other modules are not built yet.
  */
+@Slow
 class ReleasedApiTest {
     private static final Path ROOT = Path.of("..");
     private static final Path RECORDS = ROOT.resolve(".ci/released-records.txt");

@@ -3,6 +3,7 @@ package io.balsa;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the scripts in directories as users may have them. A fake Java prints its arguments. */
+@Slow
 class ScriptsTest {
     private static final Path SCRIPTS = Path.of("").toAbsolutePath().resolveSibling("scripts");
     /** The last bytes of a jar. {@code lib.sh} accepts a file with these bytes as complete. */

@@ -3,6 +3,7 @@ package io.balsa.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.comparison.ComparisonPlan;
+import io.balsa.testing.Slow;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class CompareCommandTest {
     @ParameterizedTest
     @CsvSource(

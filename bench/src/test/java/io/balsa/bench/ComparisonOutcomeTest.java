@@ -14,6 +14,7 @@ import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Verdict;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,6 +88,7 @@ class ComparisonOutcomeTest {
         assertThat(ComparisonOutcome.exitCode(comparison(Outcome.EQUIVALENT))).isEqualTo(Main.EXIT_INVALID);
     }
 
+    @Slow
     @Test
     void shouldBeInvalidWhenAForkFailedButNeverHideARegression() {
         final List<String> problems = List.of("1 fork failed");

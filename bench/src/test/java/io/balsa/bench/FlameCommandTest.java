@@ -14,6 +14,7 @@ import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Verdict;
+import io.balsa.testing.Slow;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests invalid options for flame graphs, and the flame graphs of a comparison. */
 class FlameCommandTest {
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         flame --tail 100               | --tail must be above 0 and below 100: found=100.0

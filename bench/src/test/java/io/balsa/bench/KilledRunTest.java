@@ -14,6 +14,7 @@ import io.balsa.bench.run.BenchRun;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -26,11 +27,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the files that a killed run leaves behind. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class KilledRunTest {
     /** An error that no code handles. Nothing is written afterwards, as after {@code kill -9}. */
     private static final Error KILL = new Error("killed");

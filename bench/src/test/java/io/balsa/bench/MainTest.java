@@ -3,6 +3,7 @@ package io.balsa.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -51,6 +52,7 @@ class MainTest {
                 .allMatch(one -> list.contains("  " + one.getCommandName() + "  "));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({
         "'', run",
@@ -70,6 +72,7 @@ class MainTest {
                 .containsExactly(expected.split(" ", -1));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({
         "run, --cores, 0",

@@ -2,6 +2,7 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class MavenRunTest {
     @ParameterizedTest
     @CsvSource({"0, BUILD SUCCESS", "1, BUILD FAILURE"})

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.SamplePeers;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Tests which options are rejected before anything is built or started. */
+@Slow
 class PeersCommandTest {
     private final StringWriter said = new StringWriter();
 

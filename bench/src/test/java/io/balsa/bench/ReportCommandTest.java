@@ -11,16 +11,18 @@ import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.comparison.SampleForks;
 import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reports of earlier results. */
+@Slow
 class ReportCommandTest {
     @TempDir
     Path results;
@@ -70,7 +72,7 @@ class ReportCommandTest {
         assertThat(directory.path().resolve("report").resolve("index.html")).isRegularFile();
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldEndAsTheRunDidWhenItIsShownAgain() throws IOException, ProfileException {
         final RunDirectory run = SampleRun.write(results);

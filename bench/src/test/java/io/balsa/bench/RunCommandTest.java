@@ -10,6 +10,8 @@ import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.result.SampleRun;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -23,7 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunCommandTest {
@@ -66,6 +67,7 @@ class RunCommandTest {
         assertThat(RunCommand.exitCode(run)).isZero();
     }
 
+    @Slow
     @Test
     void shouldLeadToTheHistoryWhenTheReportOfAValidRunIsWritten(@TempDir final Path home)
             throws IOException, ProfileException {
@@ -83,7 +85,7 @@ class RunCommandTest {
         assertThat(Files.readString(directory.report())).contains("<a href=\"../../../history.html\">history</a>");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldReportTheRunWhenTheHistoryIsDamaged(@TempDir final Path home) throws IOException, ProfileException {
         final RunDirectory directory = SampleRun.write(home.resolve("results").resolve("runs"));
@@ -100,6 +102,7 @@ class RunCommandTest {
         assertThat(directory.report()).isNotEmptyFile();
     }
 
+    @Slow
     @Test
     void shouldEndWithOneScreenHoweverMuchWasMeasured() throws IOException, ProfileException {
         final RunDirectory directory = SampleRun.write(runs);
@@ -136,7 +139,7 @@ class RunCommandTest {
                                 + " from 1 to 65535, and a comma between two addresses; see bench run --help");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldReportThatNoNodeAnswersWhenTheClusterDoesNotExist() {
         final StringWriter said = new StringWriter();

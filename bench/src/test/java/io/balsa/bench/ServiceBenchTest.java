@@ -11,6 +11,7 @@ import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.testing.EndToEnd;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,7 +26,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,7 +71,7 @@ class ServiceBenchTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @EndToEnd("suite")
     void shouldReportEachKindOfOperationAndSaveTheBuild() throws Exception {
         final Path classes = Files.createDirectories(project.resolve("classes"));
         final List<String> arguments = new ArrayList<>(List.of(

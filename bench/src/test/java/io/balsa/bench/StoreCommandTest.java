@@ -2,16 +2,16 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Thorough;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 class StoreCommandTest {
     private final StringWriter text = new StringWriter();
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldShowEachRequestForEachSize() {
         assertThat(run("store", "--keys", "1000,2000")).as("%s", text).isZero();
         assertThat(text.toString()).containsPattern("1.000 keys \\| +2.000 keys");

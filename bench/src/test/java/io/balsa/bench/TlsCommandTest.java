@@ -3,6 +3,7 @@ package io.balsa.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.tls.Conscrypt;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +32,7 @@ class TlsCommandTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldMeasureEachKindOfConnectionAndLeaveOnlyResults() throws IOException {
         final Path profile = Files.createDirectories(folder.resolve("profiles/short"));
         Files.writeString(profile.resolve("bench.properties"), "warmup.seconds = 0.5");

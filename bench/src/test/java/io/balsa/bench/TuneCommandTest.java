@@ -2,6 +2,7 @@ package io.balsa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -47,6 +48,7 @@ class TuneCommandTest {
         assertThat(results).isEmptyDirectory();
     }
 
+    @Slow
     @Test
     void shouldRefuseAGoalThatIsIncompleteOrImpossible() {
         assertThat(tune("--p99", "3")).isEqualTo(Main.EXIT_USAGE);

@@ -8,6 +8,7 @@ import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,11 +19,10 @@ import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ends a real comparison as a terminal does: the forks get the signal, too. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 @Timeout(300)
 class InterruptedComparisonTest {
     @TempDir

@@ -10,6 +10,7 @@ import io.balsa.compare.platform.Git;
 import io.balsa.compare.platform.SampleRepository;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Verdict;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +26,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Plain JMH is the referee. It runs both commits of each {@link Layout} in fresh clones, as the project itself would. Versus must agree, or refuse
  * with the cause. {@code -Dbalsa.layouts=REGEX} selects layouts by name, and {@code -Dbalsa.half=1} or {@code 2} selects every second one.
  */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 @Timeout(900)
 class PlainJmhTest {
     private static final double MARGIN = 1.3;

@@ -11,6 +11,7 @@ import io.balsa.compare.platform.SampleRepository;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Verdict;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,14 +20,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares small projects. Their library allocates a given number of kilobytes, which shows without noise which version has run. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 @Timeout(600)
 class ProjectLayoutsTest {
     @TempDir

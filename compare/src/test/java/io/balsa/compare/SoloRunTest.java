@@ -9,17 +9,17 @@ import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.verdict.Question;
+import io.balsa.testing.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs real forks of one build. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class SoloRunTest {
     private static final Path CLASSES = Path.of(System.getProperty("java.class.path"));
 

@@ -3,6 +3,7 @@ package io.balsa.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.Membership;
+import io.balsa.testing.Slow;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A process can have very many groups, most of them idle. So each replica must need little memory. */
+@Slow
 class FootprintTest {
     private static final int GROUPS = 4000;
     private static final int REPLICAS = 3;

@@ -3,6 +3,7 @@ package io.balsa.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -77,6 +78,7 @@ class TermTableTest {
     }
 
     /** Compares the table with a simple list of terms, over many random histories. */
+    @Slow
     @Test
     void shouldAgreeWithASimpleListAfterAppendsCutsAndCompactions() {
         for (int seed = 0; seed < 300; seed++) {

@@ -5,9 +5,7 @@ package io.balsa.testing;
  * -Dbalsa.thorough=true} and tries them all.
  */
 public final class Thoroughness {
-    static final String PROPERTY = "balsa.thorough";
-
-    private static final boolean THOROUGH = Boolean.getBoolean(PROPERTY);
+    private static final boolean THOROUGH = Boolean.getBoolean("balsa.thorough");
 
     private Thoroughness() {}
 

@@ -8,11 +8,13 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** In steady state, applying entries allocates no memory. This includes sessions, duplicates, evictions, queries and rejections. */
+@Slow
 class AllocationTest {
     private static final int TURNS = 10_000;
     private static final int BATCH = 16;

@@ -13,6 +13,7 @@ import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Random;
@@ -31,6 +32,7 @@ class DiskStateTest {
     private StorageIdentity identity = new StorageIdentity(7, 1, 1);
     private TallyMachine machine;
 
+    @Slow
     @Test
     void shouldRecoverTheWholeReplicaAtTheIndexOfTheStateWithoutACall() {
         Seeds.forEach(getClass(), 20, seed -> {

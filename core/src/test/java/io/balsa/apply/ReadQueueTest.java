@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.rig.Background;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thoroughness;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -213,6 +214,7 @@ class ReadQueueTest {
         Seeds.forEach(ReadQueueTest.class, 50, ReadQueueTest::runAgainstModel);
     }
 
+    @Slow
     @Test
     void shouldLoseNoQueryWithTwoThreads() throws Exception {
         final int count = Thoroughness.cases(20_000, 100_000);

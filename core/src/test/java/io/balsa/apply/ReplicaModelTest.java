@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * Applies a random log on replicas with different speed, different sizes of batches and rings, and with or without replies. Their states
  * must be equal at each index. Each command must take effect once, and each entry and query must be answered once.
  */
+@Slow
 class ReplicaModelTest {
     private static final int SEEDS = 40;
     private static final int ENTRIES = 400;

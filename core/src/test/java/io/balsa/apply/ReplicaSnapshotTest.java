@@ -19,6 +19,7 @@ import io.balsa.snapshot.SnapshotReceiver;
 import io.balsa.snapshot.SnapshotSender;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a whole transfer with a key-value store and a real disk. A replica continues while another thread writes its snapshot. The file is
  * sent to another node, and the replica there continues like the first one.
  */
+@Slow
 class ReplicaSnapshotTest {
     private static final int ENTRIES = 20_000;
     private static final Membership MEMBERSHIP = Membership.ofVoters(1, 2);

@@ -3,6 +3,7 @@ package io.balsa.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ResponseStatus;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ class ReplyPagesTest {
     private static final int REPLY_BYTES = 60_000;
     private static final int REPLIES = 200;
 
+    @Slow
     @Test
     void shouldStoreTheSameRepliesWhenTheyExceedTheMemory(@TempDir final Path directory) {
         final ReplyPages pages = new ReplyPages(MEMORY_BYTES, MEMORY_BYTES, directory);
@@ -30,6 +32,7 @@ class ReplyPagesTest {
         assertThat(directory).isEmptyDirectory();
     }
 
+    @Slow
     @Test
     void shouldStoreTheSameRepliesWhenTheDiskTakesNothing(@TempDir final Path directory) {
         final SessionTable small = fill(new SessionTable(new ReplyPages(0, 0, directory.resolve("missing")), 0));

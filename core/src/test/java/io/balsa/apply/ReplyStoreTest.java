@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.statemachine.StateHash;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -30,6 +31,7 @@ class ReplyStoreTest {
         assertThat(store.usedBytes()).isEqualTo((long) blocks * ReplyStore.BLOCK_LENGTH);
     }
 
+    @Slow
     @Test
     void shouldReuseFreeBlocks() {
         final UnsafeBuffer bytes = new UnsafeBuffer(new byte[1000]);

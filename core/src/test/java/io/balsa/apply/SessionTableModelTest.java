@@ -9,6 +9,7 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.MemorySnapshot;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * Applies random logs to two tables and a simple model. All three must make the same decisions. Sometimes, one table is written to a
  * snapshot and replaced by a new one that loads it.
  */
+@Slow
 class SessionTableModelTest {
     private static final int SEEDS = 60;
     private static final int ENTRIES = 3_000;

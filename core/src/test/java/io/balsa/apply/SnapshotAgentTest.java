@@ -26,6 +26,7 @@ import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -154,6 +155,7 @@ class SnapshotAgentTest {
         assertThat(loaded.answers()).containsExactly("1/1 OK 1 first", "1/2 OK 2 second", "1/1 REPLY_EVICTED");
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(Survival.class)
     void shouldHaveMatchingStateAndIndexAfterAPowerCut(final Survival survival) {

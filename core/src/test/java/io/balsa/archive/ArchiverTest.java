@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryFrame;
 import io.balsa.disk.SimDisk;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ class ArchiverTest {
         assertThat(node.report().problems()).isEmpty();
     }
 
+    @Slow
     @Test
     void shouldCopyTheLongestEntry() {
         node.append(1, EntryFrame.MAX_PAYLOAD_LENGTH);
@@ -140,6 +142,7 @@ class ArchiverTest {
         assertThat(node.report().spans().get(0).bases()).hasSize(2);
     }
 
+    @Slow
     @Test
     void shouldDeleteTheOldestFilesWhenTheLimitIsReached() {
         node.maxBytes = SMALL_BYTES;
@@ -293,6 +296,7 @@ class ArchiverTest {
         assertThat(node.disk.contentOf(Path.of(file + ".damaged-1"))).isEqualTo(damaged);
     }
 
+    @Slow
     @Test
     void shouldFindEachDamagedByte() {
         node.write(300);
@@ -336,6 +340,7 @@ class ArchiverTest {
         }
     }
 
+    @Slow
     @Test
     void shouldContinueAfterAnErrorAtAnyStep() {
         boolean hasFailed = true;

@@ -14,6 +14,7 @@ import io.balsa.log.segment.SegmentedLog;
 import io.balsa.node.NumberLog;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotHead;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ class OfflineBackupTest {
         node = folder.resolve("node-1");
     }
 
+    @Slow
     @Test
     void shouldContainTheEntriesAfterTheSnapshotWhenAnEarlierOneIsDamaged() throws IOException {
         append(node, ENTRIES, 1);

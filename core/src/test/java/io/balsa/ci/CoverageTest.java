@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.ci.FakeCheckout.Outcome;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code .ci/full} on the real tests and planted bugs with a fake Maven, and checks what it asks for. */
 @OnlyOnLinux("the GNU tools that the scripts in .ci need")
+@Slow
 class CoverageTest {
     private static final Pattern HAS_TESTS =
             Pattern.compile("^ *@(Test|ParameterizedTest|TestFactory|RepeatedTest|UnderFaults)\\b", Pattern.MULTILINE);
     private static final Pattern NEEDED_PROPERTY = Pattern.compile(
-            "(?:@EnabledIfSystemProperty\\(named = |Boolean\\.getBoolean\\()\"(?!balsa\\.accept)([^\"]+)\"\\s*[,)]");
+            "(?:@Tag\\(\"|Boolean\\.getBoolean\\(\"balsa\\.)(?!accept)([^\"]+)\"\\s*[,)]");
 
     /** The sources of the test classes, by path. */
     private static final Map<String, String> TESTS = new TreeMap<>();
@@ -89,8 +91,28 @@ class CoverageTest {
                 (test, source) -> NEEDED_PROPERTY.matcher(source).results().forEach(property -> {
                     assertThat(longRunsOf(test))
                             .as(test)
-                            .anyMatch(call -> call.contains(" -D" + property.group(1) + "="));
+                            .anyMatch(call -> call.contains(" -Dbalsa." + property.group(1) + "="));
                 }));
+    }
+
+    /** A condition would report its tests as skipped, and hide those for which the machine lacks something. */
+    @Test
+    void shouldSelectTestsOnlyByTags() {
+        final Pattern condition = Pattern.compile("^ *@(Disabled\\b|(En|Dis)abledIf)", Pattern.MULTILINE);
+
+        assertThat(TESTS.keySet()).noneMatch(test -> condition.matcher(TESTS.get(test)).find());
+    }
+
+    @Test
+    void shouldUseEachProductOnceInTheQuickTests() {
+        final Pattern mark = Pattern.compile("^ *@EndToEnd\\(\"(.*)\"\\)", Pattern.MULTILINE);
+        final Pattern hidden = Pattern.compile("\n@(Slow|Thorough)\n|@(Slow|Thorough)(\n.+)*@EndToEnd|@EndToEnd(.+\n)+ *@(Slow|Thorough)");
+
+        assertThat(TESTS.values().stream()
+                        .filter(source -> mark.matcher(source).find() && !hidden.matcher(source).find())
+                        .flatMap(source -> mark.matcher(source).results().map(product -> product.group(1))))
+                .doesNotHaveDuplicates()
+                .contains("consensus module", "nodes", "hosts", "key-value store", "gateway for etcd", "range store", "test kit", "suite", "Versus");
     }
 
     @Test

@@ -32,8 +32,8 @@ final class FakeCheckout {
           [ "$module" != peers ] || module=peers/aeron
           reports=$module/target/surefire-reports
           [ -d "$reports" ] || mkdir -p "$reports"
-          printf '<testsuite name="%s" time="7.5" tests="%s" errors="0" skipped="%s" failures="0">\\n  <testcase name="shouldWork">\\n    %s\\n' \\
-            "${class//\\//.}" "${TESTS:-1}" "${SKIPPED:-0}" "${REPORT:-}" >"$reports/TEST-${class//\\//.}.xml"
+          printf '<testsuite name="%s" time="7.5" tests="%s" errors="0" skipped="%s" failures="0">\\n  <testcase name="shouldWork" time="%s">\\n    %s\\n' \\
+            "${class//\\//.}" "${TESTS:-1}" "${SKIPPED:-0}" "${TIME:-0}" "${REPORT:-}" >"$reports/TEST-${class//\\//.}.xml"
         done
         """;
 

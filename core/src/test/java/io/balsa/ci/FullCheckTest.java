@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.ci.FakeCheckout.Outcome;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code .ci/full} passes a stage only on proof, and remembers that proof. */
 @OnlyOnLinux("the GNU tools that the scripts in .ci need")
+@Slow
 class FullCheckTest {
     private static final String LOG_TEST = "core/src/test/java/io/balsa/log/LogTest.java";
 
@@ -26,6 +28,11 @@ class FullCheckTest {
     void create(@TempDir final Path folder) throws IOException, InterruptedException {
         checkout = new FakeCheckout(folder);
         checkout.write(LOG_TEST, "getBoolean(\"balsa.long\")");
+        checkout.write("bench/pom.xml", "<artifactId>balsa-core</artifactId>\n<artifactId>versus</artifactId>");
+        checkout.write("compare/pom.xml", "");
+        checkout.write("consensus/pom.xml", "");
+        checkout.write("core/pom.xml", "<artifactId>balsa-consensus</artifactId>");
+        checkout.write("core/src/test/java/io/balsa/log/Helper.java", "\"../notes/log\"");
         checkout.write("bench/faults/src/test/java/io/balsa/faults/RunTest.java", "");
         for (final String test : List.of(
                 "consensus/consensus/Vote",
@@ -76,7 +83,7 @@ class FullCheckTest {
     @ValueSource(
             strings = {
                 "echo edited >>core/pom.xml; .ci/full",
-                "touch core/New.java; .ci/full",
+                "mkdir core/src/main && touch core/src/main/New.java; .ci/full",
                 "git rm -q core/pom.xml && git commit -qm removed; .ci/full",
                 ".ci/full --afresh",
                 "BREAKS=yes .ci/full allocation; .ci/full"
@@ -96,6 +103,25 @@ class FullCheckTest {
         checkout.commit(1);
 
         assertThat(checkout.succeed(".ci/full").callsOf("bench alloc")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "notes/other, verify",
+        "notes/log, verify long-core",
+        "compare/src/test/java/Sample.java, verify long-layouts-1",
+        "compare/src/main/java/Fork.java, verify allocation long-layouts-1",
+        "consensus/src/main/java/Raft.java, verify allocation long-core",
+        ".mvn/jvm.config, verify allocation long-core long-layouts-1"
+    })
+    void shouldRunOnlyTheStagesWhoseInputsHaveChanged(final String file, final String stages) throws Exception {
+        checkout.succeed("echo 'choose_stages() { STAGES=\"verify allocation long-core long-layouts-1\"; }' >>.ci/lib.sh && .ci/full");
+        checkout.write(file, "");
+
+        assertThat(checkout.succeed(".ci/full").output().lines())
+                .filteredOn(line -> line.matches("=== .* s passed"))
+                .map(line -> line.split(" ", -1)[1])
+                .containsExactly(stages.split(" ", -1));
     }
 
     @Test
@@ -148,10 +174,10 @@ class FullCheckTest {
     }
 
     @Test
-    void shouldPassWithTestsOfOtherStagesSkippedOnlyIfAnyTestRan() throws Exception {
+    void shouldFailAStageWhenAConditionSkipsATest() throws Exception {
         final String report = "REPORT='<skipped message=\"System property [balsa.slowdowns] does not exist\"/>'";
 
-        assertThat(checkout.run(report + " .ci/full long-suite").exitCode()).isZero();
+        assertThat(checkout.run(report + " .ci/full long-suite").exitCode()).isOne();
         final Outcome allSkipped = checkout.run(report + " SKIPPED=1 .ci/full long-suite");
         assertThat(allSkipped.exitCode()).isOne();
         assertThat(allSkipped.output()).containsPattern("tests: 0 passed, 0 failed, [1-9]\\d* skipped");

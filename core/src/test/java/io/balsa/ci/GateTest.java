@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.ci.FakeCheckout.Outcome;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code .ci/run} and {@code .ci/quick} check what a change touches, within their budgets. */
 @OnlyOnLinux("the GNU tools that the scripts in .ci need")
+@Slow
 class GateTest {
     private static final String LOG = "core/src/main/java/io/balsa/log/Log.java";
     private static final String STORE = "ranges/src/main/java/io/balsa/ranges/Store.java";
@@ -33,12 +35,14 @@ class GateTest {
     @BeforeEach
     void create(@TempDir final Path folder) throws IOException, InterruptedException {
         checkout = new FakeCheckout(folder);
-        for (final String module : List.of("ranges", "etcd", "bench", "peers", "peers/aeron", "peers/ignite")) {
-            checkout.write(module + "/pom.xml", "");
+        for (final String module : List.of("ranges", "etcd", "simulator", "bench", "peers", "peers/aeron", "peers/ignite")) {
+            checkout.write(module + "/pom.xml", "<artifactId>balsa-core</artifactId>");
         }
         checkout.write(LOG, "");
         checkout.write(STORE, "");
-        checkout.write("ranges/src/test/java/io/balsa/ranges/model/ModelTest.java", "");
+        checkout.write("ranges/src/test/java/io/balsa/ranges/model/ModelTest.java", "@Slow");
+        checkout.write("core/src/test/java/io/balsa/PageTest.java", "@Slow\n\"../notes/page\"");
+        checkout.write("core/src/test/java/io/balsa/LayersTest.java", "@Slow\n\"../extra/src\"");
         checkout.write("peers/src/test/java/io/balsa/peers/AdapterTest.java", "");
         checkout.write(LOG_TEST, "@Thorough");
         checkout.write(HUGE_TEST, "@Thorough");
@@ -67,8 +71,8 @@ class GateTest {
     void shouldChooseTheClosestChecksThatFitTheBudget() throws Exception {
         checkout.write(LOG, "changed");
 
-        assertThat(select("tests 5")).hasSize(3).startsWith(LOG_TEST, LOG_USER);
-        assertThat(select("bugs 5")).hasSize(3).startsWith(BUGS + "torn.patch");
+        assertThat(select("tests 5")).containsExactly(LOG_TEST, LOG_USER);
+        assertThat(select("bugs 5")).containsExactly(BUGS + "torn.patch");
     }
 
     @Test
@@ -80,21 +84,22 @@ class GateTest {
         checkout.commit(1);
         checkout.write("core/src/main/java/io/balsa/node/placement/Moves.java", "");
 
-        assertThat(select("tests 0")).startsWith(placement, neighbour, LOG_TEST);
+        assertThat(select("tests 0")).containsExactly(placement);
     }
 
     @Thorough
     @Test
-    void shouldRotateThroughTheOtherChecks() throws Exception {
-        checkout.write(LOG, "changed");
+    void shouldRotateThroughEquallyCloseChecks() throws Exception {
+        checkout.write("etcd/src/main/java/io/balsa/etcd/Port.java", "");
+        checkout.write("core/src/main/java/io/balsa/kv/Keys.java", "");
         final Set<String> chosen = new HashSet<>();
 
         for (int number = 0; number < OTHERS + 3; number++) {
-            chosen.addAll(select("tests " + number));
-            chosen.addAll(select("bugs " + number));
+            chosen.addAll(assertThat(select("tests " + number)).hasSize(3).actual());
+            chosen.addAll(assertThat(select("bugs " + number)).hasSize(3).actual());
         }
 
-        assertThat(chosen).hasSize(2 * OTHERS + 3).doesNotContain(HUGE_TEST);
+        assertThat(chosen).hasSize(2 * OTHERS + 1).doesNotContain(HUGE_TEST, LOG_TEST);
     }
 
     @Test
@@ -185,6 +190,56 @@ class GateTest {
         assertThat(gate.calls()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        LOG + ", 'io/balsa/LayersTest,io/balsa/PageTest'",
+        STORE + ", io/balsa/ranges/model/ModelTest",
+        "notes/page, io/balsa/PageTest",
+        "extra/src/main/java/Port.java, io/balsa/LayersTest",
+        "pom.xml, 'io/balsa/LayersTest,io/balsa/PageTest,io/balsa/ranges/model/ModelTest'"
+    })
+    void shouldRunTheSlowTestsOfAChangedModuleAndThoseThatReadAChangedFile(final String file, final String tests)
+            throws Exception {
+        checkout.write(file, "changed");
+
+        assertThat(checkout.succeed("BASE=HEAD .ci/run slow").callsOf("-Dgroups=slow"))
+                .singleElement()
+                .asString()
+                .endsWith(" -Dtest=" + tests);
+    }
+
+    @Test
+    void shouldOnlyVerifyWhenNothingDependsOnTheChange() throws Exception {
+        checkout.write("NEWS.md", "");
+
+        assertThat(checkout.succeed("BASE=HEAD .ci/run").calls())
+                .filteredOn(call -> !call.endsWith("-version"))
+                .singleElement()
+                .asString()
+                .contains(" verify ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.2, '', false", "'1,200.5', '', true", "9, '@EndToEnd void shouldWork()', false"})
+    void shouldNameASlowTestWithoutATagButPass(final String seconds, final String source, final boolean isNamed)
+            throws Exception {
+        checkout.write("core/src/test/java/io/balsa/core/PlainTest.java", source);
+
+        final Outcome gate = checkout.succeed("TIME=" + seconds + " BASE=HEAD .ci/run verify");
+
+        assertThat(gate.output().contains("slow without @Slow: PlainTest#shouldWork"))
+                .as(gate.output())
+                .isEqualTo(isNamed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CI=true, /conformance", "CI=true BALSA_CONFORMANCE=/own, =/own", "CI=, ="})
+    void shouldDemandTheConformanceFilesOnABuildServer(final String variables, final String folder) throws Exception {
+        checkout.program("scripts/bench", "echo \"files=$BALSA_CONFORMANCE;\"");
+
+        assertThat(checkout.succeed(variables + " .ci/run allocation").output()).contains(folder + ";");
+    }
+
     @Test
     void shouldRunEachKindOfCheckButStartNoOtherSystem() throws Exception {
         checkout.write(LOG, "changed");
@@ -194,10 +249,10 @@ class GateTest {
         assertThat(gate.callsOf(" verify "))
                 .singleElement()
                 .asString()
-                .contains("-Panalysis", "-Pidle-peers", "=.*/(.*)/src/(main|fixtures)/.*|.*/(Log)\\.java")
+                .contains("-Panalysis", "idle-peers", "=.*/(core)/src/(main|fixtures)/.*|.*/(Log)\\.java")
                 .doesNotContain(" -pl ", "-Dtest=");
         assertThat(gate.callsOf("thorough=true")).singleElement().asString().contains("LogCrashTest");
-        assertThat(gate.callsOf("--mutation torn,")).hasSize(1);
+        assertThat(gate.callsOf("--mutation torn")).hasSize(1);
         assertThat(gate.callsOf("AdapterTest")).isEmpty();
         assertThat(gate.output()).containsPattern("\nstyle +\\d+ s +passed\n").contains("result: GREEN");
     }

@@ -3,6 +3,7 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.Replies.Told;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.TimeoutException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests requests of a {@link BalsaClient} that end with a callback. The test's thread does the work of the client's thread. */
+@Slow
 class CallbackTest {
     private static final int MAX_OUTSTANDING = 8;
 

@@ -8,6 +8,7 @@ import io.balsa.link.MemberAddress;
 import io.balsa.network.ReadyKeys;
 import io.balsa.rig.Ports;
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Commands and queries pass through client, socket or memory, gateway and both rings on one thread. After a warm-up, they allocate nothing.
  */
+@Slow
 class ClientAllocationTest {
     private static final int COMMANDS_PER_ROUND = 20_000;
     private static final int OUTSTANDING = 64;

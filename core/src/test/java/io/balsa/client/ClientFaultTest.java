@@ -3,6 +3,7 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * each command gets exactly one result and is applied at most once and in order. Whatever the client is told about a command, applied or
  * not applied, is true.
  */
+@Slow
 class ClientFaultTest {
     private static final int NODES = 3;
     private static final int COMMANDS = 400;

@@ -2,6 +2,7 @@ package io.balsa.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,7 @@ class ClientFullDiskTest {
     }
 
     /** The leader stops responding before it reports that it had no room for the first command. The later ones were short enough. */
+    @Slow
     @Test
     void shouldKeepTheOrderWhenARejectionIsLost() {
         driver.connect();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.KvStateMachine;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests clients in JVMs with missing or unusual options. */
+@Slow
 class ClientJvmTest {
     @ParameterizedTest
     @ValueSource(classes = {ClientJvmTest.class, NewStore.class})

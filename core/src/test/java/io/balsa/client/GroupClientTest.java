@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.balsa.rig.Background;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.lang.management.ManagementFactory;
@@ -165,6 +166,7 @@ class GroupClientTest {
         assertThat(hosts.welcomes).isZero();
     }
 
+    @Slow
     @Test
     void shouldAskRarelyAndFollowAtOnceWhenManyGroupsLoseTheirLeader() {
         final CompletableFuture<?> answered = killLeaderOfGroups(1000);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.Replies.Told;
 import io.balsa.link.MemberAddress;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -75,6 +76,7 @@ class PipelinedClientFailoverTest {
                 .contains("the leader has not opened a session in time: leader=" + cluster.address(1), "zone");
     }
 
+    @Slow
     @Test
     void shouldFindTheLeaderWhenTheFirstMemberIsSilent() {
         cluster.elect(2);
@@ -206,6 +208,7 @@ class PipelinedClientFailoverTest {
         assertThat(cluster.sessions).hasSize(1);
     }
 
+    @Slow
     @Test
     void shouldLeaveTheLeaderWhenItStopsResponding() {
         final PipelinedClient client = driver.connect();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -106,6 +107,7 @@ class FileDiskTest {
     }
 
     /** The operating system releases a lock as soon as the process closes any channel of the file. */
+    @Slow
     @Test
     void shouldStayLockedForOtherProcessesWhenThisProcessTriesToLockItAgain() throws Exception {
         final Path file = folder.resolve("LOCK");
@@ -250,6 +252,7 @@ class FileDiskTest {
     }
 
     /** This happens in an application server, where each application has its own copy of the library. */
+    @Slow
     @Test
     void shouldStayLockedForOtherProcessesWhenAnotherClassLoaderTriesToLockIt() throws Exception {
         final Path file = folder.resolve("LOCK");
@@ -298,6 +301,7 @@ class FileDiskTest {
     }
 
     /** The mount table of the system then contains no directory that the process can see. */
+    @Slow
     @Test
     @OnlyOnLinux("mount namespaces")
     void shouldWorkWhenTheProcessHasAnotherRoot() throws Exception {

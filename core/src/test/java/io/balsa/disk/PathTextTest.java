@@ -2,6 +2,7 @@ package io.balsa.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ class PathTextTest {
     }
 
     /** The package has no folder {@code scripts}. */
+    @Slow
     @Test
     void shouldLeaveTheNamesOfScriptsInMessagesToThisClass() throws IOException {
         final List<String> lines = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.balsa.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
@@ -116,6 +117,7 @@ class WindowsNamesTest {
         assertThat(disk.files()).isEmpty();
     }
 
+    @Slow
     @Test
     void shouldKeepBothFilesWhenTheTargetOfARenameStaysOpen() throws IOException {
         try (DiskFile reader = disk.openToRead(FILE)) {

@@ -19,6 +19,7 @@ import io.balsa.codec.sbe.client.SessionOpenedDecoder;
 import io.balsa.link.Link;
 import io.balsa.rig.Ports;
 import io.balsa.testing.ManualClock;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -215,6 +216,7 @@ class ClientGatewayTest {
     }
 
     /** Otherwise, the client would get the same replies on its next connection, and again not read all of them. */
+    @Slow
     @Test
     void shouldLetTheClientReadEarlierRepliesWhenTheNextOneDoesNotFit() {
         final RawClient slow = gateway.openSession();
@@ -229,6 +231,7 @@ class ClientGatewayTest {
     }
 
     /** Otherwise, a slow network would never transfer a long reply completely, and the client would request it again and again. */
+    @Slow
     @Test
     void shouldKeepAnEndedConnectionWhileTheClientReadsItsLastReplies() throws IOException {
         assertThat(readLastReplies(64 << 10))
@@ -236,6 +239,7 @@ class ClientGatewayTest {
     }
 
     /** Otherwise, a client could keep a rejected connection forever. */
+    @Slow
     @Test
     void shouldCloseAnEndedConnectionWhenTheClientReadsTooSlowly() throws IOException {
         assertThat(readLastReplies(1)).isLessThan(4000);
@@ -263,6 +267,7 @@ class ClientGatewayTest {
      * Otherwise, a client that sends many requests at a time would have to connect again and again, and would send all other requests each
      * time.
      */
+    @Slow
     @Test
     void shouldKeepAConnectionWhenManyLongRepliesComeAtOnce() throws IOException {
         final ManualClock clock = new ManualClock();
@@ -315,6 +320,7 @@ class ClientGatewayTest {
         }
     }
 
+    @Slow
     @Test
     void shouldAcceptAnotherClientWhenOneHasLeft() {
         for (int i = 0; i < 600; i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ForeignFrames;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -14,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Idle clients are connected to a node whose JVM has little direct memory. */
+@Slow
 class GatewayMemoryTest {
     private static final int CLIENTS = 240;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.rig.Background;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.ByteBuffer;
 import java.util.Random;
@@ -48,6 +49,7 @@ class MemoryPipeTest {
     }
 
     /** Pieces of any length are copied from heap memory to direct memory. */
+    @Slow
     @Test
     void shouldKeepEveryByteInOrderWhenTwoThreadsUseIt() {
         Seeds.forEach(MemoryPipeTest.class, 3, seed -> {

@@ -13,6 +13,7 @@ import io.balsa.link.SendBuffer;
 import io.balsa.link.SocketLink;
 import io.balsa.rig.Ports;
 import io.balsa.testing.ManualClock;
+import io.balsa.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -46,6 +47,7 @@ class RudeClientTest {
         cluster.close();
     }
 
+    @Slow
     @Test
     void shouldCloseTheConnectionOnceWhenTheClientDoesNotReadTheReason() throws IOException {
         final GatewayConfig config = FakeNode.config(1, Map.of(1, "127.0.0.1:" + Ports.free()))

@@ -10,6 +10,7 @@ import io.balsa.client.StatusProbe;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.balsa.rig.Background;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests applications that contain a node and a client each, and start at different times. */
+@Slow
 class EmbeddedMemberTest {
     private final List<Member> members = InProcessNodes.onFreePorts(3);
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();

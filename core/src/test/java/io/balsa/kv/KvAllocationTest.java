@@ -7,11 +7,13 @@ import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the state machine allocates nothing on the heap once it has enough pages for its contents. */
+@Slow
 class KvAllocationTest {
     private static final int KEYS = 2_000;
 

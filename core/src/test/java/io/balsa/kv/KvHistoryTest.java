@@ -8,6 +8,7 @@ import io.balsa.kv.history.HistoryLimits;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -192,6 +193,7 @@ public class KvHistoryTest {
     }
 
     /** One command that changes too many keys would block all nodes, and the leader would lose its role. */
+    @Slow
     @Test
     void shouldRejectATransactionThatDeletesTooManyKeys() {
         kv.raiseVersion(2);

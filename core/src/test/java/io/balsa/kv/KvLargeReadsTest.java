@@ -14,6 +14,7 @@ import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.util.Arrays;
@@ -36,6 +37,7 @@ class KvLargeReadsTest {
 
     private record Case(KvRead read, KvRecords expected) {}
 
+    @Slow
     @Test
     void shouldAnswerCommonReadsInOneShortStepForAnyClient() {
         try (LargeStore store = filled(HistoryLimits.EVERYTHING, 20_000)) {
@@ -113,6 +115,7 @@ class KvLargeReadsTest {
         }
     }
 
+    @Slow
     @Test
     void shouldFindTheOldestKeyInAShortStepWhileAQueueIsEmptied() {
         try (LargeStore store = filled(HistoryLimits.NOTHING, 10_000)) {
@@ -268,6 +271,7 @@ class KvLargeReadsTest {
     }
 
     /** A snapshot shares the summaries of the history's pages with the store. */
+    @Slow
     @Test
     void shouldWriteTheOldHistoryWhenItsPagesAreReleasedDuringASnapshot() throws IOException {
         final HistoryLimits limits = new HistoryLimits(1_500, Long.MAX_VALUE, Long.MAX_VALUE);

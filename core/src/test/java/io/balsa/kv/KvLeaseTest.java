@@ -11,6 +11,7 @@ import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.time.Duration;
@@ -179,6 +180,7 @@ class KvLeaseTest {
     }
 
     /** One command or timer that deletes very many keys would block the node, and the leader would lose its role. */
+    @Slow
     @Test
     void shouldDeleteVeryManyKeysInPartsWhenALeaseEnds() throws IOException {
         for (final boolean isRevoked : new boolean[] {false, true}) {

@@ -10,6 +10,7 @@ import io.balsa.client.ReadMode;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvLockKeys;
 import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,7 @@ class KvLockTest {
     @TempDir
     private Path folder;
 
+    @Slow
     @Test
     void shouldGiveALockToOneClientAfterTheOther() throws Exception {
         final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
@@ -69,6 +71,7 @@ class KvLockTest {
         }
     }
 
+    @Slow
     @Test
     void shouldWaitForALockWhenTheUserMayNotTurnTheHistoryOn() throws Exception {
         final ExecutorService thread = Executors.newSingleThreadExecutor();

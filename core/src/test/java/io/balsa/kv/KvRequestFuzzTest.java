@@ -17,12 +17,14 @@ import io.balsa.kv.protocol.KvResponses;
 import io.balsa.kv.protocol.KvRightsCodec;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.testing.MemorySnapshot;
+import io.balsa.testing.Slow;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Sends damaged requests to the store, as commands and as queries. A second replica gets only the commands. */
+@Slow
 final class KvRequestFuzzTest {
     private static final int REQUESTS = 250;
     private static final byte[] TOKEN = new byte[KvLogins.TOKEN_LENGTH];

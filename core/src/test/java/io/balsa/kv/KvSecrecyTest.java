@@ -14,6 +14,7 @@ import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.kv.protocol.KvRightsCodec;
 import io.balsa.kv.protocol.KvText;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ final class KvSecrecyTest {
 
     private final Random random = new Random();
 
+    @Slow
     @Test
     void shouldGiveTheSameAnswersWhenOnlyForeignValuesDiffer() {
         Seeds.forEach(KvSecrecyTest.class, 20, seed -> {

@@ -6,6 +6,7 @@ import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -355,6 +356,7 @@ class KvStateMachineTest {
         });
     }
 
+    @Slow
     @Test
     void shouldHaveEqualHashesAndResponsesWhenReplicasApplyTheSameCommands() {
         Seeds.forEach(KvStateMachineTest.class, 3, seed -> {

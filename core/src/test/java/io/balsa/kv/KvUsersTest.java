@@ -15,6 +15,7 @@ import io.balsa.kv.protocol.KvResponses;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class KvUsersTest {
     private static final byte[] VALUE = "value".getBytes(UTF_8);
 

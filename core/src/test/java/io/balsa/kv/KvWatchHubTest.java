@@ -10,6 +10,7 @@ import io.balsa.kv.protocol.KvChanges;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvUserSession;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -90,6 +91,7 @@ class KvWatchHubTest {
         }
     }
 
+    @Slow
     @Test
     void shouldHandOutAllChangesOnceWhenWatchersAreSlowOrLate() {
         Seeds.forEach(KvWatchHubTest.class, 4, seed -> {
@@ -224,6 +226,7 @@ class KvWatchHubTest {
     }
 
     /** A query for both ranges together would need the right to read the keys between them. */
+    @Slow
     @Test
     void shouldHandOutChangesWhenAUserMayReadOnlySomeRanges() {
         final KvHarness kv = new KvHarness();

@@ -23,6 +23,7 @@ import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -114,6 +115,7 @@ class StoreMemoryTest {
     }
 
     /** With history, a delete of a small record needs more memory than it frees. If all were accepted, they could exhaust all nodes. */
+    @Slow
     @Test
     void shouldRejectDeletesUntilCompactionWhenAnOlderMemberCannotTrim() {
         final int memory = 10 * MEGABYTE;
@@ -163,6 +165,7 @@ class StoreMemoryTest {
     }
 
     /** If only every other value is deleted, the free memory may be of no use for values of another size. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"1000, 8000, 1, 4", "8000, 1000, 1, 4", "8000, 8000, 2, 3", "8000, 1000, 2, 0", "1000, 8000, 2, 0"})
     void shouldReuseMemoryWithinTheLimitWhenTheSizeOfValuesChanges(
@@ -209,6 +212,7 @@ class StoreMemoryTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"0, true", "0, false", "1000, true", "1000, false", "8000, true", "8000, false"})
     void shouldAcceptAllDeletesAndBeAsGoodAsNewAfterOneCompaction(final int valueLength, final boolean isOneByOne) {

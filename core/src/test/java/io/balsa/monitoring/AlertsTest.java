@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.balsa.testing.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ class AlertsTest {
                         alert -> assertThat(tests).containsPattern(alert.group(1) + "\\s+exp_alerts:\\s+- exp_labels"));
     }
 
+    @Slow
     @Test
     void shouldPassTheirTests() throws IOException, InterruptedException {
         assumeTrue(

@@ -10,6 +10,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thoroughness;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with real threads. Only the test moves its clock, so the speed of the disk does not matter. */
+@Slow
 class AdaptiveSyncTest {
     private static final long MILLI_NS = 1_000_000;
     private static final String MAIN = "balsa-1";

@@ -8,6 +8,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.ClusterChange;
 import io.balsa.codec.sbe.client.ClusterOperation;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients change members and leader through the client ports of nodes in this process. */
+@Slow
 class ChangeRequestsTest {
     @TempDir
     private Path directory;

@@ -6,6 +6,7 @@ import io.balsa.apply.JournaledMachine;
 import io.balsa.disk.FileDisk;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class CheckpointStepsTest {
     private static final int BYTES_PER_SECOND = 1 << 20;
     private static final int STEP_BYTES = 1 << 12;

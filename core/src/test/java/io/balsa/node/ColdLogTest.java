@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.disk.ColdDisk;
 import io.balsa.disk.DiskMapping;
 import io.balsa.disk.FileDisk;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No duty cycle reads a part of its log that is not in memory. With a {@link ColdDisk}, such a read stops the member. */
+@Slow
 class ColdLogTest {
     private static final int COMMAND_BYTES = 4000;
     private static final int COMMANDS = 1000;

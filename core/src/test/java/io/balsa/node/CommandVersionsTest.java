@@ -7,6 +7,7 @@ import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.network.ProtocolVersions;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clusters whose nodes get a new build of the state machine, one after the other. */
+@Slow
 class CommandVersionsTest {
     private static final Consumer<NodeConfig.Builder> UNCHANGED = config -> {};
 

@@ -10,6 +10,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.Impairment;
 import io.balsa.disk.FileDisk;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cluster remembers its hosts and groups, and the tools compare what they see with that. */
+@Slow
 class CompletenessTest extends CountingHosts {
     @Test
     void shouldNameASilentHostAndItsGroupAfterARestart() {

@@ -10,6 +10,7 @@ import io.balsa.client.RawHostCalls;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A caller asks for deletions that it should not. The plan {@code trouble} of the simulator does so at every step of a move. */
+@Slow
 class DeletionGuardTest extends AdministeredHosts {
     private static final int GROUP = 7;
 

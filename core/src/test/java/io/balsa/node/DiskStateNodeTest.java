@@ -9,6 +9,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.disk.Folders;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real node whose state machine keeps its own state. */
+@Slow
 class DiskStateNodeTest {
     @TempDir
     private Path data;

@@ -2,12 +2,14 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A replica with a long log takes a snapshot when it is idle or stops. Group 1 has a long log, and group 2 a short one. */
+@Slow
 class EarlySnapshotTest extends CountingHosts {
     private static final int MANY = 10_500;
 

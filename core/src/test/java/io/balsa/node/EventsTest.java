@@ -9,6 +9,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The state machine sends events to clients of a cluster. */
+@Slow
 class EventsTest {
     private static final Codecs<String, String, String> CODECS = new Codecs<>(Codec.STRING, Codec.STRING, Codec.STRING);
 

@@ -17,6 +17,7 @@ import io.balsa.statemachine.StateSnapshot;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters whose state machines have no hash, and that try to take a snapshot after each entry. Node 1 leads at first. */
+@Slow
 class ExceptionComparisonTest {
     private static final int CYCLES_PER_SECOND = 2_000;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientException;
 import io.balsa.example.ReplicatedCounter;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.typed.TypedClient;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The state machine throws an exception for a command. The example in the README does so when its sum gets too large. */
+@Slow
 class FailedCommandTest {
     @Test
     void shouldReportTheErrorAndContinueEvenAfterARestart(@TempDir final Path directory) {

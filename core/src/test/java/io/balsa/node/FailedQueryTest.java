@@ -10,6 +10,7 @@ import io.balsa.example.ReplicatedCounter;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The state machine gets a query that it does not expect. */
+@Slow
 class FailedQueryTest {
     private final ReplicatedCounter counter = new ReplicatedCounter();
 

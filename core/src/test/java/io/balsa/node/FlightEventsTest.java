@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.node.events.FlightEvents;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ class FlightEventsTest {
     @TempDir
     private Path directory;
 
+    @Slow
     @Test
     void shouldRecordElectionsStallsAndSnapshots() throws IOException {
         final List<RecordedEvent> events;

@@ -11,6 +11,7 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.rig.Background;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads on followers (dissertation, 6.4), also during the upgrade that enables them. */
+@Slow
 class FollowerQueryTest {
     private static final int WRITES = 20;
     private static final int READS_PER_ROUND = 2_000;

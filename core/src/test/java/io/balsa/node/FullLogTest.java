@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.disk.SimDisk;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log of the only node of a cluster has filled the disk. It becomes shorter, although there are no new entries. */
+@Slow
 class FullLogTest {
     private static final int SEGMENT_BYTES = 256 << 10;
     private static final int CYCLES_PER_TICK = 50;

@@ -20,6 +20,7 @@ import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores and recovers single groups of running hosts. */
+@Slow
 class GroupRestoreTest extends SplittingHosts {
     private final Queue<String> notes = new ConcurrentLinkedQueue<>();
     private Consumer<String> onNote = notes::add;

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.consensus.Refusal;
 import io.balsa.node.replica.leadership.HandOver;
 import io.balsa.node.replica.leadership.HandOver.Reason;
+import io.balsa.testing.Slow;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class HandOverTest {
     @ParameterizedTest
     @CsvSource({

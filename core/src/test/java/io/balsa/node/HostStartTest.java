@@ -8,6 +8,7 @@ import io.balsa.rig.Background;
 import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A host that still opens its stored groups. */
+@Slow
 class HostStartTest extends CountingHosts {
     private static final int GROUPS = 6;
     private static final int LAST = GROUPS - 1;

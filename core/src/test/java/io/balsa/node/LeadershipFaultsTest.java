@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * Whatever happens to nodes and network, two listeners never believe at the same time that their nodes lead. A paused process is exempt
  * until it resumes.
  */
+@Slow
 class LeadershipFaultsTest {
     private static final int FAULTS = 150;
     private static final int MOST_CYCLES_BETWEEN = 900;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.network.ProtocolVersions;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ class LeadershipListenerTest {
     }
 
     /** The leader is disconnected for different times, some of them too short for another election. */
+    @Slow
     @Test
     void shouldNotifyTheOldLeaderFirstWhenAnotherIsElected() {
         final Random random = new Random(11);
@@ -130,6 +132,7 @@ class LeadershipListenerTest {
         }
     }
 
+    @Slow
     @Test
     void shouldReportTheEndOfLeadershipWhenTheNodeIsClosed(@TempDir final Path directory) {
         final List<String> told = new CopyOnWriteArrayList<>();

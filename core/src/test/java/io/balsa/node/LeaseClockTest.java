@@ -6,6 +6,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A lease lasts for its time to live, however the leader's time of day is set. */
 @ExtendWith(QuietNodes.class)
+@Slow
 class LeaseClockTest {
     private static final long TTL_MS = 3_000;
 

@@ -8,6 +8,7 @@ import io.balsa.client.ClientException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -46,6 +47,7 @@ class LocalRequestsTest {
     }
 
     /** The requests come from the process of a follower, and the leader is closed while requests are open. */
+    @Slow
     @Test
     void shouldApplyEachCommandOnceWhenTheLeaderIsClosed() {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.SHARED)) {
@@ -74,6 +76,7 @@ class LocalRequestsTest {
         }
     }
 
+    @Slow
     @Test
     void shouldCloseWhenACallbackClosesTheNode() throws InterruptedException {
         try (LocalCluster cluster = new LocalCluster(directory, 1, ThreadingMode.SHARED)) {

@@ -11,6 +11,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The state machine of a leader is slow, so each duty cycle takes longer than a tick. */
+@Slow
 class LongCyclesTest {
     /** With 20 µs per cycle, this is 10 ms. A follower waits at least 40 ms for a heartbeat. */
     private static final int CYCLES_OF_OTHERS = 500;

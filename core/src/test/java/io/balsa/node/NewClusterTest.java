@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.IoUtil;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All nodes start again with empty data directories and the same cluster id, while clients of the old cluster are still running. */
+@Slow
 class NewClusterTest {
     @TempDir
     private Path directory;

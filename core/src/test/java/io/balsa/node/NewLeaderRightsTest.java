@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.client.ClusterOperation;
+import io.balsa.testing.Slow;
 import org.junit.jupiter.api.Test;
 
 /** After a restart, a leader can commit before it has applied the command that protects the cluster. */
+@Slow
 class NewLeaderRightsTest {
     private static final int EARLIER_ENTRIES = 50;
     private static final byte[] STRANGER = {};

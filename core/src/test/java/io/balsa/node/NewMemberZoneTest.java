@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.testing.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ class NewMemberZoneTest {
         assertThat(zoneOfNode3(1)).isEqualTo(ZONE);
     }
 
+    @Slow
     @Test
     void shouldKnowTheZoneOfAMemberThatASnapshotAdds() {
         cluster.cut(1, 2, true);

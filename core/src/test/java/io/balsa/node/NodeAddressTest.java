@@ -12,6 +12,7 @@ import io.balsa.example.ReplicatedCounter;
 import io.balsa.rig.Background;
 import io.balsa.rig.Ports;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes join and move, and the other nodes keep running with their settings. */
+@Slow
 class NodeAddressTest {
     @RegisterExtension
     private final CapturedLog log = new CapturedLog("io.balsa.node");

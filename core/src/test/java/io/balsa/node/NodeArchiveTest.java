@@ -11,6 +11,7 @@ import io.balsa.disk.WatchedDisk;
 import io.balsa.monitoring.Metric;
 import io.balsa.node.host.NodeArchive;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a node with an archive, and with a state machine that does not use the clock. */
+@Slow
 class NodeArchiveTest {
     private static final long HOUR_MS = 3_600_000;
 

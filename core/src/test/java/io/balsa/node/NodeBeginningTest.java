@@ -9,6 +9,7 @@ import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.node.host.Host;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.File;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A majority of a cluster starts again with empty data directories and meets the remaining nodes of the old cluster. */
+@Slow
 class NodeBeginningTest {
     private static final int FEW = 20;
     private static final int MORE = 60;

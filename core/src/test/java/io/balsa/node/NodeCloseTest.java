@@ -16,6 +16,7 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node can end in different ways. In each case, all waiting callers must be informed. */
+@Slow
 class NodeCloseTest {
     private static final int EXIT_CODE = 7;
 

@@ -9,6 +9,7 @@ import io.balsa.log.directory.CatchUpMark;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.directory.LogRepair;
 import io.balsa.log.format.LogConfig;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tools.data.VerifiedDirectory;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with damage in the middle of its log does not start. After a repair, it gets the lost entries from the others. */
+@Slow
 class NodeDamageTest {
     private static final int NUMBERS = 5_000;
     private static final int MORE = 7_000;

@@ -18,6 +18,7 @@ import io.balsa.log.segment.QueuedLog;
 import io.balsa.network.Feature;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -150,6 +151,7 @@ class NodeFullDiskTest {
     }
 
     /** If no node has space, each one becomes leader once. After that, the leader stays. */
+    @Slow
     @Test
     void shouldKeepALeaderWhenAllDisksAreFull() {
         final SimDisk[] disks = {new SimDisk(), new SimDisk(), new SimDisk()};
@@ -177,6 +179,7 @@ class NodeFullDiskTest {
     }
 
     /** Otherwise one slow member could fill the disks of all leaders, and then nothing could be written any more. */
+    @Slow
     @Test
     void shouldNotKeepEntriesForASlowMemberWhenTheDiskIsFull() {
         final SimDisk[] disks = {new SimDisk(), new SimDisk(), new SimDisk()};
@@ -274,6 +277,7 @@ class NodeFullDiskTest {
     }
 
     /** The leader has space but no other node stores its entries. The others can commit only if one of them is leader. */
+    @Slow
     @Test
     void shouldLetAFullNodeLeadWhenTwoOfThreeNodesStoreNothing() {
         final SimDisk[] disks = {new SimDisk(), new SimDisk(), new SimDisk()};
@@ -412,6 +416,7 @@ class NodeFullDiskTest {
     }
 
     /** A follower without space for a write accepts only empty entries. */
+    @Slow
     @Test
     void shouldAnswerQueriesAfterAnUpgradeWithFullDisks() {
         final SimDisk[] disks = {new SimDisk(), new SimDisk(), new SimDisk()};

@@ -13,6 +13,7 @@ import io.balsa.log.directory.NewestSnapshot;
 import io.balsa.log.directory.NodeStorage;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Folders;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The data directory of a node is emptied or replaced by an old copy while its cluster runs. The cluster must not lose acknowledged data.
  */
+@Slow
 class NodeOldCopyTest {
     private static final int COPIED = 100;
     private static final int ACKNOWLEDGED = 400;

@@ -10,6 +10,7 @@ import io.balsa.log.directory.NodeStorage;
 import io.balsa.node.host.HostFiles;
 import io.balsa.node.replica.NodeRecovery;
 import io.balsa.snapshot.SnapshotWriter;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.channels.spi.SelectorProvider;
@@ -88,6 +89,7 @@ class NodeRecoveryTest {
         }
     }
 
+    @Slow
     @Test
     void shouldRememberItsVote() {
         try (NodeStorage storage = HostFiles.openNode(environment, config, () -> {})) {

@@ -13,6 +13,7 @@ import io.balsa.disk.SimDisk;
 import io.balsa.disk.WatchedDisk;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes take snapshots, delete old log entries, and send snapshots to nodes that were stopped for too long (paper, section 7). */
+@Slow
 class NodeSnapshotTest {
     private static final int NUMBERS = 10_000;
 

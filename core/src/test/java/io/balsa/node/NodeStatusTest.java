@@ -10,6 +10,7 @@ import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.node.host.HostThreads;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,7 @@ class NodeStatusTest {
         assertThat(sum).isPositive();
     }
 
+    @Slow
     @Test
     void shouldReturnTheSameValuesInTheProcessAndToClients() {
         try (LocalCluster cluster = new LocalCluster(

@@ -7,6 +7,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.WatchedDisk;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader with a blocked disk steps down, and a node with a working disk becomes leader. */
+@Slow
 class NodeSyncStallTest {
     private static final int NUMBERS = 2_000;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.ResponseStatus;
 import io.balsa.node.StrainedServer.Client;
 import io.balsa.node.StrainedServer.Front;
+import io.balsa.testing.Slow;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clients that send more than a service can take only wait. No request fails, and no client loses its session. */
+@Slow
 class OverloadTest {
     private static final int WINDOW = 4096;
     /** Enough quick requests to open the whole window. */

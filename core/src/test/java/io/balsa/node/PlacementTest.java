@@ -10,6 +10,7 @@ import io.balsa.client.RawHostCalls;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.client.hosts.HostCall;
 import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.testing.EndToEnd;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;
@@ -30,6 +31,7 @@ class PlacementTest extends AdministeredHosts {
                 .set(NodeSetting.ELECTION_TICKS, 20);
     }
 
+    @EndToEnd("hosts")
     @Test
     void shouldGiveAnEmptyHostItsShare() {
         start(2, PlacementTest::placing);

@@ -7,6 +7,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk;
 import io.balsa.node.settings.PartSettings;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The node with the highest priority gets the leadership whenever possible. If it cannot keep the leadership, it does not get it again and again. */
+@Slow
 class PreferredLeaderTest {
     private static final int PREFERRED_ID = 2;
 

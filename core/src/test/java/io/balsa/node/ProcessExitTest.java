@@ -9,6 +9,7 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** A process ends although a shutdown hook closes its node or host, and its last log lines arrive. */
+@Slow
 class ProcessExitTest {
     private static final int CODE = 7;
 

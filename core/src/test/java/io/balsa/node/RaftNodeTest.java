@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.example.ReplicatedCounter;
+import io.balsa.testing.EndToEnd;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -64,6 +65,7 @@ class RaftNodeTest {
         }
     }
 
+    @EndToEnd("nodes")
     @Test
     void shouldKeepAcknowledgedDataWhenEachLeaderStopsUnderLoad() {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.SHARED);

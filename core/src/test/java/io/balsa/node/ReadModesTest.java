@@ -6,6 +6,7 @@ import io.balsa.client.ReadMode;
 import io.balsa.client.ResponseStatus;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node answers alone only if its {@link ReadMode} allows it. The test runs the nodes step by step, so it decides how much time passes. */
+@Slow
 class ReadModesTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final ReadMode WITHIN_100_MS = ReadMode.localWithin(Duration.ofMillis(100));

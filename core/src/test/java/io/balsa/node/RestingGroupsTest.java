@@ -20,6 +20,7 @@ import io.balsa.statemachine.DiskStateMachine;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -83,6 +84,7 @@ class RestingGroupsTest extends SteppedHosts {
         assertThat(afterRestart).isLessThan(500);
     }
 
+    @Slow
     @Test
     void shouldElectEachLeaderInOneTermAndTheFirstWithoutATimeout() {
         create(60, 1, 2, 3);
@@ -467,6 +469,7 @@ class RestingGroupsTest extends SteppedHosts {
         }
     }
 
+    @Slow
     @Test
     void shouldLoadAReceivedSnapshotWhenTheStateHasRoomAgain() {
         createOnDisk();
@@ -510,6 +513,7 @@ class RestingGroupsTest extends SteppedHosts {
         ticksUntil(() -> leaderId(0) == 1);
     }
 
+    @Slow
     @Test
     void shouldMakeUpAFailedSnapshotWithoutNewEntries() {
         createOnDisk();

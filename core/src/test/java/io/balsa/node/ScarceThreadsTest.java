@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
@@ -73,6 +74,7 @@ class ScarceThreadsTest {
     }
 
     /** The node may have failed for the same reason. */
+    @Slow
     @Test
     void shouldReportAFailureWhenThereIsAThreadAgain() {
         try (RaftNode node = launch(without(NODE_THREADS + 1));

@@ -8,6 +8,7 @@ import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.typed.Codec;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A state machine can start a timer when a session opens or ends. So the clock must be right then, although there was no command. */
+@Slow
 class SessionTimeTest {
     @Test
     void shouldSetTheClockBeforeASessionOpensAndEnds(@TempDir final Path directory) {

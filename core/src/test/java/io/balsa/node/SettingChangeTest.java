@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.codec.SessionOpenPayload;
 import io.balsa.log.SyncPolicy;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -101,12 +102,14 @@ class SettingChangeTest {
                 config -> config.set(setting, others.get(Math.min(1, others.size() - 1))));
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource
     void shouldStoreAndAnswerTheSameAfterAChange(final Change change) {
         changeAndCompare(change.onOne, change.onAll);
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource
     void shouldRefuseToStartAndKeepItsFilesAfterAChange(final Refused change) {

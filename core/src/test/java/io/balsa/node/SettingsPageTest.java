@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.KvServer;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ class SettingsPageTest {
     }
 
     /** A few settings have a flag of their own, such as {@code --data-dir}. */
+    @Slow
     @Test
     void shouldNameEverySettingInTheHelpOfANode() throws IOException {
         final Process node = new ProcessBuilder(ChildJvm.command(List.of(), KvServer.class, "--help"))

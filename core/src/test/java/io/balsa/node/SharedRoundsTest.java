@@ -8,6 +8,7 @@ import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
 import io.balsa.disk.FileDisk;
 import io.balsa.node.host.HostProbe;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One member and its clients share the test's thread and a simulated clock. Each test runs on a node (0 groups), and on hosts. */
+@Slow
 class SharedRoundsTest implements ReplyHandler {
     private static final long STEP_NS = 50_000;
     private static final int SYNC_STEPS = 6;

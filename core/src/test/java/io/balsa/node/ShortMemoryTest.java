@@ -6,6 +6,7 @@ import io.balsa.apply.MemoryGauge;
 import io.balsa.client.ResponseStatus;
 import io.balsa.node.host.HostProbe;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ class ShortMemoryTest {
         assertThat(machine.mostCopies.get()).isLessThanOrEqualTo(CopyingMachine.ROOM);
     }
 
+    @Slow
     @Test
     void shouldFinishSnapshotsUnderSteadyWrites() {
         start(machine.directMemory(), config -> {});

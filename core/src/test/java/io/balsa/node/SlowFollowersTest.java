@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ResponseStatus;
+import io.balsa.testing.Slow;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,6 +36,7 @@ class SlowFollowersTest extends SteppedHosts {
         client.close();
     }
 
+    @Slow
     @Test
     void shouldFollowTheFasterOfTwoSlowFollowers() {
         load(10, SLOW, SLOW / 2);
@@ -48,6 +50,7 @@ class SlowFollowersTest extends SteppedHosts {
         assertThat(load(5, FAST, SLOW)).isGreaterThan(FAST * 9 / 10);
     }
 
+    @Slow
     @Test
     void shouldKeepItsSpeedWhileTheFastFollowerIsDown() {
         load(5, FAST, SLOW);
@@ -56,6 +59,7 @@ class SlowFollowersTest extends SteppedHosts {
         assertThat(load(5, 0, SLOW)).isGreaterThan(FAST * 9 / 10);
     }
 
+    @Slow
     @Test
     void shouldFollowFollowersThatNeedASecondForACommand() {
         load(5, 1, 1);
@@ -86,6 +90,7 @@ class SlowFollowersTest extends SteppedHosts {
         assertThat(load(2, 0, 0)).isGreaterThan(FAST * 9 / 10);
     }
 
+    @Slow
     @Test
     void shouldSpeedUpWhenTheFollowersDo() {
         load(3, SLOW, SLOW);

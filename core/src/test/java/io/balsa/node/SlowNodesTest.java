@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ class SlowNodesTest {
         cluster.close();
     }
 
+    @Slow
     @Test
     void shouldFollowASlowMajority() {
         load(10, SLOW, SLOW);

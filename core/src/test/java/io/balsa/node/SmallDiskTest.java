@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.disk.SimDisk;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The log has room for more entries, but a snapshot fits on the disk only without the old ones. */
+@Slow
 class SmallDiskTest {
     private static final int SEGMENT_BYTES = 64 << 10;
     /** A snapshot has a byte for each number up to the highest one. */

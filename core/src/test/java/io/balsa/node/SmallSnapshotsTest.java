@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.disk.FileDisk;
 import io.balsa.log.directory.HostLayout;
 import io.balsa.log.shared.StoredLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A host stores small snapshots as records of its shared log. */
+@Slow
 class SmallSnapshotsTest extends CountingHosts {
     private static final int ADDS = 50;
 

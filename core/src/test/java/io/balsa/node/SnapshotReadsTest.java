@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.ClientException;
 import io.balsa.client.SnapshotPiece;
 import io.balsa.client.StatusProbe;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class SnapshotReadsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_RESPONSE_BYTES = 1024;

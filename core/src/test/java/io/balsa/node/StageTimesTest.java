@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.disk.FileDisk;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the stage times that a running cluster records. */
+@Slow
 class StageTimesTest {
     private static final int NUMBERS = 3_000;
 

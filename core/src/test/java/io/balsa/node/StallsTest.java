@@ -8,6 +8,7 @@ import io.balsa.monitoring.HttpPage;
 import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
 import io.balsa.testing.QueuedLines;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ class StallsTest {
         EVENTS.setFilter(null);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"1, balsa-1, 0", "2, balsa-1, 0", "2, balsa-loop1-1, 1"})
     void shouldFailWhileALoopHangsOutsideTheService(final int loops, final String thread, final int number) {
@@ -81,6 +83,7 @@ class StallsTest {
         Spin.until(() -> page("/livez").toString().contains("a sync of the log does not end"));
     }
 
+    @Slow
     @Test
     void shouldStayLiveWhileNothingHappens() {
         running = node();

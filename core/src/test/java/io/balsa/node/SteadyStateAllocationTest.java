@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.channels.SocketChannel;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a command allocates no memory on its whole way through three nodes. */
+@Slow
 class SteadyStateAllocationTest {
     private static final int COMMANDS_PER_ROUND = 2_000;
     /**

@@ -9,6 +9,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Folders;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * While one member is paused, the other two start from old copies and write another log. The member then stops, and a supervisor restarts
  * it. It has the last copy of acknowledged commands, and must keep them.
  */
+@Slow
 class StoppedByConflictTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final int GROUP = 1;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.GroupClient;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.typed.Codec;
 import io.balsa.typed.TypedClient;
@@ -78,6 +79,7 @@ class ThrowingCallbacksTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("throwables")
     void shouldStartTheOtherGroupsWhenTheFactoryThrows(final Throwable thrown) {

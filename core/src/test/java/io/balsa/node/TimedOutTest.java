@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Lets JUnit end a test at its timeout, and checks what the next test would find. */
 @ExtendWith(TimedOutTest.ExpectedTimeout.class)
+@Slow
 class TimedOutTest {
     private final Thread junit = Thread.currentThread();
     private TestHosts hosts;

@@ -19,6 +19,7 @@ import io.balsa.node.replica.requests.LeaderClock;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Timers expire in a cluster without any other command. */
+@Slow
 class TimersTest {
     private static final Codecs<Long, String, Long> CODECS = new Codecs<>(Codec.LONG, Codec.STRING, Codec.LONG);
     private static final long DELAY_MS = 300;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.ResponseStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.node.replica.peers.LeaseLimits;
+import io.balsa.testing.Slow;
 import org.junit.jupiter.api.Test;
 
 /** Node 1 leads, and has a longer election timeout than the others. */
@@ -25,6 +26,7 @@ class UnequalTimeoutsTest extends SteppedHosts implements LeadershipListener {
         isLeading = false;
     }
 
+    @Slow
     @Test
     void shouldEndTheLeaseBeforeTheOthersElectALeader() {
         try (SteppedCluster cluster = new SteppedCluster(config -> {})) {

@@ -12,6 +12,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.network.Feature;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The full nodes 1 and 2 have started a cluster, and node 1 leads. Node 3 runs as a witness, but is not a member yet. */
+@Slow
 class WitnessNodeTest {
     private static final Consumer<NodeConfig.Builder> FULL = config -> {};
     private static final Consumer<NodeConfig.Builder> WITNESS = config -> config.set(NodeSetting.WITNESS, 1);

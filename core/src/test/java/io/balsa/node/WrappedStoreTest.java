@@ -11,6 +11,7 @@ import io.balsa.kv.protocol.KvPasswordKeys;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log means the same to the plain store, which the backup tools use, and to a store inside another state machine. */
+@Slow
 class WrappedStoreTest {
     private static final KvPassword PASSWORD =
             new KvPassword(new byte[16], 1, KvPasswordKeys.hash(KvPasswordKeys.key("pw", new byte[16], 1)));

@@ -16,6 +16,7 @@ import io.balsa.disk.DiskFullException;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ class SnapshotCrashTest {
     private static final int LENGTH = 9_000;
     private static final int TRIES_AT_RANDOM = 8;
 
+    @Slow
     @ParameterizedTest
     @EnumSource(Survival.class)
     void shouldHaveTheOldOrTheNewSnapshotAfterAPowerCutAtAnyOperation(final Survival survival) throws IOException {

@@ -24,6 +24,7 @@ import io.balsa.disk.FilterFile;
 import io.balsa.disk.Folders;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -148,6 +149,7 @@ class SnapshotFilesTest {
         failEachStep(store -> take(store, 10, "a", "b"), store -> take(store, 20, "b", "c"), 20);
     }
 
+    @Slow
     @Test
     void shouldSurviveAFaultAtEachStepOfReceiving() throws IOException {
         failEachStep(offer(10, "a", "b")::sendTo, offer(20, "b", "c", "empty")::sendTo, 20);

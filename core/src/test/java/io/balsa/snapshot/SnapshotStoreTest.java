@@ -26,6 +26,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.disk.WatchedDisk;
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -236,6 +237,7 @@ class SnapshotStoreTest {
         assertThat(names()).containsExactly(name(2));
     }
 
+    @Slow
     @Test
     void shouldDetectEachChangedByte() throws IOException {
         final SnapshotFile file = write(open(disk), 5, state(5, CONTENT_PER_CHUNK + 700));

@@ -13,6 +13,7 @@ import io.balsa.snapshot.SnapshotSender;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests what still works if the process has no memory left outside the heap. */
+@Slow
 class ExhaustedMemoryTest {
     private static final int BLOCK_BYTES = 4 << 10;
 

@@ -3,6 +3,7 @@ package io.balsa.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.tools.cluster.ClusterProgram;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
+@Slow
 class AddressOptionTest {
     @TempDir
     Path folder;

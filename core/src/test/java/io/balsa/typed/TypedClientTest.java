@@ -11,6 +11,7 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class TypedClientTest {
     @TempDir
     private Path directory;

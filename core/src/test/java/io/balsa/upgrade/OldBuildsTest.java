@@ -5,8 +5,8 @@ import io.balsa.upgrade.MixedCluster.Build;
 import io.balsa.upgrade.MixedCluster.Node;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Follows {@code docs/operate/upgrades.md} with the real jars of earlier releases. A client of the old release works
  * all the time, and none of its requests may fail. {@code .ci/full upgrade} builds the jars and runs this test.
  */
-@EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
+@Tag("releases")
 class OldBuildsTest {
     private static final Path TODAY = Path.of("target/balsa.jar");
 

@@ -14,13 +14,13 @@ import io.balsa.testing.SmallNode;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of earlier releases do not know that a leader may defer commands. Their commands still take effect once, and in order. */
-@EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
+@Tag("releases")
 class OldClientsTest {
     @ParameterizedTest
     @ValueSource(strings = {"2104c0d", "c8d1c88", "237dc85", "6353196", "b8cd5d4"})

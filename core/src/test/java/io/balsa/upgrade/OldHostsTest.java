@@ -6,9 +6,9 @@ import io.balsa.upgrade.MixedHosts.Host;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +38,7 @@ class OldHostsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
+    @Tag("releases")
     void shouldKeepLeadersWhenIdleAndReplaceThoseOfAKilledHost(final int oldHosts) throws Exception {
         try (MixedHosts cluster = start("idle", oldHosts);
                 GroupsLoad load = new GroupsLoad(cluster.addresses())) {
@@ -69,7 +69,7 @@ class OldHostsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
+    @Tag("releases")
     void shouldLoseNoCommandWhenHostsAreKilledUnderLoad(final int oldHosts) throws Exception {
         try (MixedHosts cluster = start("kills", oldHosts);
                 OldClient client = new OldClient(old, GroupsLoad.class, cluster.addresses());
@@ -90,7 +90,7 @@ class OldHostsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
+    @Tag("releases")
     void shouldUpgradeAndGoBackHostByHostUnderLoad() throws Exception {
         try (MixedHosts cluster = start("upgrade", 3);
                 OldClient client = new OldClient(old, GroupsLoad.class, cluster.addresses())) {

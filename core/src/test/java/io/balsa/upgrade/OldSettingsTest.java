@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,7 +19,7 @@ class OldSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2104c0d", "c8d1c88", "237dc85", "6353196", "b8cd5d4"})
-    @EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
+    @Tag("releases")
     void shouldTellOperatorsToRemoveEachSettingThatAReleaseLacks(final String commit) throws Exception {
         final List<String> unknown = todaysSettings();
         unknown.removeAll(namesIn(commit));

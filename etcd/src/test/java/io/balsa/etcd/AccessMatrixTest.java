@@ -11,7 +11,9 @@ import io.balsa.etcd.AccessTable.Level;
 import io.balsa.kv.KvState;
 import io.balsa.kv.protocol.KvAlarmLayout;
 import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,10 +32,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Crosses every method of every port with every kind of caller and every state of a node. {@link AccessTable} has the rows. */
+@Slow
 final class AccessMatrixTest {
     private static final Pattern REFUSED = Pattern.compile("user name is empty|invalid auth token|permission denied"
             + "|^(USER_REQUIRED|INVALID_TOKEN|PERMISSION_DENIED|MALFORMED)$|needs a user with the role root");
@@ -92,7 +94,7 @@ final class AccessMatrixTest {
                         "onChangeCluster");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldServeOnlyCallersWhoHaveTheRight() throws Exception {
         try (GuardedCluster cluster = new GuardedCluster(folder, 3, Duration.ofHours(13))) {
@@ -120,7 +122,7 @@ final class AccessMatrixTest {
     }
 
     /** The node has only a snapshot from the time before the users. */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldServeOnlyCallersWhoHaveTheRightWhenJustRestarted() throws Exception {
         final GatewayNode stopped;

@@ -3,6 +3,7 @@ package io.balsa.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.etcd.call.Status;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
@@ -26,6 +27,7 @@ class AdmissionTest {
         assertThat(queue).hasSizeBetween(90, 110);
     }
 
+    @Slow
     @Test
     void shouldCountCancelledCallsWhileTheyAreInTheQueue() {
         cancels = true;
@@ -42,6 +44,7 @@ class AdmissionTest {
         assertThat(refused).isZero();
     }
 
+    @Slow
     @Test
     void shouldAdmitABurstAfterALightLoad() {
         run(5_000, 1, 1);
@@ -73,6 +76,7 @@ class AdmissionTest {
         assertThat(refused).isZero();
     }
 
+    @Slow
     @Test
     void shouldRefuseWithTheErrorOfEtcd() {
         timeoutNs = TimeUnit.MILLISECONDS.toNanos(100);
@@ -95,6 +99,7 @@ class AdmissionTest {
         assertThat(refused).isZero();
     }
 
+    @Slow
     @Test
     void shouldNotTakeAShortPauseForTheSpeedOfTheStore() {
         run(10, 500, 0);

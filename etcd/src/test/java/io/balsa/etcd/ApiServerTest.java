@@ -3,6 +3,7 @@ package io.balsa.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.rig.Ports;
+import io.balsa.testing.Thorough;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -11,10 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 final class ApiServerTest {
     private static final int ROUNDS = 100;
     private static final int READ_TIMEOUT_MS = 60_000;

@@ -3,10 +3,10 @@ package io.balsa.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +35,7 @@ final class AutoCompactionTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldCompactWhileUsersAreEnabled(@TempDir final Path folder) {
         final Properties settings = new Properties();
         settings.setProperty("etcd.compaction.keep.s", "1");

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.balsa.testing.Slow;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.netty.handler.codec.http2.Http2Error;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that break the protocol get an error, and another client is served afterwards. */
+@Slow
 final class BadInputTest {
     private static final int WINDOW = 1 << 16;
     private static final ByteString KEY = ByteString.copyFromUtf8("key");

@@ -8,6 +8,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.Member;
@@ -26,12 +27,11 @@ import java.util.List;
 import java.util.Properties;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 final class ClusterServiceTest {
     @TempDir
     private Path folder;

@@ -24,6 +24,8 @@ import io.balsa.kv.protocol.KvUserSession;
 import io.balsa.kv.tools.data.StoreBackup;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KVGrpc;
@@ -51,9 +53,9 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 final class DatabaseImportTest {
     private static final long SEED = Long.getLong("balsa.seed", 1);
     private static final String REPLAY = "repeat with -Dbalsa.seed=" + SEED;
@@ -67,7 +69,7 @@ final class DatabaseImportTest {
     private final Random random = new Random(SEED);
     private final StringWriter errors = new StringWriter();
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldKeepTheHistoryOfEtcd() throws Exception {
         try (EtcdProcess process = etcd("etcd");
@@ -104,7 +106,7 @@ final class DatabaseImportTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldMoveUsersThereAndBack() throws Exception {
         final Path file = folder.resolve("users.db");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import io.balsa.rig.ChildFailure;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import java.io.IOException;
@@ -12,14 +13,13 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DirectMemoryCheckTest {
     @TempDir
     private Path folder;
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldNameEnoughMemoryWhenThereIsTooLittleToStart() throws IOException, InterruptedException {
         final String output = catchThrowableOfType(ChildFailure.class, new GatewayProcess(folder, "128m")::awaitStart)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.etcd.ApiClient.Call;
+import io.balsa.testing.Slow;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.HashKVRequest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends the same random requests to a real etcd and to the gateway. All answers must be equal. */
+@Slow
 final class EtcdComparisonTest {
     /** Ids and terms, which differ between clusters. */
     private static final Pattern OWN = Pattern.compile("(cluster_id|member_id|raft_term): \\d+");

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.client.FreePorts;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;
 import io.balsa.tools.TestAuthority;
 import io.etcd.jetcd.api.KeyValue;
@@ -28,7 +29,6 @@ import javax.net.ssl.SSLException;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -98,7 +98,7 @@ final class GatewaySettingChangeTest {
                 .containsAll(ServerTls.KEYS);
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @ParameterizedTest
     @EnumSource
     void shouldStoreTheSameAfterAChange(final Change change) throws SSLException {

@@ -10,7 +10,9 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.Event;
@@ -40,9 +42,9 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 final class GatewayTest {
     private static final ByteString END = ByteString.copyFrom(new byte[1]);
 
@@ -70,7 +72,7 @@ final class GatewayTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldReturnMoreThanFitsIntoAResponseOfTheStore() {
         final ByteString value = ByteString.copyFrom(new byte[1_000_000]);
@@ -94,7 +96,7 @@ final class GatewayTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldReturnTheStateBetweenTwoWritesWhenItIsLargerThanAResponse() {
         final ByteString value = ByteString.copyFrom(new byte[1_000_000]);
@@ -179,7 +181,7 @@ final class GatewayTest {
     }
 
     /** Without an order, etcd takes one key more than the limit, and sorts only these. */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldSortByValueWhenOnlyTheKeysAreWanted() {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -204,7 +206,7 @@ final class GatewayTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldShowTheRecordBeforeATransactionThatPutsAndDeletesAKey() {
         final ByteString key = ByteString.copyFromUtf8("key");
@@ -238,7 +240,7 @@ final class GatewayTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldNameTheRevisionOfTheCompactionWhenAWatchStartsBeforeIt() {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -263,7 +265,7 @@ final class GatewayTest {
         return answers.next();
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldRejectARequestThatIsTooLarge() {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -276,7 +278,7 @@ final class GatewayTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldRejectATransactionWithTooManyOperations() {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -322,7 +324,7 @@ final class GatewayTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldRejectPutsOnAllNodesUntilAnAlarmIsDisarmed() throws Exception {
         final String path = "maintenance/alarm";

@@ -8,6 +8,7 @@ import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStatus;
 import io.balsa.kv.KvUsers;
 import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 final class GatewayTokensTest {
     @TempDir
     private Path folder;

@@ -9,6 +9,7 @@ import io.balsa.etcd.KvMessages.RangeResponse;
 import io.balsa.etcd.call.CallKind;
 import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.MessageMemory;
+import io.balsa.testing.Slow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -194,6 +195,7 @@ final class HttpCallsTest implements ApiCall.Listener<RangeRequest> {
         assertThat(sent()).containsSubsequence("HTTP/1.1 429", "HTTP/1.1 200");
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"100, 2", "0, 10000"})
     void shouldLimitTheMemoryOfPipelinedRequests(final int headers, final int length) {

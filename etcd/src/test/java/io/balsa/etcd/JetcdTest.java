@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.EndToEnd;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KeyValue;
@@ -29,7 +32,6 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the gateway of three nodes through jetcd, a client of etcd. */
@@ -60,6 +62,7 @@ final class JetcdTest {
         CloseHelper.closeAll(nodes);
     }
 
+    @EndToEnd("gateway for etcd")
     @Test
     void shouldExecuteTransactions() throws Exception {
         client.getKVClient().put(KEY, bytes("1")).get();
@@ -78,6 +81,7 @@ final class JetcdTest {
                 .containsExactly(bytes("2"));
     }
 
+    @Slow
     @Test
     void shouldWatchAPrefix() throws Exception {
         final BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
@@ -101,7 +105,7 @@ final class JetcdTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldDeleteTheKeysOfALeaseThatEnds() throws Exception {
         final long leaseId = client.getLeaseClient().grant(TTL_S).get().getID();
@@ -119,6 +123,7 @@ final class JetcdTest {
         assertThat(client.getKVClient().get(KEY).get().getKvs()).isEmpty();
     }
 
+    @Slow
     @Test
     void shouldGiveALockToOneClientAtATime() throws Exception {
         final long firstLease = client.getLeaseClient().grant(60).get().getID();
@@ -133,7 +138,7 @@ final class JetcdTest {
         assertThat(second.get().getKey()).isNotEqualTo(first.getKey());
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldNotGiveALockWhenTheLeaseHasEndedMeanwhile() throws Exception {
         final long firstLease = client.getLeaseClient().grant(60).get().getID();
@@ -148,7 +153,7 @@ final class JetcdTest {
         assertThatThrownBy(second::get).hasMessageContaining("requested lease not found");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldElectTheNextCandidateWhenTheLeaderResigns() throws Exception {
         final BlockingQueue<ByteSequence> leaders = new LinkedBlockingQueue<>();

@@ -7,6 +7,7 @@ import io.balsa.etcd.ApiClient.Call;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.machine.KvCallers;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
@@ -21,11 +22,10 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Enables users through a follower that applies commands as late as possible. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 final class LaggingNodeTest {
     private final BlockingCalls calls = new BlockingCalls("test");
 

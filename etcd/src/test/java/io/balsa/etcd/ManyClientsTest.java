@@ -7,6 +7,7 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.WatchCancelRequest;
@@ -29,11 +30,10 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests many clients, and clients that stop reading. The node has a heap of 128 MiB, and ends if that is not enough. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 final class ManyClientsTest {
     private static final int MANY = 10_000;
     private static final ByteString SHARED = ByteString.copyFromUtf8("shared");

@@ -25,6 +25,7 @@ import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.etcd.protobuf.JsonWriter;
 import io.balsa.etcd.protobuf.MessageType;
 import io.balsa.fuzz.Fuzz;
+import io.balsa.testing.Slow;
 import io.etcd.jetcd.api.MemberUpdateRequest;
 import io.etcd.jetcd.api.ProclaimRequest;
 import io.etcd.jetcd.api.TxnRequest;
@@ -37,6 +38,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Reads unusual and damaged requests. protobuf-java is the reference for the binary format, and Jackson's tree model for JSON. */
+@Slow
 final class MessagesFuzzTest {
     private static final List<Kind<?>> KINDS = List.of(
             new Kind<>(MessageType.of(KvMessages.TxnRequest.class), txnRequest()),

@@ -19,6 +19,7 @@ import io.balsa.etcd.protobuf.InvalidMessageException;
 import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.etcd.protobuf.JsonWriter;
 import io.balsa.etcd.protobuf.MessageType;
+import io.balsa.testing.Slow;
 import io.etcd.jetcd.api.LeaderResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.lock.LockRequest;
@@ -59,6 +60,7 @@ final class MessagesTest {
               method { name: "Watch" input_type: "Question" output_type: "Health" } }
             """;
 
+    @Slow
     @Test
     void shouldKeepAllFieldsOfAllMethods(@TempDir final Path folder) throws Exception {
         final FileDescriptor main = TxnRequest.getDescriptor().getFile();

@@ -11,7 +11,9 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.machine.KvCallers;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvLogins;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -22,12 +24,12 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows logins and open calls while rights change and time passes. */
+@Slow
 final class OpenCallsTest {
     private static final String SHOP = "\"c2hvcA==\"";
     private static final String KEY = "{\"key\":" + SHOP + "}";
@@ -52,7 +54,7 @@ final class OpenCallsTest {
         CloseHelper.closeAll(probe, cluster);
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -99,7 +101,7 @@ final class OpenCallsTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldKeepOnlyTheTokensThatAreInUse() throws Exception {
         start(Duration.ofHours(13));
@@ -133,7 +135,7 @@ final class OpenCallsTest {
                         probe.store(KvState.toQuery(), ReadMode.LOCAL, token).equals("OK"));
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldSpreadTheExtensionsWhenManyTokensAreDue() throws Exception {
         start(Duration.ofHours(1));
@@ -164,7 +166,7 @@ final class OpenCallsTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldEndASnapshotWhenItsRightEnds() throws Exception {
         start(Duration.ZERO);

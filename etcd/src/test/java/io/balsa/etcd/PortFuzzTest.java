@@ -11,6 +11,7 @@ import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.JsonWriter;
 import io.balsa.etcd.protobuf.MessageType;
 import io.balsa.fuzz.Fuzz;
+import io.balsa.testing.Slow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -84,6 +85,7 @@ final class PortFuzzTest {
         });
     }
 
+    @Slow
     @Test
     void shouldAnswerDamagedFramesWithValidFrames() {
         Fuzz.run(getClass(), 300, fuzz -> {
@@ -104,6 +106,7 @@ final class PortFuzzTest {
         });
     }
 
+    @Slow
     @Test
     void shouldAnswerHttpRequestsInOrder() {
         Fuzz.run(getClass(), 200, fuzz -> {

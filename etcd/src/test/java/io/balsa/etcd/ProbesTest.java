@@ -7,7 +7,9 @@ import io.balsa.client.FreePorts;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.kv.tools.server.ServerProgram;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import io.balsa.tools.TestAuthority;
@@ -20,10 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What probes and alerts see of a node. */
+@Slow
 final class ProbesTest {
     private static final String PUT = "{'key':'YQ==','value':'" + "A".repeat(400_000) + "'}";
 
@@ -85,7 +87,7 @@ final class ProbesTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldStayAliveButNotReadyWithoutAMajority() {
         final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
         try (GatewayNode node = nodes.get(0)) {
@@ -110,7 +112,7 @@ final class ProbesTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldFailWhileTheCommandsOfTheGatewayAreNotActive() {
         try (GatewayNode node = GatewayNode.cluster(
                         folder, 1, settings, (config, store) -> RaftNode.launch(GatewayNode.upTo(0, config), store))
@@ -124,7 +126,7 @@ final class ProbesTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldNotBeReadyAsALearner() {
         final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
         try (GatewayNode one = nodes.get(0);
@@ -164,7 +166,7 @@ final class ProbesTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldFindBadCertificatesWithoutAStart() {
         final TestAuthority authority = new TestAuthority(folder.resolve("tls"));
         final TlsConfig good = authority.node(TlsMode.REQUIRED, 7, 1);

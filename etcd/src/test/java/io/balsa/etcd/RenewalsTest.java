@@ -10,6 +10,7 @@ import io.balsa.kv.KvStatus;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One keep-alive stream. Its commands wait until the test lets them reach the node. */
+@Slow
 final class RenewalsTest implements StoreAccess {
     private static final int COUNT = 10_000;
     private static final long FOREIGN = -1;

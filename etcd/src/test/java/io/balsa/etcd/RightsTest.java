@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.Auth;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -16,10 +18,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses users and roles through jetcd. */
+@Slow
 final class RightsTest {
     private static final ByteSequence ROOT = bytes("root");
     private static final ByteSequence ANA = bytes("ana");
@@ -74,7 +76,7 @@ final class RightsTest {
     }
 
     /** Balsa's own clients create no such users. */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldTreatEmptyPasswordsLikeEtcd() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);

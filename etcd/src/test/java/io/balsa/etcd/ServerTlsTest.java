@@ -12,7 +12,9 @@ import io.balsa.kv.KvUsers;
 import io.balsa.monitoring.Logs;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import io.balsa.tools.TestAuthority;
@@ -43,11 +45,11 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 final class ServerTlsTest {
     private static final RangeRequest RANGE =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")).build();
@@ -86,7 +88,7 @@ final class ServerTlsTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldTakeTheUserFromTheCertificate(final boolean nodesUseTls) throws Exception {
@@ -183,7 +185,7 @@ final class ServerTlsTest {
                         .build());
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldUseRenewedFilesForNewConnections() throws Exception {
         final Properties first = server("first");

@@ -3,6 +3,7 @@ package io.balsa.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
@@ -17,10 +18,9 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 final class SlowWatchTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("key");
     private static final int CHANGES = 300;

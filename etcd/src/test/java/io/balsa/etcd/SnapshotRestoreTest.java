@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
@@ -21,11 +22,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores snapshots in a real etcd, which then has to change and rebalance the tree. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 final class SnapshotRestoreTest {
     /** Numbers of keys, ascending. Four records fill a leaf, and 123 leaves a branch. So 494 keys need a second branch for one leaf. */
     private static final String SIZES = System.getProperty("balsa.snapshot.sizes", "0,5,494,977");

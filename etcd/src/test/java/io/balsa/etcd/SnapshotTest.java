@@ -13,7 +13,9 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLeaseLayout;
 import io.balsa.kv.protocol.KvResponses;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
@@ -34,9 +36,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 final class SnapshotTest {
     private static final int TRANSACTIONS = 40;
     private static final int KEYS_PER_TRANSACTION = 128;
@@ -72,7 +74,7 @@ final class SnapshotTest {
         assertThat(status).contains("\"revision\":" + (TRANSACTIONS + 1), "\"totalKey\":" + keys);
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldExportWithoutAMajorityUnlessTheLogIsNotApplied() {
         final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
@@ -91,7 +93,7 @@ final class SnapshotTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldNotExportTheEmptyStoreOfANodeThatHasLostItsData() {
         final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
@@ -105,7 +107,7 @@ final class SnapshotTest {
     }
 
     /** The node has a heap of 128 MiB, and ends if that is not enough. */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldExportAndHashAStoreWhenItsValuesExceedTheHeap() throws Exception {
         final int count = 140;
@@ -169,7 +171,7 @@ final class SnapshotTest {
     }
 
     /** Another client replaces a value and compacts between the queries. These changes exceed the lag that a watch may have. */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldReadOneRevisionWhenItIsCompactedMeanwhile() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);

@@ -21,7 +21,9 @@ import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvLogins;
 import io.balsa.kv.protocol.KvResponseLayout;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -29,10 +31,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the store through a node that has not applied the newest commands yet. */
+@Slow
 final class StoreAccessTest {
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";
 
@@ -57,7 +59,7 @@ final class StoreAccessTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldSayWhatToDoWhenOnlyAUserCanStartTheHistory() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -79,7 +81,7 @@ final class StoreAccessTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldReadARangeAgainWhenItsRevisionIsForgottenBetweenTwoParts() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);

@@ -25,6 +25,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ShiftedClock;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,11 +39,10 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files of a cluster contain nothing with which a client can log in. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 final class StoredSecretsTest {
     private static final String KEY = "{\"key\":\"YQ==\"}";
     private static final byte[] LOGIN_KEY = KvPasswordKeys.key("pw", new byte[16], 1);

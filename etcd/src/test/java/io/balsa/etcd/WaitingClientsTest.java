@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
@@ -24,11 +25,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that wait for a lock, for events, or for their next call. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 final class WaitingClientsTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("key");
     private static final int WINDOW = 1000;

@@ -9,6 +9,7 @@ import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvState;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 final class WatchStreamTest {
     private static final byte[] KEY = {1};
 

@@ -16,6 +16,7 @@ import io.balsa.consensus.raw.Entry;
 import io.balsa.consensus.raw.HardState;
 import io.balsa.consensus.raw.Message;
 import io.balsa.consensus.raw.Snapshot;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks with protoc that the schemas in the jar describe the bytes. */
+@Slow
 class SchemaTest {
     private static final Map<WireFormat, FileDescriptor> SCHEMAS = new EnumMap<>(WireFormat.class);
 

@@ -9,6 +9,7 @@ import io.balsa.consensus.raw.HardState;
 import io.balsa.consensus.raw.Message;
 import io.balsa.consensus.raw.MessageType;
 import io.balsa.consensus.raw.Snapshot;
+import io.balsa.testing.Slow;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WireFormatTest {
     private final RandomValues values = new RandomValues(1);
 
+    @Slow
     @ParameterizedTest
     @EnumSource
     void shouldKeepEveryValue(final WireFormat format) {
@@ -50,6 +52,7 @@ class WireFormatTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource
     void shouldDecodeOrRejectDamagedBytes(final WireFormat format) {
@@ -112,6 +115,7 @@ class WireFormatTest {
         assertThat(snapshot.membership()).isEqualTo(Membership.ofVoters(1, 2, 3, 4));
     }
 
+    @Slow
     @Test
     void shouldDecodeChangeWithMillionOperations() {
         final Entry entry = WireFormat.RAFTPB.decodeEntry(bytes("0802 22 80808001" + "1200".repeat(1 << 20)));

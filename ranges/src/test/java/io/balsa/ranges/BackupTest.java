@@ -16,7 +16,9 @@ import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Restore;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.rig.Background;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -35,9 +37,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class BackupTest {
     private static final Consumer<String> QUIET = line -> {};
     private static final RangeSettings SMALL = new RangeSettings(16 << 20, 32 << 20, 1_000_000, 60_000);
@@ -183,7 +185,7 @@ class BackupTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldRefuseClientsUntilAnInterruptedRestoreIsRepeated() throws IOException {
         IntStream.range(0, 300).forEach(i -> content.put(bytes(i), new byte[100_000]));
         final Path backup = save("backup");
@@ -281,7 +283,7 @@ class BackupTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldSaveOneMomentOfRunningTransfersForAStoreOfAnotherSize() throws IOException {
         final int accounts = 2_000;
         final List<Path> backups = new ArrayList<>();

@@ -15,6 +15,7 @@ import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.rig.Background;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client with too many calls, careless callers, or a store that fails. The host is real, and the test moves the client's time. */
+@Slow
 class ClientStrainTest {
     private static final int PLACES = 512;
 

@@ -4,6 +4,7 @@ import static io.balsa.ranges.Texts.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,11 +18,10 @@ import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ranges on three real hosts manage themselves. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class GrowthTest {
     private static final int KEYS = 400;
     private static final int VALUE_BYTES = 60_000;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.apple.foundationdb.tuple.Tuple;
+import io.balsa.testing.Slow;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,6 +60,7 @@ class KeysTest {
         };
     }
 
+    @Slow
     @Test
     void shouldEncodeDecodeAndSortAsFoundationDbDoes() {
         List<Object> before = List.of();

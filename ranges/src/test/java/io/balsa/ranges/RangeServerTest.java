@@ -17,7 +17,9 @@ import io.balsa.ranges.server.HostSettings;
 import io.balsa.ranges.server.Machines;
 import io.balsa.rig.Ports;
 import io.balsa.rocksdb.SharedDatabase;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,12 +37,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How hosts found, join and watch a store. */
+@Slow
 class RangeServerTest {
     private static final RangeSettings SMALL = new RangeSettings(16 << 20, 4 << 10, 1_000_000, 600_000);
     private static final int KEYS = 200;
@@ -85,7 +87,7 @@ class RangeServerTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldFoundTheStoreWhenTheLastHostComesUp() throws IOException {
         try (LocalStore hosts = LocalStore.unstarted(folder, 4, SMALL)) {
             hosts.start(3);
@@ -104,7 +106,7 @@ class RangeServerTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldCompleteAFoundingThatWasInterrupted() throws IOException {
         try (LocalStore hosts = LocalStore.unstarted(folder, 3, SMALL)) {
             try (SharedDatabase database = SharedDatabase.open(folder.resolve("unused"), 1 << 20);
@@ -125,7 +127,7 @@ class RangeServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "1"})
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldRefillEachHostThatHasLostItsDisk(final String placement) throws IOException {
         try (LocalStore hosts = LocalStore.unstarted(folder, 3, SMALL)) {
             hosts.changes.setProperty("placement", placement);
@@ -149,7 +151,7 @@ class RangeServerTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldNotFoundAnotherStoreWhenTwoDisksAreLost() throws IOException {
         try (LocalStore hosts = new LocalStore(folder, 3, SMALL)) {
             awaitHealth(hosts);
@@ -166,7 +168,7 @@ class RangeServerTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldGiveAFourthHostItsShare() throws IOException {
         try (LocalStore hosts = LocalStore.unstarted(folder, 3, SMALL)) {
             hosts.changes.setProperty("placement.replace.ms", "20000");
@@ -188,7 +190,7 @@ class RangeServerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldGiveThreeCopiesToAStoreThatBeganWithFewerHosts(final int first) throws IOException {
         try (LocalStore hosts = new LocalStore(folder, first, SMALL)) {
             try (RangeStore store = hosts.open()) {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.GroupClient;
 import io.balsa.client.RequestRejectedException;
 import io.balsa.ranges.client.Futures;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -131,6 +132,7 @@ class RangeStoreTest {
         }
     }
 
+    @Slow
     @Test
     void shouldFinishAllTransactionsOnOneHotKey() {
         final List<CompletableFuture<Object>> calls = IntStream.range(0, 200)
@@ -146,6 +148,7 @@ class RangeStoreTest {
         assertThat(text(store.get(bytes("hot")))).isEqualTo("200");
     }
 
+    @Slow
     @Test
     @SuppressWarnings("FutureReturnValueIgnored") // The result of the function is a future.
     void shouldCheckAReadThatTheFunctionReturnsOpen() {
@@ -306,6 +309,7 @@ class RangeStoreTest {
         assertThat(runs).hasValue(calls.size());
     }
 
+    @Slow
     @Test
     void shouldClearARangeAtomicallyBesideASnapshot() {
         final int count = 10_000;

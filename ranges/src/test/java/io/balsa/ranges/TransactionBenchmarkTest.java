@@ -2,14 +2,14 @@ package io.balsa.ranges;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 class TransactionBenchmarkTest {
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldCommitEachTransfer() throws IOException {
         final TransactionBenchmark benchmark = new TransactionBenchmark();
         benchmark.hosts = 1;

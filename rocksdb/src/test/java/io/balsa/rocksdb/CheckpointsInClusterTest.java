@@ -20,6 +20,7 @@ import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
@@ -36,11 +37,10 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes send the checkpoints of a database to each other, and to backups. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class CheckpointsInClusterTest {
     private static final Disk DISK = new FileDisk();
     private static final byte[] ANY = {1};

@@ -6,6 +6,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.LeaderDiskFullException;
 import io.balsa.client.RequestRejectedException;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.TypedClient;
 import io.balsa.typed.TypedEventHandler;
@@ -24,7 +25,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The history is linearizable if each number is drawn once, and no answer is older than an answer that preceded its request.
  */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class CrashTest implements TypedEventHandler<Long> {
     private static final List<String> FLAGS = List.of(
             "-XX:TieredStopAtLevel=1",

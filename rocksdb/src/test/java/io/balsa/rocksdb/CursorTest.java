@@ -4,6 +4,7 @@ import static io.balsa.rocksdb.DrivenMachine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
 import io.balsa.typed.Codec;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ class CursorTest {
     }
 
     /** Written keys, unwritten changes and the keys of the neighbouring groups all meet in one iterator. */
+    @Slow
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4})
     void shouldMoveLikeASortedSet(final int seed) throws IOException {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.rig.Disk;
 import io.balsa.statemachine.NoRoomException;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,14 +19,13 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RateLimiter;
 
 /** Fills a real file system under RocksDB. Each recovery takes up to five seconds. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class FullDiskTest {
     private final ArrayDeque<AutoCloseable> opened = new ArrayDeque<>();
     private final Random random = new Random(1);

@@ -15,6 +15,7 @@ import io.balsa.rig.Disk;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.NoRoomException;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedClient;
@@ -29,13 +30,12 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three real hosts. The third one has a small file system for its data directory and its database. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class FullHostTest {
     private static final Codecs<Long, Long, Long> CODECS = new Codecs<>(Codec.LONG, Codec.LONG, Codec.LONG);
     private static final long MEMORY_BYTES = 4 << 20;

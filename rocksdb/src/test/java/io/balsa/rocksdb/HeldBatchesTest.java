@@ -4,6 +4,7 @@ import static io.balsa.rocksdb.DrivenMachine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +71,7 @@ class HeldBatchesTest {
         return key;
     }
 
+    @Slow
     @Test
     void shouldReadAsASortedMapWhateverIsHeldCachedOrWritten() throws IOException {
         DrivenMachine group = group(1);

@@ -15,6 +15,7 @@ import io.balsa.statemachine.Events;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.Timers;
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -67,6 +68,7 @@ class RocksStateMachineTest {
         machine.close();
     }
 
+    @Slow
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2})
     void shouldBehaveLikeASortedMapThroughRejectionsAndCrashes(final long seed) throws IOException {
@@ -386,6 +388,7 @@ class RocksStateMachineTest {
         assertThatThrownBy(() -> write(2)).isInstanceOf(ApplyException.class);
     }
 
+    @Slow
     @Test
     void shouldStopWhenAFlushFails() throws IOException {
         put(1, KEY);
@@ -395,6 +398,7 @@ class RocksStateMachineTest {
         assertThatThrownBy(() -> write(2)).isInstanceOf(ApplyException.class);
     }
 
+    @Slow
     @Test
     void shouldWaitForSlowFlushesWithoutAllocation() throws Exception {
         new Random(1).nextBytes(record.byteArray());

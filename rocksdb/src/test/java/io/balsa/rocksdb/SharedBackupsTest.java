@@ -14,6 +14,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftHost;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedClient;
@@ -24,11 +25,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Saves, queries, restores and recovers the groups of a shared database. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class SharedBackupsTest {
     private static final Codecs<String, String, String> CODECS = new Codecs<>(Codec.STRING, Codec.STRING, Codec.STRING);
     private static final int ROWS = 20;

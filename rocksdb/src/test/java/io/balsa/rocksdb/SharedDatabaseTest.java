@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.testing.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -307,6 +308,7 @@ class SharedDatabaseTest {
                 .containsExactly(1025, 0, 1025);
     }
 
+    @Slow
     @Test
     void shouldCancelACompactionThatFillsTheDisk() throws Exception {
         final DrivenMachine kept = filled(1, 16);

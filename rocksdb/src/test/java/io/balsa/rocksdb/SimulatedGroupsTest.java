@@ -2,14 +2,14 @@ package io.balsa.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Thorough;
 import io.balsa.testkit.Simulated;
 import io.balsa.testkit.UnderFaults;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The test kit with one database for each host. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class SimulatedGroupsTest {
     @UnderFaults(runs = 3)
     void shouldPassACorrectService(final long seed) {

@@ -3,6 +3,7 @@ package io.balsa.rocksdb;
 import static io.balsa.rocksdb.DrivenMachine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.typed.Codec;
 import java.io.IOException;
@@ -86,6 +87,7 @@ class TombstonesTest {
         return statistics.getTickerCount(TickerType.NUMBER_ITER_SKIP);
     }
 
+    @Slow
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2})
     void shouldFindEveryKey(final int seed) {
@@ -169,6 +171,7 @@ class TombstonesTest {
         assertThat(machine.keys()).hasSize(500);
     }
 
+    @Slow
     @Test
     void shouldCompactManyTombstonesAwayWithoutFurtherWrites() throws IOException {
         change(IntStream.range(0, 40_000), true);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -88,7 +88,7 @@ class TuningsTest {
 
     @ParameterizedTest
     @MethodSource("usualTunings")
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldKeepAllKeys(final Consumer<Options> tuning) throws IOException {
         useShared(tuning, folder);
         useOwn(tuning, folder);
@@ -158,7 +158,7 @@ class TuningsTest {
 
     @ParameterizedTest
     @MethodSource("singleOptions")
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldKeepAllKeysOrRefuseToOpen(final Consumer<Options> tuning) throws IOException {
         try {
             own(tuning, folder.resolve("trial")).close();

@@ -2,6 +2,7 @@ package io.balsa.counters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.EndToEnd;
 import io.balsa.testing.QuietNodes;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -20,6 +21,7 @@ class CountersTest {
         return Scenario.all().stream().map(Scenario::name).toList();
     }
 
+    @EndToEnd("simulator")
     @ParameterizedTest
     @MethodSource("scenarios")
     void shouldHaveTheCostsInTheFile(final String name) throws IOException {

@@ -2,6 +2,7 @@ package io.balsa.counters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -110,6 +111,7 @@ class CountingLoaderTest {
         AGRONA_GET
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(Way.class)
     void shouldCountEachCopiedByteOnce(final Way way) throws ReflectiveOperationException {

@@ -2,6 +2,7 @@ package io.balsa.testkit;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import java.util.function.UnaryOperator;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test kit finds a codec that changes values, although all replicas then agree. */
+@Slow
 class CodecChangesTest {
     @ParameterizedTest
     @ValueSource(strings = {"a command", "a query", "an answer"})

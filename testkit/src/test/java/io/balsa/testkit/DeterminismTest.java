@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,7 +18,6 @@ import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The test kit names the place where a clock, a hash table or a random number makes the replicas differ. */
 class DeterminismTest {
@@ -35,6 +36,7 @@ class DeterminismTest {
     }
 
     /** A table keeps its capacity when it becomes empty, so it has another order after a restart. */
+    @Slow
     @Test
     void shouldNameTheCommandThatDependsOnTheOrderOfAHashMap() {
         final String report = reportAbout(() -> new Counters() {
@@ -90,7 +92,7 @@ class DeterminismTest {
         assertThat(report).contains("after the previous command: onTimer");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldAcceptTheSameTimersInAnotherOrder() {
         Simulated.cluster(() -> new Alarms() {

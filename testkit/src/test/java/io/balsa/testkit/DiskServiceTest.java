@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.DiskStateMachine;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 class DiskServiceTest {
     private final List<Path> folders = new ArrayList<>();
@@ -27,7 +27,7 @@ class DiskServiceTest {
     private int keptCount;
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldRunAServiceInRealFoldersAndCleanUp() {
         cluster(Stored::new).check(1);
 
@@ -37,7 +37,7 @@ class DiskServiceTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldFindAChangeThatIsStoredBeforeItsBatch() {
         assertThatThrownBy(() -> cluster(() -> new Stored() {
                             @Override
@@ -52,7 +52,7 @@ class DiskServiceTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldFindACheckpointOfALaterState() {
         assertThatThrownBy(() -> cluster(() -> new Stored() {
                             @Override

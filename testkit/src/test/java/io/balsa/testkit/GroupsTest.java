@@ -3,6 +3,8 @@ package io.balsa.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import io.balsa.testkit.Shelves.Mistake;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +16,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class GroupsTest {
     private record Host(Path folder) implements AutoCloseable {
         @Override
@@ -46,7 +48,7 @@ class GroupsTest {
     }
 
     @UnderFaults(runs = 10)
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldPassSeveralFirstGroupsWhoseClientsUseADirectory(final long seed) {
         inMemory(Mistake.NONE, new ShelfKeys() {
                     @Override
@@ -65,7 +67,7 @@ class GroupsTest {
     }
 
     @UnderFaults(runs = 3)
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldPassAServiceThatSplitsDuringItsOwnCommands(final long seed) {
         inMemory(Mistake.NONE, new ShelfKeys() {
                     @Override
@@ -86,7 +88,7 @@ class GroupsTest {
     }
 
     @ParameterizedTest
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @CsvSource(delimiter = '|', textBlock = """
                     PART_LACKS_FIRST_KEY     | a split has lost or changed a key            | the part must contain
                     PARENT_KEEPS_PART        | both groups have a key                       | the parent must drop
@@ -108,7 +110,7 @@ class GroupsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldIgnoreTimersThatFollowNoKey() {
         inMemory(Mistake.TIMERS_STAY, new ShelfKeys() {
                     @Override

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.statemachine.SessionEnd;
+import io.balsa.testing.Thorough;
 import java.util.EnumSet;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The test kit runs services that know their clients and send events to them. */
 class SessionsTest {
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldEndSessionsInEachWay() {
         final Set<SessionEnd> seen = EnumSet.noneOf(SessionEnd.class);
@@ -46,7 +46,7 @@ class SessionsTest {
         assertThat(report).contains("\nfaults: none needed\n", "replay(1)");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldReportAnExceptionAtTheEndOfASession() {
         final String report = reportAbout(Simulated.cluster(() -> new Listening() {

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.kv.KvStateMachine;
 import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.testing.EndToEnd;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import java.nio.file.Files;
@@ -20,12 +23,12 @@ import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The test kit accepts a correct state machine, and finds the usual mistakes. */
 class SimulatedTest {
     private static final Pattern REPLAY = Pattern.compile("replay\\((\\d+)((?:, \\d+)*)\\)");
 
+    @Slow
     @Test
     void shouldGiveAModelTheTimeOfEachCommand() {
         final List<Long> timesMs = new ArrayList<>();
@@ -41,6 +44,7 @@ class SimulatedTest {
         assertThat(timesMs).isSorted().doesNotContain(0L).last().isNotEqualTo(timesMs.get(0));
     }
 
+    @EndToEnd("test kit")
     @Test
     void shouldAcceptACorrectStateMachine() {
         Simulated.cluster(Counters::new)
@@ -51,6 +55,7 @@ class SimulatedTest {
                 .check();
     }
 
+    @Slow
     @Test
     void shouldAcceptAStateMachineThatWorksWithBuffers() {
         Simulated.cluster(KvStateMachine::new, new Codecs<>(Codec.BYTES, Codec.BYTES, Codec.BYTES))
@@ -59,7 +64,7 @@ class SimulatedTest {
                 .check();
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldAcceptATimerThatNeverStops() {
         Simulated.cluster(Ticking::new).commands(SimulatedTest::name).runs(10).check();
@@ -85,6 +90,7 @@ class SimulatedTest {
         assertThat(report).contains("\n  node ", ", state hash ", "\nfaults: none needed\n", "replay(1)");
     }
 
+    @Slow
     @Test
     void shouldNameTheSnapshotWhenAFieldIsMissingInIt() {
         final Simulated<String, String, Long> cluster = Simulated.cluster(() -> new Counters() {
@@ -106,6 +112,7 @@ class SimulatedTest {
     }
 
     /** In production, the nodes would report replicas that differ. */
+    @Slow
     @Test
     void shouldNameTheSnapshotWhenTheQuickHashIsWrongAfterIt() {
         final Simulated<String, String, Long> cluster = Simulated.cluster(() -> new Counters() {
@@ -126,6 +133,7 @@ class SimulatedTest {
         assertThat(reportAbout(cluster)).startsWith("the state differs after a snapshot was saved and loaded: node=");
     }
 
+    @Slow
     @Test
     void shouldNameTheCommandWhenAFieldIsMissingInSnapshotAndHash() {
         final String report = reportAbout(Simulated.cluster(() -> new Counters() {
@@ -157,6 +165,7 @@ class SimulatedTest {
         assertThat(report).startsWith("a rejected command has changed the state: ");
     }
 
+    @Slow
     @Test
     void shouldReportWhenNoCommandHasAResult() {
         final String report = reportAbout(Simulated.cluster(() -> new Counters() {
@@ -200,7 +209,7 @@ class SimulatedTest {
         assertThat(report).containsPattern("node \\d: 2, .*\n  model: 1\n");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldRepeatTheRunOfAReport() throws Exception {
         final Simulated<String, String, Long> cluster = Simulated.cluster(() -> new Counters() {

@@ -9,6 +9,7 @@ import io.balsa.consensus.raw.MemoryStorage;
 import io.balsa.consensus.raw.RawNode;
 import io.balsa.consensus.raw.Ready;
 import io.balsa.consensus.raw.Snapshot;
+import io.balsa.testing.Thorough;
 import io.balsa.testkit.JournalStorage.Trait;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -20,7 +21,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,7 +43,7 @@ class StorageContractTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldFindMistakeInANamedCase(final Trait mistake) {
         assertThatThrownBy(() -> runNamedCases(mistake))
                 .isInstanceOf(AssertionError.class)
@@ -67,7 +67,7 @@ class StorageContractTest {
 
     @ParameterizedTest
     @MethodSource("designs")
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldAcceptCorrectDesign(final Trait design) throws IOException {
         runNamedCases(design);
         contract(design).shouldAgreeWithTheModelAfterRandomWrites();

@@ -2,6 +2,7 @@ package io.balsa.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ class UnderFaultsTest {
                 .contains("failed: not a number of runs: balsa.runs=many");
     }
 
+    @Slow
     @Test
     void shouldSkipTheRemainingRunsWhenOneHasFailed() {
         final List<String> results = resultsOf(FailingWithSeedTwo.class, Map.of());

@@ -6,15 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.statemachine.CommittedCommand;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The test kit upgrades nodes to a new build of a service, and finds the usual mistakes in that build. */
+@Slow
 class UpgradeTest {
     /** Knows the new name {@code new}. */
     private static class Newer extends Counters {
@@ -30,7 +32,7 @@ class UpgradeTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldAcceptANewBuildThatWaitsForItsVersion() {
         Simulated.cluster(() -> new Newer() {
                     @Override
@@ -75,7 +77,7 @@ class UpgradeTest {
         assertThat(report).contains("before its commandVersion is active\nfaults: none needed\n", "replay(1)");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldReportASnapshotThatThePreviousBuildCannotLoad() {
         final String report = reportAbout(Simulated.cluster(() -> new Counters() {

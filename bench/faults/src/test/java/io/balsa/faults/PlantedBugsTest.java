@@ -7,6 +7,7 @@ import io.balsa.consensus.explorer.Mutant;
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Shell;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,13 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shows that the run of each system can fail. The bugs are those that the simulations must find, too. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 @Timeout(660)
 class PlantedBugsTest {
     private static final Path HOME = Path.of("../..");

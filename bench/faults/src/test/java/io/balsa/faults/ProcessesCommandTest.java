@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class ProcessesCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"2", "8"})

@@ -3,6 +3,7 @@ package io.balsa.rig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ class ChildTest {
         return Child.listenTo(List.of("sh", "-c", script), folder.resolve("log"), line -> false);
     }
 
+    @Slow
     @Test
     void shouldAnswerOnlyAfterThePause() throws IOException {
         try (Child child = shell("while read line; do echo \"got $line\"; done")) {
@@ -60,6 +62,7 @@ class ChildTest {
         assertThat(taken).containsExactly("1", "2");
     }
 
+    @Slow
     @Test
     void shouldEndAPausedProcessWhenItsParentIsKilled() throws IOException {
         final List<String> command =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -40,6 +41,7 @@ class DiskTest {
         }
     }
 
+    @Slow
     @Test
     void shouldBootWhileAnotherNamespaceHasACopyOfTheMount() throws IOException {
         final List<String> command = List.of("unshare", "--mount", "sh", "-c", "echo ready; exec cat");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.StatusReport;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class ClusterFormsTest {
     @TempDir
     private Path place;

@@ -12,6 +12,7 @@ import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Slow;
 import io.balsa.tools.ClusterException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The load consists of commands of the key-value store, which must reach no other service. */
+@Slow
 final class OtherServiceTest implements StateMachine {
     private final AtomicInteger commands = new AtomicInteger();
     private volatile boolean rejectsQueries;

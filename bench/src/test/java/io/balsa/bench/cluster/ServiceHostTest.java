@@ -8,19 +8,19 @@ import io.balsa.bench.profile.Profile;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ServiceHostTest {
     private static final int GROUPS = 3;
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldSendTheLoadToEachGroup(@TempDir final Path folder) throws Exception {
         final BenchSettings settings = BenchSettings.of(Map.of("cluster.nodes", "1", "cluster.groups", "" + GROUPS));
         final ClusterSpec spec = ClusterSpec.of(new Profile("test", settings, NodeProfile.ofDefaults()));

@@ -2,6 +2,7 @@ package io.balsa.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class HarnessTest {
     /** A new module of the suite fails this test until it has the mark. An earlier build would lack it, or have another version. */
     @Test

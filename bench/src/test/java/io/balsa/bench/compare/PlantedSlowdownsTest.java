@@ -1,7 +1,6 @@
 package io.balsa.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.profile.BenchSetting;
@@ -24,12 +23,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plants a slowdown in one class of the library, and compares the patched cluster with the original one.
@@ -73,13 +74,17 @@ class PlantedSlowdownsTest {
         assertThat(plant.source()).containsOnlyOnce(plant.method);
     }
 
+    static Stream<Plant> chosenPlants() {
+        final String names = System.getProperty("balsa.slowdowns").toUpperCase(Locale.ROOT);
+        return Stream.of(Plant.values()).filter(plant -> names.contains(plant.name()));
+    }
+
     @ParameterizedTest
-    @EnumSource
-    @EnabledIfSystemProperty(named = "balsa.slowdowns", matches = ".+")
+    @MethodSource("chosenPlants")
+    @Tag("slowdowns")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void shouldReportTheSlowdownAndItsStage(final Plant plant) throws Exception {
         final String name = plant.name().toLowerCase(Locale.ROOT);
-        assumeTrue(System.getProperty("balsa.slowdowns").contains(name));
         final Profile profile = profile();
         final ClusterSpec original = ClusterSpec.of(profile);
         final List<Path> patched = new ArrayList<>(original.program().classPath());

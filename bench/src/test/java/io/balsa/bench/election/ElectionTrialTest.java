@@ -2,13 +2,14 @@ package io.balsa.bench.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Elections in simulated time. Each failure names the seed, which replays the trial. */
 class ElectionTrialTest {
@@ -49,6 +50,7 @@ class ElectionTrialTest {
         assertThat(leaders).containsExactlyInAnyOrder(3, 4);
     }
 
+    @Slow
     @Test
     void shouldTakeHalfOfTheLeastTimeoutAtLeastWhenALeaderCrashed() {
         for (final ElectionSetup setup : Arrays.asList(FAST, SLOW, OWN_RULES)) {
@@ -58,7 +60,7 @@ class ElectionTrialTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldElectNoLeaderWhenNothingIsRandom() {
         final ElectionSetup exact = new ElectionSetup(false, false, new Span(1, 1), new Span(0.2, 0.2));

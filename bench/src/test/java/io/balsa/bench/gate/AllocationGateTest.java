@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The gate accepts benchmarks that allocate nothing, and shows where others allocate. */
@@ -21,7 +22,7 @@ class AllocationGateTest {
     private Path directory;
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldDrawWhereWhenABenchmarkAllocates() throws Exception {
         final AllocationGate gate = gate("\\.AllocatingBenchmark\\.");
 
@@ -39,7 +40,7 @@ class AllocationGateTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldNameTheBenchmarkWhenNoFlameGraphCanBeDrawn() throws Exception {
         Files.writeString(directory.resolve("flame"), "in the way of the folder for the pages");
 
@@ -54,6 +55,7 @@ class AllocationGateTest {
         });
     }
 
+    @Slow
     @Test
     void shouldRunTheFirstParametersAloneWhenItIsBrief() throws Exception {
         final AllocationGate gate = new AllocationGate(settings("\\.AllocatingBenchmark\\."), true, directory);

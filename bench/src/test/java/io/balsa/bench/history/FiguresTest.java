@@ -13,6 +13,7 @@ import io.balsa.compare.history.Figure;
 import io.balsa.compare.history.Figure.Better;
 import io.balsa.compare.history.ForkFigures;
 import io.balsa.compare.history.Parts;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -102,6 +103,7 @@ class FiguresTest {
                 .isEqualTo(1);
     }
 
+    @Slow
     @Test
     void shouldAgreeWithTheRunWhenItsLoadsAreRecorded(@TempDir final Path runs) throws IOException, ProfileException {
         final RunDirectory directory = SampleRun.write(runs);
@@ -129,6 +131,7 @@ class FiguresTest {
                 .isEqualTo(3.4);
     }
 
+    @Slow
     @Test
     void shouldNameEachMetricOnceWhenARunIsRecorded(@TempDir final Path runs) throws IOException, ProfileException {
         final RunDirectory directory = SampleRun.write(runs);

@@ -18,6 +18,7 @@ import io.balsa.compare.history.HistoryRecord.Kind;
 import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Session;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,6 +157,7 @@ class HistoryRecorderTest {
                 .isEqualTo(Kind.BASELINE);
     }
 
+    @Slow
     @Test
     void shouldNameRunAndProfileWhenARunIsAdded() throws IOException, ProfileException {
         final RunDirectory run = SampleRun.write(results.resolve("runs"));

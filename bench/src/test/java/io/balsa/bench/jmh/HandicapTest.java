@@ -2,12 +2,14 @@ package io.balsa.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** Runs in a separate JVM, because the share is fixed when the class is loaded. */
+@Slow
 class HandicapTest {
     /** Runs a thousand operations and prints how many times they really ran. */
     static final class Operations {

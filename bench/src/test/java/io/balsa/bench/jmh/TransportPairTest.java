@@ -2,11 +2,13 @@ package io.balsa.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class TransportPairTest {
     private static final long PAUSE_NS = TimeUnit.HOURS.toNanos(1);
 

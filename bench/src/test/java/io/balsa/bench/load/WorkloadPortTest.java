@@ -13,6 +13,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,7 +52,7 @@ class WorkloadPortTest {
     /** The large values fill a client's buffer, and a scan needs several responses. */
     @ParameterizedTest
     @ValueSource(strings = {"puts", "ycsb-a", "ycsb-d", "ycsb-e", "ycsb-f"})
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldAnswerEachOperationOnTheStoreOnce(final String name) throws ProfileException {
         run(
                 new KvStateMachine(),
@@ -63,7 +63,7 @@ class WorkloadPortTest {
 
     @ParameterizedTest
     @CsvSource({"Load,", "Wrong, zero: the result fails", "Rejected, take: the service rejected the request: negative"})
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldCheckTheAnswersOfATypedService(final String name, final @Nullable String failure)
             throws ProfileException {
         run(new Tally(), Map.of("workload", Tally.class.getName() + "$" + name));

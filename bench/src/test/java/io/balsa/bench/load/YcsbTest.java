@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.balsa.bench.workload.Operation;
 import io.balsa.bench.workload.Workload;
 import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.testing.Slow;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ class YcsbTest {
     private static final int OPERATIONS = 50_000;
 
     /** The shares of the hottest key are those of YCSB 0.17.0, for 1,000 records. */
+    @Slow
     @ParameterizedTest
     @CsvSource({
         "a, read update, 50, 3.9",

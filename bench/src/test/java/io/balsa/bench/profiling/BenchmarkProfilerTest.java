@@ -10,7 +10,9 @@ import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.Stacks;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,10 +21,10 @@ import java.util.stream.Stream;
 import one.profiler.AsyncProfilerLoader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs short real forks under the profiler. */
+@Slow
 class BenchmarkProfilerTest {
     private static final String ODD_FOLDER = "a%2Fb, c;d=%p";
     private static final Path CLASSES = Path.of(System.getProperty("java.class.path"));
@@ -60,7 +62,7 @@ class BenchmarkProfilerTest {
         assertThat(directory.resolve(ODD_FOLDER)).isEmptyDirectory();
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldSayWhyInOneLineWhenTheBenchmarkThrows() {
         assertThatThrownBy(() -> profile("ThrowingBenchmark.fail"))
@@ -69,7 +71,7 @@ class BenchmarkProfilerTest {
                         + " event=cpu, cause=java.lang.IllegalStateException: broken on purpose");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldSayWhyInOneLineWhenThereIsNoSuchBenchmark() {
         assertThatThrownBy(() -> profile("QuorumBenchmark.none"))
@@ -79,7 +81,7 @@ class BenchmarkProfilerTest {
                 .hasMessageNotContaining("\n");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldNameFilesAfterBenchmarkAndParameters() {
         final ForkPlan plan = BenchmarkProfiler.plan("Log.append{shape=3x256 B, sync=no/yes}", 1.2);

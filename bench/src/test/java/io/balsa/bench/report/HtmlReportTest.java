@@ -10,6 +10,8 @@ import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.SampleRun;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +23,9 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class HtmlReportTest {
     private static final Pattern DATA =
             Pattern.compile("<script type=\"application/json\" id=\"charts\">(.*?)</script>", Pattern.DOTALL);
@@ -83,7 +85,7 @@ class HtmlReportTest {
     }
 
     /** An iteration has only a few batches that take milliseconds. So JMH's own objects are many bytes per batch. */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldNotCountAllocationsOfTheHarness(@TempDir final Path others) throws Exception {
         final RunDirectory slow = SampleRun.write(others);
@@ -144,7 +146,7 @@ class HtmlReportTest {
         assertThat(page).contains("Events while loads were measured");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldNotSayThatEventsWereNotMeasuredWhenThereWereNone(@TempDir final Path others)
             throws IOException, ProfileException {
@@ -160,7 +162,7 @@ class HtmlReportTest {
                 .doesNotContain("Events while loads were measured", "Not measured");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldShowTheRatesAndNameNoKneeWhenTheSearchDidNotEnd(@TempDir final Path others)
             throws IOException, ProfileException {
@@ -253,7 +255,7 @@ class HtmlReportTest {
         assertThat(page).contains("title=\"followers: ");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldReportMissingStageTimesWhenNoneWereRecorded(@TempDir final Path others)
             throws IOException, ProfileException {
@@ -354,7 +356,7 @@ class HtmlReportTest {
         assertThat(page).contains("benchmarks &lt;not&gt; run: cause=&quot;lock&quot; &amp; key");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldLinkFlameGraphsWhenSomeWereDrawn(@TempDir final Path other) throws IOException, ProfileException {
         final RunDirectory drawn = SampleRun.write(other);

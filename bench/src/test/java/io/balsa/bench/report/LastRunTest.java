@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.SampleRun;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class LastRunTest {
     private static final String METRIC = "load.closed-256.throughput";
 

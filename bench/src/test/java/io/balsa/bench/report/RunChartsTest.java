@@ -6,6 +6,7 @@ import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.SampleRun;
 import io.balsa.compare.report.Chart;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class RunChartsTest {
     @Test
     void shouldMarkAPauseOfTheMachineBesideTheEventsOfTheNodes(@TempDir final Path runs) throws Exception {

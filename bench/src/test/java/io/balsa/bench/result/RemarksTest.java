@@ -10,6 +10,7 @@ import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.Remarks.Pauses;
 import io.balsa.compare.history.Figure;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ class RemarksTest {
         assertThat(Remarks.of(directory.readRun())).isEmpty();
     }
 
+    @Slow
     @Test
     void shouldNameTheLoadAndKeepItOutOfTheHistoryWhenTheHostKeptProcessorTime() throws IOException {
         final RunRecord run = changed(json -> numbers(json, 1).put("refusedShare", 0.11));
@@ -94,6 +96,7 @@ class RemarksTest {
         assertThat(Remarks.of(run)).singleElement().asString().contains("other programs", "closed-1 40%");
     }
 
+    @Slow
     @Test
     void shouldNameTheBenchmarkAndKeepItOutOfTheHistoryWhenItsScoreDidNotSettle() throws IOException {
         final RunRecord run = changed(json ->

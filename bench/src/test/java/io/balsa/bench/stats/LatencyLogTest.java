@@ -2,13 +2,13 @@ package io.balsa.bench.stats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class LatencyLogTest {
@@ -19,7 +19,7 @@ class LatencyLogTest {
     private Path directory;
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldWriteEachIntervalOfALongLoadAndReadABoundedNumber() throws IOException {
         final Path file = directory.resolve("day.hlog");
         final LatencyTrack track;

@@ -8,12 +8,12 @@ import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.turns.ClusterTurns;
 import io.balsa.bench.turns.ColdProfile;
 import io.balsa.compare.platform.Progress;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClusterArenaTest {
@@ -21,7 +21,7 @@ class ClusterArenaTest {
     private Path folder;
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldMeasureTheOtherCandidatesWhenOneDoesNotStart() throws Exception {
         final Profile profile = ColdProfile.with(Map.of("cluster.nodes", "1"));
         final RunDirectory files = RunDirectory.create(folder, Instant.EPOCH, "test", "abc");

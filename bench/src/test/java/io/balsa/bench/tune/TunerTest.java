@@ -3,6 +3,7 @@ package io.balsa.bench.tune;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,7 @@ class TunerTest {
         assertThat(missed).as("seeds that missed one of the changes").hasSizeLessThanOrEqualTo(2);
     }
 
+    @Slow
     @Test
     void shouldPromoteNothingWhenAllAreEqual() throws IOException, InterruptedException {
         for (final Objective objective : Objective.values()) {

@@ -7,13 +7,13 @@ import io.balsa.bench.profile.Profile;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.compare.platform.Progress;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClusterTurnsTest {
@@ -24,7 +24,7 @@ class ClusterTurnsTest {
 
     @Test
     @OnlyOnLinux("/proc")
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldPauseRestingArmsAndSurviveFailedOnes() throws Exception {
         final Profile profile = ColdProfile.with(Map.of("cluster.nodes", "1"));
         final ClusterSpec cluster = ClusterSpec.of(profile);

@@ -10,11 +10,11 @@ import io.balsa.bench.turns.SnapshotTurns.Round;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvEntry;
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotTurnsTest {
@@ -23,7 +23,7 @@ class SnapshotTurnsTest {
     @TempDir
     private Path place;
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldHoldAsMuchAsWasAskedForWhenTheStoreIsFilled() throws IOException {
         final RunDirectory files = RunDirectory.create(place, Instant.EPOCH, "test", "abc");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.balsa.testing.Slow;
 import io.balsa.typed.Codec;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -145,6 +146,7 @@ class JacksonCodecTest {
 
     record State(Map<String, Long> balances, Set<Integer> closed, Map<Integer, Set<String>> nested) {}
 
+    @Slow
     @Test
     void shouldEncodeEqualObjectsAlikeWhateverTheOrderOfTheirMapsAndSets() {
         final Codec<State> codec = JacksonCodec.of(State.class);

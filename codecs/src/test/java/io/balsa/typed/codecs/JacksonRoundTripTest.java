@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import io.balsa.monitoring.Logs;
+import io.balsa.testing.Slow;
 import io.balsa.typed.Codec;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -118,6 +119,7 @@ class JacksonRoundTripTest {
 
     record Whole(List<Part> parts, long count, double rate, BigDecimal price, ZonedDateTime time) {}
 
+    @Slow
     @Test
     void shouldKeepRandomValuesWhateverTheInitialOnes() {
         final Codec<Whole> codec = JacksonCodec.of(Whole.class);
@@ -165,6 +167,7 @@ class JacksonRoundTripTest {
         }
     }
 
+    @Slow
     @Test
     void shouldContinueLikeAStateThatWasNeverDecoded() {
         final Codec<Containers> codec = JacksonCodec.of(Containers.class);
@@ -249,6 +252,7 @@ class JacksonRoundTripTest {
 
     record Country(List<Town> towns, Object size) {}
 
+    @Slow
     @Test
     void shouldCheckEachObjectOnceWhenAllReferToEachOther() {
         final List<Town> towns = towns(20);

@@ -3,17 +3,17 @@ package io.balsa.compare.build;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class BuildProcessTest {
     /** Prints its arguments, and ends when the test has deleted the file that the first one names. */
     public static final class SlowBuild {

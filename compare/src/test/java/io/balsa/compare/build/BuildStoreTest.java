@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -121,6 +122,7 @@ class BuildStoreTest {
         assertThat(folder.resolve("kept builds").toFile().list()).hasSize(2);
     }
 
+    @Slow
     @Test
     void shouldDeleteInternalBuildsWhenTheProcessEnds() throws Exception {
         final Process process = new ProcessBuilder(

@@ -8,6 +8,7 @@ import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.ClassLog.Load;
 import io.balsa.compare.fork.ForkPlan;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,6 +147,7 @@ class ClassReportTest {
                                 + ": org.lib.Y, org.lib.a.X");
     }
 
+    @Slow
     @Test
     void shouldFollowAConstantIntoTheClassesThatCopyIt() throws IOException {
         final String source = """

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.platform.Git;
 import io.balsa.compare.platform.SampleRepository;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,6 +66,7 @@ class CommitTreeTest {
         checkOut();
     }
 
+    @Slow
     @Test
     void shouldNotChangeTheNewCommitWhenAHookRunsThis() throws Exception {
         final Path index = Files.writeString(folder.resolve("index"), "the index of the commit being made");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.compare.fork.ForkHelpers;
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.SampleRepository;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,6 +117,7 @@ class ProjectBuilderTest {
                 .hasMessageContaining("missing=c.jar");
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldBuildOnlyTheSourcesOfAWorkTree(final boolean hasRepository) throws Exception {
@@ -145,6 +147,7 @@ class ProjectBuilderTest {
         assertThat(repository.path().resolve("target/old")).exists();
     }
 
+    @Slow
     @Test
     void shouldSaySoWhenOnlyTheWorkTreeItselfBuilds() throws Exception {
         Files.createDirectory(folder.resolve("outside"));
@@ -165,6 +168,7 @@ class ProjectBuilderTest {
         assertThat(notes).doesNotExist();
     }
 
+    @Slow
     @Test
     void shouldRunAScriptThatNeedsAPlainEnvironment() throws Exception {
         final List<String> command = List.of(
@@ -197,6 +201,7 @@ class ProjectBuilderTest {
                 .here("now");
     }
 
+    @Slow
     @Test
     void shouldReportOnlyTheCauseWhenMavenFails() {
         final String output =

@@ -7,6 +7,7 @@ import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.ForkHelpers;
 import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.SampleRepository;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -77,6 +78,7 @@ class SitesTest {
                 .resolve(module(arm).values(BenchmarkModule.FOLDER).get(0));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldGiveEachSideItsOwnFilesAndBothTheUntrackedOnes(final boolean isCommit) throws Exception {

@@ -9,15 +9,15 @@ import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.Progress;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class ForkSessionTest {
     private static final Path CLASSES = Path.of(System.getProperty("java.class.path"));
 

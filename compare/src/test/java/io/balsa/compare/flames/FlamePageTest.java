@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
 import io.balsa.compare.environment.SampleEnvironment;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,7 @@ class FlamePageTest {
         assertThat(directory).isEmptyDirectory();
     }
 
+    @Slow
     @Test
     void shouldDrawWithoutComplaintWhenAFlameGraphIsOpenedInABrowser(@TempDir final Path scratch) throws IOException {
         final Path page = FlamePage.write(directory.resolve("a.html"), stacksA, head, ProfileEvent.CPU);
@@ -99,6 +101,7 @@ class FlamePageTest {
         assertThat(FETCH.matcher(page).find()).isFalse();
     }
 
+    @Slow
     @Test
     void shouldShowAddedAndRemovedFramesWhenADifferenceIsOpenedInABrowser(@TempDir final Path scratch)
             throws IOException {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.compare.fork.ForkPlan.Mode;
 import io.balsa.compare.fork.ForkSchedule.Contest;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The forks of several arms run at the same time, but only one of them runs an iteration. */
+@Slow
 class ForkRunnerTest {
     private static final Path CLASSES = Path.of(System.getProperty("java.class.path"));
     private static final int WARMUP = 2;
@@ -36,7 +38,7 @@ class ForkRunnerTest {
         return new ForkRunner(CLASSES, directory).run(new Contest(plan, List.of(arms)), 4, 10);
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldUseTheFlagsThatABenchmarkRequests() throws Exception {
         final ForkPlan plan = ForkPlan.parse("TurnsBenchmark.own", WARMUP, MEASURED, 20);
@@ -75,7 +77,7 @@ class ForkRunnerTest {
                 .anyMatch(iteration -> iteration.allocatedBytes() < 1536 && iteration.collections() > 0);
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldPassAParameterWhenItContainsAComma() throws Exception {
         final ForkPlan plan =
@@ -88,7 +90,7 @@ class ForkRunnerTest {
         assertThat(Files.readAllLines(directory.resolve("notes.txt"))).contains("A [a,b=c]");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldEndAForkWhenItsBenchmarkLeavesAThreadRunning() throws Exception {
         final List<ForkRecord> records = run(arm("A", "-Dturns.strays=true"));
@@ -97,7 +99,7 @@ class ForkRunnerTest {
         assertThat(records.get(0).iterations()).hasSize(MEASURED);
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldTakeTurnsWhenArmsRunTogether() throws Exception {
         final List<ForkRecord> records = run(arm("A"), arm("B"), arm("C"));
@@ -129,7 +131,7 @@ class ForkRunnerTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldStopAllThreadsOfAForkThatWaits() throws Exception {
         run(arm("A", "-Dturns.ticks=true"), arm("B"));
@@ -159,7 +161,7 @@ class ForkRunnerTest {
                 .containsExactly(Path.of("target/test-classes").toRealPath());
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldGiveTheCompilerTheHintsOfJmh() throws Exception {
         run(arm("A", "-XX:+PrintFlagsFinal"));
@@ -167,7 +169,7 @@ class ForkRunnerTest {
         assertThat(Files.readString(directory.resolve("fork-0.log"))).containsPattern("CompileCommandFile += \\S+");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldMeasureTheOthersWhenOneFails() throws Exception {
         final List<ForkRecord> records = run(arm("A"), arm("B", "-Dturns.fails=true"));
@@ -177,7 +179,7 @@ class ForkRunnerTest {
         assertThat(records.get(1).failure()).contains("as it was told to");
     }
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldMeasureTheOthersWhenOneDoesNotStart() throws Exception {
         final List<ForkRecord> records = run(arm("A"), arm("B", "-XX:+NoSuchFlag"));

@@ -3,16 +3,16 @@ package io.balsa.compare.fork;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.fork.ForkDetails.Fixtures;
+import io.balsa.testing.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@link FeaturesBenchmark} in real forks. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class JmhFeaturesTest {
     private static final Path CLASSES = Path.of(System.getProperty("java.class.path"));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,7 +19,6 @@ import org.HdrHistogram.DoubleHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -152,7 +152,7 @@ class ResultFileTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldDrawChartsAndKeepNamesAsText(@TempDir final Path scratch) throws IOException {
         final String text = HEAD
                 + "M.a,sample,1,5,1,,us/op,</script>\nM.a,sample,1,5,2,,us/op,8\nM.a:p0.50,sample,1,5,2,,us/op,8\nM.a:p0.99,sample,1,5,9,,us/op,8";

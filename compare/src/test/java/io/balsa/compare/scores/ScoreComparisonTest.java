@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
@@ -41,6 +42,7 @@ class ScoreComparisonTest {
                 .contains("overlap");
     }
 
+    @Slow
     @Test
     void shouldDrawErrorBarsWithoutParameters() throws IOException {
         final String head = "Benchmark  Mode  Cnt  Score  Error  Units\n";

@@ -2,6 +2,7 @@ package io.balsa.compare.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,7 @@ class ChangePointsTest {
         assertThat(ChangePoints.of(series)).isEmpty();
     }
 
+    @Slow
     @Test
     void shouldRarelyFindAChangeWhenThereIsNone() {
         final Random random = new Random(53);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.SyntheticForks.Habits;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how often verdicts are wrong on different simulated machines. Run {@code i} uses {@code new SyntheticForks(i, ...)}. */
+@Slow
 class ErrorRatesTest {
     private static final int RUNS = 150;
 
@@ -59,7 +61,7 @@ class ErrorRatesTest {
     }
 
     /** The noise is correlated over time. No margin is used, because it would hide the errors of the interval. */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldBeWrongInOneOfTwentyIntervalsWhenNoiseIsCorrelated() {
         final Habits habits = new Habits(0.03, 0.5, 0.3, 0.08, 0.1, 0.4);
@@ -103,7 +105,7 @@ class ErrorRatesTest {
     }
 
     /** No margin is used, because it would hide nearly all errors. */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldNotBeWrongMoreOftenWhenABenchmarkStopsEarly() {
         final Habits habits = new Habits(0.02, 0.5, 0, 0, 0.1, 0.1);
@@ -130,7 +132,7 @@ class ErrorRatesTest {
     }
 
     /** The hardest cases: identical code with a margin that hides no error, and a slowdown that equals the margin. */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @ParameterizedTest
     @CsvSource({
         "1.0, 0.001, 0.0, REGRESSED",

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.balsa.testing.Thorough;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,7 +51,7 @@ class QuestionTest {
      * Tests five looks, each after the same number of additional pairs. If each look used 95%, far more than 2.5% of the comparisons would
      * be wrong.
      */
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldNotBeWrongMoreOftenWhenAComparisonIsContinuedOften() {
         final Random random = new Random(151);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.verdict.Replay.Answers;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the verdicts on forks from real, noisy machines, which are replayed as comparisons of ten minutes.
  * {@code scripts/bench aa --record} created the recordings in {@code results/aa}.
  */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 class RecordedForksTest {
     private static final Path RECORDINGS = Path.of("..", "results", "aa");
     private static final int COMPARISONS = 200;

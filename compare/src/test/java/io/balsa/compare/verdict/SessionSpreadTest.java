@@ -3,6 +3,7 @@ package io.balsa.compare.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.balsa.testing.Slow;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -62,6 +63,7 @@ class SessionSpreadTest {
         assertThat(lucky.sigma()).isCloseTo(Math.log(1.01), within(1e-12));
     }
 
+    @Slow
     @Test
     void shouldContainTheTrueEffectWhenSessionsDifferByMoreThanForks() {
         final Random random = new Random(91);

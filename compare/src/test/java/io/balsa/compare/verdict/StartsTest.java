@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Replay.Answers;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Measures the error rates on synthetic clusters. Ten minutes give three or four pairs of starts, with twenty rounds each. */
+@Slow
 class StartsTest {
     private static final int COMPARISONS = 400;
     private static final int ROUNDS = 20;

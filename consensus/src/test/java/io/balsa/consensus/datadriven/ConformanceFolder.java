@@ -1,6 +1,7 @@
 package io.balsa.consensus.datadriven;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,14 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * Finds the conformance files. They are in the folder given by the system property {@code balsa.conformance} or the environment variable
- * {@code BALSA_CONFORMANCE}. Otherwise they are in {@code ../shared/conformance}, relative to the root of the repository.
- *
- * <p>If there is no such folder, the test is skipped. It fails if the folder was given explicitly or {@code CI=true}.
+ * {@code BALSA_CONFORMANCE}. Without both, the test is skipped.
  */
 public final class ConformanceFolder {
     private ConformanceFolder() {}
@@ -39,26 +36,12 @@ public final class ConformanceFolder {
 
     private static Path find() {
         final @Nullable String named = System.getProperty("balsa.conformance", System.getenv("BALSA_CONFORMANCE"));
-        final Path folder = named != null ? Path.of(named) : repositoryRoot().resolve("../shared/conformance");
-        if (!Files.isDirectory(folder)) {
-            final String message =
-                    "no conformance files: folder=" + folder.toAbsolutePath().normalize()
-                            + "; name the folder that holds quorum/ and confchange/ with -Dbalsa.conformance=FOLDER";
-            if (named != null || "true".equals(System.getenv("CI"))) {
-                Assertions.fail(message);
-            }
-            Assumptions.abort(message);
-        }
-        return folder;
-    }
-
-    private static Path repositoryRoot() {
-        final Path start = Path.of("").toAbsolutePath();
-        for (Path folder = start; folder != null; folder = folder.getParent()) {
-            if (Files.exists(folder.resolve("consensus/pom.xml"))) {
-                return folder;
-            }
-        }
-        return start;
+        assumeTrue(
+                named != null && !named.isEmpty(),
+                "no conformance files; run .ci/conformance FOLDER, and name the folder in BALSA_CONFORMANCE");
+        assertThat(Path.of(named))
+                .as("the folder in BALSA_CONFORMANCE or -Dbalsa.conformance; .ci/conformance creates one")
+                .isDirectory();
+        return Path.of(named);
     }
 }

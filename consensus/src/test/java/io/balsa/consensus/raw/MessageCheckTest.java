@@ -8,6 +8,7 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -100,6 +101,7 @@ class MessageCheckTest extends ThreeNodes {
                 .hasMessageContaining("lacks entries");
     }
 
+    @Slow
     @Test
     void shouldRejectOrSurviveAnyMessage() {
         Seeds.forEach(MessageCheckTest.class, 400, seed -> {

@@ -3,6 +3,7 @@ package io.balsa.consensus.raw;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.testing.Slow;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
@@ -21,6 +22,7 @@ class PassingMembersTest {
     private final TestGroup group = new TestGroup(settings -> {}, LEADER, FOLLOWER);
     private long nextId = 1L << 40;
 
+    @Slow
     @Test
     void shouldKeepNothingForEachFormerMember() throws IllegalAccessException {
         pass(300);

@@ -6,6 +6,7 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.testing.EndToEnd;
 import io.balsa.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Five nodes with late writes, slow state machines, crashes within a write, and a network that loses, repeats and reorders messages. */
 class RawNodeSimulationTest {
+    @EndToEnd("consensus module")
     @Test
     void shouldApplyTheSameEntriesAndReadNoStaleStateUnderFaults() {
         final Set<MessageType> delivered = EnumSet.noneOf(MessageType.class);

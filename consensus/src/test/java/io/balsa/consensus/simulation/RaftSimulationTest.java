@@ -3,11 +3,13 @@ package io.balsa.consensus.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The safety properties hold whatever happens. After the faults end, the cluster agrees. */
+@Slow
 class RaftSimulationTest {
     private static final int STEPS = 8_000;
     private static final int TRACE_LINES = 200;

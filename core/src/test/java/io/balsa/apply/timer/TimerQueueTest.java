@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import io.balsa.apply.timer.TimerQueue.Step;
 import io.balsa.statemachine.Timers;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -23,6 +24,7 @@ class TimerQueueTest {
     private static final int MANY = 40 * TimerQueue.SLICE;
     private static final long TODAY_MS = 1_800_000_000_000L;
 
+    @Slow
     @Test
     void shouldExpireTimersInTheOrderOfExpiryAndId() {
         Seeds.forEach(TimerQueueTest.class, SEEDS, seed -> new Run(seed).run());

@@ -3,6 +3,7 @@ package io.balsa.apply.timer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.statemachine.StateMemory;
+import io.balsa.testing.Slow;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TimerSetTest {
     /** Replicas may change the form at different entries, even between two timers of one entry. */
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldBehaveLikeTheWheelInBothForms(final long seed) {

@@ -6,6 +6,7 @@ import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +38,7 @@ class BalancePlanTest {
         return IntStream.range(0, Boolean.getBoolean("balsa.thorough") ? 60 : 8);
     }
 
+    @Slow
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void shouldReachABalanceEvenAfterInterruptedAndOutdatedPlans(final int seed) {
@@ -79,6 +81,7 @@ class BalancePlanTest {
         assertThat(moves).isEqualTo(before);
     }
 
+    @Slow
     @Test
     void shouldGiveANewHostItsShareWithTheFewestMoves() {
         IntStream.rangeClosed(1, 4).forEach(id -> zones.put(id, 0));
@@ -90,6 +93,7 @@ class BalancePlanTest {
         assertThat(zones.keySet()).allMatch(id -> voters(id) == 750 && leaders(id) == 250);
     }
 
+    @Slow
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void shouldSpreadLoadAndBytesAndThenIgnoreNoise(final int seed) {

@@ -2,6 +2,7 @@ package io.balsa.client.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,7 @@ class InventoryTest {
         assertThat(IntStream.range(0, 9).filter(id -> part.isForMove(1, id))).containsExactly(7);
     }
 
+    @Slow
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3})
     void shouldAgreeWhenOneCopyReadsPagesAndTheOtherGetsCalls(final int seed) {

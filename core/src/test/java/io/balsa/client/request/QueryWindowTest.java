@@ -9,6 +9,7 @@ import io.balsa.client.FakeNode;
 import io.balsa.client.Replies;
 import io.balsa.client.Replies.Told;
 import io.balsa.client.ResponseStatus;
+import io.balsa.testing.Slow;
 import java.time.Duration;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +33,7 @@ class QueryWindowTest {
     }
 
     /** If the client sent all queries again, the node would disconnect it after each 16 MiB. */
+    @Slow
     @Test
     void shouldBeDisconnectedOnlyOnceWhenTheNodeAnswersFasterThanTheClientReads() {
         connect();

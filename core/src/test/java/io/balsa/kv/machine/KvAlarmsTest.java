@@ -18,6 +18,7 @@ import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -83,6 +84,7 @@ class KvAlarmsTest {
         assertThat(alarms(kv)).isEmpty();
     }
 
+    @Slow
     @Test
     void shouldLetOnlyRootChangeAlarmsButEveryClientListThem() {
         kv.raiseVersion(KvRequestLayout.ALARMS_SINCE);

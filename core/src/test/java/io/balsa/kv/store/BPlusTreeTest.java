@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.kv.store.page.FramePool;
 import io.balsa.kv.store.page.PageLayout;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -69,6 +70,7 @@ class BPlusTreeTest {
         abstract byte[] next(Random random);
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource
     void shouldAgreeWithATreeMapWhenOperationsAreRandom(final Keys keys) {

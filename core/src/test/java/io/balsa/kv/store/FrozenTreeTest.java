@@ -9,6 +9,7 @@ import io.balsa.kv.store.page.ValueChain;
 import io.balsa.rig.Background;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ class FrozenTreeTest {
     private static final int OPERATIONS = 20_000;
     private static final int KEYS = 3_000;
 
+    @Slow
     @Test
     void shouldNotChangeWhenReadsAndWritesAlternate() {
         Seeds.forEach(FrozenTreeTest.class, 12, seed -> {
@@ -49,6 +51,7 @@ class FrozenTreeTest {
         });
     }
 
+    @Slow
     @Test
     void shouldNotChangeWhenAnotherThreadReads() {
         Seeds.forEach(FrozenTreeTest.class, 12, seed -> {
@@ -134,6 +137,7 @@ class FrozenTreeTest {
         }
     }
 
+    @Slow
     @Test
     void shouldNotAllocateMoreMemoryWhenSnapshotsAreReplaced() {
         try (BPlusTree tree = new BPlusTree()) {

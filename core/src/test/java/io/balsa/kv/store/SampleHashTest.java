@@ -2,6 +2,7 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SampleHashTest {
+    @Slow
     @ParameterizedTest
     @CsvSource({"1, 1", "100, 100", "1500, 256"})
     void shouldDifferExactlyWhenTheSampleHasTheChangedValue(final int size, final int expected) {

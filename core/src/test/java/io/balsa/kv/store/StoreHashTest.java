@@ -3,6 +3,7 @@ package io.balsa.kv.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 class StoreHashTest {
     private static final long SEED = 1;
 
+    @Slow
     @Test
     void shouldBeEqualWhenContentsAreEqualAndPagesDiffer() {
         final List<Integer> order = new ArrayList<>();

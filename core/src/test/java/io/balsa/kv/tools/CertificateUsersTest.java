@@ -30,6 +30,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -60,6 +61,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the user in a client's certificate: into its session, the rights of the store, snapshots, and {@code scripts/log}. */
+@Slow
 class CertificateUsersTest {
     private static final long CLUSTER_ID = 7;
     private static final byte[] KEY = "shop/1".getBytes(UTF_8);

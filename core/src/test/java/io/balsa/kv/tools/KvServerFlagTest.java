@@ -8,6 +8,7 @@ import io.balsa.kv.ClusterCommand;
 import io.balsa.kv.KvServer;
 import io.balsa.kv.LogCommand;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a message names the missing flag, library or variable when the JVM was started without it. */
+@Slow
 class KvServerFlagTest {
     @TempDir
     private Path directory;

@@ -16,6 +16,7 @@ import io.balsa.node.NodeRestore;
 import io.balsa.node.RaftHost;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Gives wrong data directories to a node, to a host, and to {@code --check}. */
+@Slow
 class StrayDataTest {
     @TempDir
     static Path root;

@@ -13,6 +13,7 @@ import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.balsa.rig.Ports;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests clusters with certificates over loopback. */
+@Slow
 class TlsClusterTest {
     private static final int SIZE = 3;
     private static final long CLUSTER_ID = 7;

@@ -14,6 +14,7 @@ import io.balsa.disk.StorageIdentity;
 import io.balsa.log.segment.LogFixture;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.log.state.ReplicaFiles;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -342,6 +343,7 @@ class DataDirectoryTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(Survival.class)
     void shouldStartAgainWhenThePowerWasCutDuringItsCreation(final Survival survival) {

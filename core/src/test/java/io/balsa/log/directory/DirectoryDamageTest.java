@@ -13,6 +13,7 @@ import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Flips a byte in every region of every file of a data directory, on the real file system. The node then either finds all its data, or
  * reports which file is damaged.
  */
+@Slow
 class DirectoryDamageTest {
     /** With {@code -Dbalsa.long=true} every sector is a region of its own. */
     private static final int REGION = Boolean.getBoolean("balsa.long") ? 512 : 4096;

@@ -14,6 +14,7 @@ import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs a process that appends, votes and takes snapshots on the real file system, and kills it again and again. Everything that it reported
  * as durable must still exist. With {@code -Dbalsa.long=true}, it runs a hundred times as often.
  */
+@Slow
 class DirectoryKillTest {
     private static final int ROUNDS = Boolean.getBoolean("balsa.long") ? 300 : 3;
     private static final LogConfig CONFIG = new LogConfig(256 * 1024, 16 * 1024, 4);

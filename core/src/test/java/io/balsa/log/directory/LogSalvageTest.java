@@ -11,6 +11,7 @@ import io.balsa.disk.SimDisk.Survival;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.segment.LogFixture;
 import io.balsa.log.segment.SegmentedLog;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
@@ -263,6 +264,7 @@ class LogSalvageTest {
     }
 
     /** Some of the files after the cut may still exist, and the removed entries are before them. */
+    @Slow
     @Test
     void shouldKeepTheLogBeforeACutWhenTheManifestIsLostBeforeLaterFilesAreDeleted() throws IOException {
         boolean cut = true;

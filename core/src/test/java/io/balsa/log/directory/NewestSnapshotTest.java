@@ -11,11 +11,13 @@ import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.log.segment.LogFixture;
 import io.balsa.log.segment.SegmentedLog;
+import io.balsa.testing.Slow;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node received a snapshot and stopped before it replaced its log. The disk has no space for another segment. */
+@Slow
 class NewestSnapshotTest {
     /** Each segment contains 11 entries. The log is empty, has one segment, or has several; the snapshot may end within it. */
     @ParameterizedTest

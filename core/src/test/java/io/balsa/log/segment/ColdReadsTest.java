@@ -14,6 +14,7 @@ import io.balsa.log.SyncPolicy;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.directory.NodeStorage;
 import io.balsa.log.format.LogConfig;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -92,6 +93,7 @@ class ColdReadsTest {
         assertThat(log.isReadable(1)).isFalse();
     }
 
+    @Slow
     @Test
     void shouldTouchNoColdByteOfEntriesOfAnyLength() {
         final Random random = new Random(1);

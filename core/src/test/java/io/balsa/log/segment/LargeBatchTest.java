@@ -13,6 +13,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.disk.WatchedDisk;
 import io.balsa.log.LogCursor;
 import io.balsa.log.format.LogConfig;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Batches of many pages, which fill both halves of the append buffer. */
+@Slow
 class LargeBatchTest {
     private static final LogConfig CONFIG = new LogConfig(512 << 10, 128 << 10);
     private static final int ROUNDS = Boolean.getBoolean("balsa.thorough") ? 60 : 6;

@@ -11,6 +11,7 @@ import io.balsa.log.SyncPolicy;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.testing.Allocation;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a warm-up, the log allocates nothing: of many rounds with many operations, at least one allocates exactly zero bytes. */
+@Slow
 class LogAllocationTest {
     private static final int OPERATIONS = 2000;
     /** More than twice the bytes appended in all rounds, so every round also prepares part of the next segment. */

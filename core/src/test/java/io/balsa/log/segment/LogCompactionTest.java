@@ -17,6 +17,7 @@ import io.balsa.log.LogUsage;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.LogManifest;
 import io.balsa.log.format.StaleSectors;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -33,6 +34,7 @@ class LogCompactionTest {
         }
     }
 
+    @Slow
     @Test
     void shouldRemoveOnlyWholeSegmentsWhenCompacted() {
         for (int keep = 1; keep <= 51; keep++) {

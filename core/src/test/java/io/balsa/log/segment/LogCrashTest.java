@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import io.balsa.testing.Thoroughness;
 import java.util.Random;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Cuts the power at every operation of a scenario and checks the result of recovery. Then cuts it again at operations of that recovery.
  */
+@Slow
 class LogCrashTest {
     private static final int TRIES_AT_RANDOM = Thoroughness.cases(2, 6);
     /** Distance between the operations of a recovery at which the power is cut. The first one depends on the cut before. */

@@ -14,6 +14,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.log.LogRange;
 import io.balsa.log.format.LogManifest;
 import io.balsa.log.format.SegmentLayout;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -131,6 +132,7 @@ class LogDamageTest {
         return true;
     }
 
+    @Slow
     @Test
     void shouldOpenWithAllEntriesOrNotAtAllWhenAnySectorIsZeroOrFull() {
         for (final Path file : disk.list(DIRECTORY)) {

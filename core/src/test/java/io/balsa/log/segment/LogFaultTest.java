@@ -11,6 +11,7 @@ import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import io.balsa.testing.Thoroughness;
 import java.util.List;
@@ -24,6 +25,7 @@ class LogFaultTest {
     /** Distance between the operations of a recovery at which something happens. The first one depends on the operation before. */
     private static final int OPERATIONS_BETWEEN = Thoroughness.cases(3, 1);
 
+    @Slow
     @ParameterizedTest
     @EnumSource(LogScenario.class)
     void shouldStopAndReportNothingAsDurableWhenAnyOperationFails(final LogScenario scenario) {
@@ -70,6 +72,7 @@ class LogFaultTest {
     }
 
     /** After a failed sync, every reader finds all written bytes, but no later sync makes them durable. */
+    @Slow
     @ParameterizedTest
     @EnumSource(LogScenario.class)
     void shouldKeepRecoveredEntriesAfterAnyFailureWhenThePowerIsCutLater(final LogScenario scenario) {

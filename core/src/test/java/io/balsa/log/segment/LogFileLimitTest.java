@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.disk.FileDisk;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that cannot open more files continues with the files that are already open. */
+@Slow
 class LogFileLimitTest {
     private static final int PAYLOAD_BYTES = 1000;
 

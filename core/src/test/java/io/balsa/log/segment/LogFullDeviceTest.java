@@ -9,6 +9,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.rig.Disk;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fills a real file system of 16 MiB. The test needs permission to mount one. */
+@Slow
 class LogFullDeviceTest {
     private static final LogConfig CONFIG = new LogConfig(1 << 20, 64 * 1024);
 

@@ -25,6 +25,7 @@ import io.balsa.log.format.SegmentHeader;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.format.SegmentScan;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +66,7 @@ class LogRecoveryTest {
         }
     }
 
+    @Slow
     @Test
     void shouldRemoveTheTailWhenTheStartOfTheLastFrameIsMissing() {
         final byte[] whole = unsyncedLogOf(5);

@@ -14,9 +14,11 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.disk.SimDisk;
 import io.balsa.log.LogRange;
 import io.balsa.log.format.LogConfig;
+import io.balsa.testing.Slow;
 import org.junit.jupiter.api.Test;
 
 /** Nodes accept each other's entries even if their segments and buffers have, or had, different sizes. */
+@Slow
 class LongEntryTest {
     private static final int LONG_PAYLOAD = 6 << 20;
     private static final LogConfig LARGE = new LogConfig(64 << 20, 16 << 20);

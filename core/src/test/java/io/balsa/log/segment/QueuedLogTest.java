@@ -15,6 +15,7 @@ import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.segment.LogFixture.Entry;
 import io.balsa.log.state.ReplicaFiles;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,6 +102,7 @@ class QueuedLogTest {
         assertThat(stalled).contains(".log", "marker", "catch-up", ".log" + SegmentLayout.UNFINISHED_SUFFIX);
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(Survival.class)
     void shouldKeepTheOrderOfChangesWhenThePowerIsCutAtAnyOperation(final Survival survival) {

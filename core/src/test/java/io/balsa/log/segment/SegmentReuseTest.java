@@ -25,6 +25,7 @@ import io.balsa.log.format.LogConfig;
 import io.balsa.log.format.SegmentLayout;
 import io.balsa.log.format.SegmentReport;
 import io.balsa.log.format.StaleSectors;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -141,6 +142,7 @@ class SegmentReuseTest {
         }
     }
 
+    @Slow
     @Test
     void shouldLimitTheMemoryForChecksumsWhenTheLogIsLong() {
         try (SegmentedLog log = newLog(disk)) {
@@ -370,6 +372,7 @@ class SegmentReuseTest {
         }
     }
 
+    @Slow
     @Test
     void shouldNotOpenWhenAnUnsyncedEntryIsDamagedWithoutAMissingSector() {
         final int start = SegmentLayout.FRAMES_OFFSET + 3 * FRAME_LENGTH;
@@ -408,6 +411,7 @@ class SegmentReuseTest {
         assertThat(log.lastIndex()).isEqualTo(200);
     }
 
+    @Slow
     @Test
     void shouldOpenWithAllEntriesOrNotAtAllWhenAReusedFileIsDamaged() {
         final SegmentedLog written = logWithReusedSpare(disk);
@@ -480,6 +484,7 @@ class SegmentReuseTest {
         }
     }
 
+    @Slow
     @Test
     void shouldWorkOnTheRealFileSystem(@TempDir final Path folder) {
         final FileDisk files = new FileDisk();

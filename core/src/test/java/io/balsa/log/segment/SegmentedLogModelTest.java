@@ -9,6 +9,7 @@ import io.balsa.disk.SimDisk.Survival;
 import io.balsa.log.LogCursor;
 import io.balsa.log.format.LogConfig;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
  * Runs random operations on a log and on a simple list. Both must agree, through restarts and all kinds of power cuts. With
  * {@code -Dbalsa.long=true}, it runs ten million operations.
  */
+@Slow
 class SegmentedLogModelTest {
     private static final int OPERATIONS = 400;
     private static final int SEEDS = Boolean.getBoolean("balsa.long") ? 10_000_000 / OPERATIONS : 60;

@@ -19,6 +19,7 @@ import io.balsa.log.directory.NodeStorage;
 import io.balsa.log.directory.ReplicaStorage;
 import io.balsa.log.state.Origin;
 import io.balsa.log.state.OriginMark;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ class LogRewritesTest {
 
     private final SimDisk disk = new SimDisk();
 
+    @Slow
     @Test
     void shouldConvertANodeDespiteACrashAtEachStep() throws IOException {
         final GroupImage expected = writeNode();

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.disk.SimDisk;
 import io.balsa.log.SyncPolicy;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Slow
 class SharedLogCrashTest {
     private static final boolean IS_THOROUGH = Boolean.getBoolean("balsa.thorough");
     private static final long SEED = Long.getLong("balsa.seed", 1);

@@ -9,6 +9,7 @@ import io.balsa.network.PeerAddress;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.rig.Ports;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
@@ -78,6 +79,7 @@ class IntroductionTest {
         }
     }
 
+    @Slow
     @Test
     void shouldIgnoreACopyWhileTheOriginalIsConnected() {
         try (TcpNode original = new TcpNode(1, SETTINGS, new RecordingHandler(), TcpNode.member(2));

@@ -14,6 +14,7 @@ import io.balsa.rig.Ports;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -277,6 +278,7 @@ class TcpHandshakeTest {
                 .contains("peer=2", "incarnation=8", "before=7");
     }
 
+    @Slow
     @Test
     void shouldAcceptOthersAfterManyUnfinishedHandshakes() {
         // So long that only the test lets a part of it pass.

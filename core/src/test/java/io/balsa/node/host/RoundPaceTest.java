@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.util.ArrayDeque;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -111,6 +112,7 @@ class RoundPaceTest {
         assertThat(model.call(1, SECOND_NS).delayed).isZero();
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {2, 4, 16, 100, 1_000})
     void shouldHardlySlowDownCallersThatWaitForTheirAnswers(final int callers) {

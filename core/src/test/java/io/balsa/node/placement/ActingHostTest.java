@@ -16,6 +16,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.peers.HostWire;
 import io.balsa.node.replica.peers.PlacementMessages;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Host 1 acts, and has so many groups that its claim is shorter than the time between surveys. Hosts 2 and 3 are empty. */
+@Slow
 class ActingHostTest {
     private static final int GROUPS = 14_000;
     private static final int LOOK_MS = 100;

@@ -14,6 +14,7 @@ import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
 import io.balsa.statemachine.StateMemory;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** A node receives a snapshot while its process has no direct memory left. It continues and accepts the snapshot later. */
+@Slow
 class SnapshotMemoryTest {
     private static final int PARTS = 5;
 

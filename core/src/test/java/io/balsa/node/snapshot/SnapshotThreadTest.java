@@ -31,6 +31,7 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -162,6 +163,7 @@ class SnapshotThreadTest {
         assertThat(group.store.newestIndex()).isOne();
     }
 
+    @Slow
     @Test
     void shouldNotWriteALargeStateAgainForFewEntries() throws IOException {
         final Group group = new Group(false);

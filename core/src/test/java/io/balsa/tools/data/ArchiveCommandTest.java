@@ -17,6 +17,7 @@ import io.balsa.node.Member;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Runs {@code scripts/backup verify} and {@code restore} on the archive of a node. */
+@Slow
 class ArchiveCommandTest {
     private static final byte[] KEY = "key".getBytes(UTF_8);
     private static final int STEP_MS = new KvStateMachine().timeStepMs();

@@ -34,6 +34,7 @@ import io.balsa.rig.Background;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -61,6 +62,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Runs {@code scripts/backup} against clusters in this process. */
+@Slow
 class BackupProgramTest {
     private static final long OLD_CLUSTER = 77;
     private static final long NEW_CLUSTER = 99;

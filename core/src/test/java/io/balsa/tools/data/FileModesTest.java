@@ -12,6 +12,7 @@ import io.balsa.kv.tools.data.StoreBackup;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
+import io.balsa.testing.Slow;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsMode;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that nothing with secrets is accessible to other users, even in a folder that is. */
+@Slow
 final class FileModesTest {
     @TempDir
     private Path folder;

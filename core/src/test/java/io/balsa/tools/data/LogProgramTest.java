@@ -25,6 +25,7 @@ import io.balsa.log.state.ReplicaFiles;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -241,6 +242,7 @@ class LogProgramTest {
                 .isTrue();
     }
 
+    @Slow
     @Test
     void shouldSuggestAndPerformARepairWhenTheLogIsDamaged() throws IOException {
         damage(segment(2), 6_000);
@@ -285,6 +287,7 @@ class LogProgramTest {
         assertThat(printed(1, "verify").lines()).singleElement().asString().contains("missing, expected=" + segment(2));
     }
 
+    @Slow
     @Test
     void shouldNameTheMissingFilesWhenTheLogIsLost() throws IOException {
         final Path log = data.resolve("log");
@@ -431,6 +434,7 @@ class LogProgramTest {
         assertThat(errors.toString()).doesNotContain("in 1 s");
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -469,6 +473,7 @@ class LogProgramTest {
         assertThat(errors.toString()).contains("a file is missing, expected=" + data.resolve("node.id"));
     }
 
+    @Slow
     @Test
     void shouldPrintHelpWhenRequested() {
         for (final String command : List.of("", "inspect ", "verify ", "dump ", "repair ")) {

@@ -10,6 +10,7 @@ import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.tools.data.StoreService;
 import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayInputStream;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Runs {@code scripts/backup recover} on the data directories of stopped nodes. */
+@Slow
 class RecoverCommandTest {
     private static final long OLD_CLUSTER = 77;
     private static final long NEW_CLUSTER = 99;

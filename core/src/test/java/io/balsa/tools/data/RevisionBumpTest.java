@@ -19,6 +19,7 @@ import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.tools.data.StoreBackup;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.TestHosts;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
@@ -173,6 +174,7 @@ class RevisionBumpTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({
         "--bump-revision 0, out of range",

@@ -2,6 +2,7 @@ package io.balsa.etcd.bolt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads files back, and checks what bbolt expects of a tree. */
+@Slow
 final class BoltFileTest {
     @TempDir
     private Path folder;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.etcd.call.Status;
 import io.balsa.etcd.memory.Spool;
+import io.balsa.testing.Slow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -274,6 +275,7 @@ final class GrpcServerTest implements GrpcStream.Listener {
         assertThat(put.isCancelled()).isFalse();
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"answered", "ended", "slow"})
     void shouldLetAClientCancelAnyNumberOfCalls(final String kind) throws Exception {

@@ -10,6 +10,8 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftHost;
 import io.balsa.node.RaftNode;
 import io.balsa.node.ThreadingMode;
+import io.balsa.testing.EndToEnd;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -25,6 +27,7 @@ class NodeMetersTest {
     @TempDir
     private Path directory;
 
+    @EndToEnd("meters")
     @Test
     void shouldHaveTheOriginalNamesInPrometheus() {
         try (RaftNode node = RaftNode.launch(config(), new KvStateMachine())) {
@@ -42,6 +45,7 @@ class NodeMetersTest {
         }
     }
 
+    @Slow
     @Test
     void shouldHaveAllMetricsOfAHost() {
         try (RaftHost host = RaftHost.launch(config(), groupId -> new KvStateMachine());
@@ -57,6 +61,7 @@ class NodeMetersTest {
         }
     }
 
+    @Slow
     @Test
     void shouldShowARestartedNodeUntilItsOwnMetersAreClosed() {
         final NodeConfig config = config();

@@ -7,6 +7,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.raw.ConfChange;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,10 +16,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Runs Balsa and etcd's Raft in one group. {@link History} checks safety at each step, and {@link Group#heal} checks progress. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class MixedGroupTest {
     private static final int EPISODES_PER_ROUND = 100;

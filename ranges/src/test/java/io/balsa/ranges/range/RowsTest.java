@@ -16,6 +16,7 @@ import io.balsa.ranges.protocol.Page;
 import io.balsa.ranges.protocol.RangeOperation;
 import io.balsa.ranges.protocol.Read;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.testing.Slow;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -122,6 +123,7 @@ class RowsTest {
     }
 
     /** No sweep runs, as while a snapshot is open. A slower consumer reads a little behind. */
+    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldReachTheHeadOfAQueueInFewRowsHoweverManyItemsHavePassed(final boolean isBackward) {
@@ -198,6 +200,7 @@ class RowsTest {
                 .isLessThan(5);
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldScanALongSnapshotInFewRowsHoweverManyKeysCameAndWent(final boolean isBackward) {
@@ -257,6 +260,7 @@ class RowsTest {
     }
 
     /** Each key has three rows, so a step ends between the old rows of a key. */
+    @Slow
     @Test
     void shouldReadEveryVersionWhileTheRowsOfAnEarlierFormatMove() {
         head = Head.empty(Span.ALL).identified(1);
@@ -306,6 +310,7 @@ class RowsTest {
                 .isLessThan(5);
     }
 
+    @Slow
     @Test
     void shouldTrimAnyNumberOfLogsInFewRowsHoweverManyKeysAreDeleted() {
         final int logs = 100;

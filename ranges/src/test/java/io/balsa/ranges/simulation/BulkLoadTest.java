@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.ranges.Keys;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.StoreClient;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The time is simulated. On a slow machine, a real host would rightly end attempts as too old, and their functions would run again. */
+@Slow
 class BulkLoadTest {
     private static final int CALLS = 150;
     private static final int OPEN_CALLS = 1_000;

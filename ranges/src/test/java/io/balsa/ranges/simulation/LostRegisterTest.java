@@ -7,6 +7,7 @@ import io.balsa.ranges.Keys;
 import io.balsa.ranges.Transaction;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.StoreClient;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,6 +75,7 @@ class LostRegisterTest {
         assertThat(valueOf("untimed")).isZero();
     }
 
+    @Slow
     @Test
     void shouldNotKeepACallWaitingBehindTheBytesOfPatientOnes() {
         for (int i = 0; i < 50; i++) {

@@ -10,6 +10,7 @@ import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.protocol.Span;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class ModelTest {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
+    @Slow
     @Test
     void shouldKeepAllInvariantsUnderFaults() {
         final Map<String, Integer> counts = Runs.each(ModelTest.class, 4, 100, seed -> {
@@ -47,6 +49,7 @@ class ModelTest {
                         "commands CONFLICT");
     }
 
+    @Slow
     @Test
     void shouldRepeatARunExactly() {
         final List<ModelRun> runs = List.of(new ModelRun(1), new ModelRun(1));
@@ -57,6 +60,7 @@ class ModelTest {
                 .isEqualTo(runs.get(1).scheduler().hash());
     }
 
+    @Slow
     @Test
     void shouldLetASlowFunctionWinAHotKey() {
         final ModelRun run = new ModelRun(1);
@@ -264,6 +268,7 @@ class ModelTest {
     }
 
     /** The client dies at each step of its commit. All times are simulated. */
+    @Slow
     @Test
     void shouldFreeTheKeysOfADeadClientWithinTwoSeconds() {
         int blocked = 0;

@@ -6,6 +6,7 @@ import io.balsa.consensus.explorer.Mutant;
 import io.balsa.consensus.explorer.PlantedBug;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.command.SeedSearch;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,7 +37,7 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldBeFound(final PlantedBug bug) throws IOException, ReflectiveOperationException {
         final Mutant.Probe probe = bug.plant().probe(PlantedBugsTest.class, "violated");
         final LongFunction<@Nullable String> run = seed -> (String) probe.call(seed);

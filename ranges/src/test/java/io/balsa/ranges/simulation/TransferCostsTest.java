@@ -7,6 +7,7 @@ import io.balsa.ranges.Keys;
 import io.balsa.ranges.Transaction;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.StoreClient;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Counts what a transfer costs all three hosts together, with 64 outstanding on eight ranges. The client, the register, the ranges and RocksDB
  * are real, and only the time is simulated. RocksDB works in the background, so the counts are compared with a tolerance.
  */
+@Slow
 class TransferCostsTest {
     private static final String SCENARIO = "transfer/8-ranges/64-outstanding";
     private static final int ACCOUNTS = 40_000;

@@ -16,7 +16,9 @@ import io.balsa.ranges.Snapshot;
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
+import io.balsa.testing.EndToEnd;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,7 +26,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ class RangesCommandTest {
         return bytes.toString(UTF_8);
     }
 
+    @EndToEnd("range store")
     @Test
     void shouldWriteReadSaveAndRestoreKeys() throws IOException {
         final NodeConfig config = NodeConfig.builder()
@@ -134,7 +136,7 @@ class RangesCommandTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldFailTheCheckWhenRocksDbCannotBeLoaded() throws IOException {
         final JavaProgram check = JavaProgram.of(
                 RangesCommand.class,

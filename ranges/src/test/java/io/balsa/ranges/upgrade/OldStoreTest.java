@@ -29,15 +29,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Upgrades a store of an earlier release host by host, under clients of both releases. {@code .ci/full upgrade} builds the jars. */
-@EnabledIfSystemProperty(named = "balsa.releases", matches = ".+")
+@Tag("releases")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class OldStoreTest {
     private static final List<Path> TODAY = List.of();

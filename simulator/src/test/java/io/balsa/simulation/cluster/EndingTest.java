@@ -12,6 +12,7 @@ import io.balsa.log.format.LogConfig;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,7 @@ class EndingTest {
         assertThat(new Ending(reason, false, true).isExcusedByDisk()).isTrue();
     }
 
+    @Slow
     @Test
     void shouldAcceptAFullDiskAtAStartOnlyWhenTheNodeIsNew() {
         final NodeConfig config = NodeConfig.builder()

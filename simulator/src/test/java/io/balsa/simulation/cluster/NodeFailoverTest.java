@@ -8,6 +8,7 @@ import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.settings.SimLoad;
 import io.balsa.simulation.settings.SimSettings;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thoroughness;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Busy nodes lose their leader, or seem to. All times are simulated. */
 @ExtendWith(QuietNodes.class)
+@Slow
 class NodeFailoverTest {
     private static final long MILLI_NS = 1_000_000;
     /** Half of the shortest election timeout of a simulated node. */

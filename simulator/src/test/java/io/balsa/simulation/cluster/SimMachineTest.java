@@ -13,6 +13,7 @@ import io.balsa.simulation.network.SimConnection;
 import io.balsa.simulation.run.FaultInjector;
 import io.balsa.simulation.settings.SimLoad;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class SimMachineTest {
     }
 
     /** A node first returns as a learner. */
+    @Slow
     @Test
     void shouldBecomeAVoterAgainWhenItsDiskIsLostDuringItsReturn() {
         cluster.start();

@@ -31,6 +31,7 @@ import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thoroughness;
 import java.nio.ByteBuffer;
 import java.nio.channels.spi.SelectorProvider;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Sleep changes nothing: elections, leases, leadership notices and timers happen in the same millisecond as on nodes that wake at each tick. */
 @ExtendWith(QuietNodes.class)
+@Slow
 class SleepTest {
     private static final long MILLI_NS = 1_000_000;
     private static final int NODES = 3;

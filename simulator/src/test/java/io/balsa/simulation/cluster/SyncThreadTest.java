@@ -6,6 +6,7 @@ import io.balsa.node.SteppedNode;
 import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.settings.SimLoad;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A node continues during a sync. */
 @ExtendWith(QuietNodes.class)
+@Slow
 class SyncThreadTest {
     private static final long MILLI_NS = 1_000_000L;
 

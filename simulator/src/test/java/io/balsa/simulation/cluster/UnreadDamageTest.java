@@ -9,6 +9,7 @@ import io.balsa.simulation.fault.DamagedFile;
 import io.balsa.simulation.fault.FileKind;
 import io.balsa.simulation.settings.SimLoad;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +41,7 @@ class UnreadDamageTest {
         }
     }
 
+    @Slow
     @Test
     void shouldAllowDamageInAnOlderSnapshot() {
         final Path older = snapshots.get(0);

@@ -8,6 +8,7 @@ import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.run.RunSpec;
 import io.balsa.testing.QuietNodes;
 import io.balsa.testing.ScriptProgram;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -31,6 +32,7 @@ class FaultPlanTest {
         return (double) count / SEEDS;
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"network, 0.25", "network, 2", "ambush, 3", "disk, 10"})
     void shouldMultiplyTheNumberOfFaultsByTheIntensity(final String name, final double times) {

@@ -11,6 +11,7 @@ import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.fault.RunResult;
 import io.balsa.simulation.run.RunSpec;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,6 +44,7 @@ class MutantHuntTest {
     }
 
     /** {@code .ci/record} reads the name and the time. */
+    @Slow
     @Test
     void shouldFindABugWithThePlanThatItNames() throws Exception {
         assertThat(hunt(QUICKLY_FOUND, null)).isZero();

@@ -8,6 +8,7 @@ import io.balsa.simulation.run.RunSpec;
 import io.balsa.simulation.trace.RecordedTrace;
 import io.balsa.simulation.trace.TlaTrace;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Files can be written for every run. */
 @ExtendWith(QuietNodes.class)
+@Slow
 class RunFilesTest {
     @TempDir
     private Path folder;

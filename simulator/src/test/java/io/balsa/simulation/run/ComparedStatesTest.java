@@ -8,6 +8,7 @@ import io.balsa.simulation.service.ServiceMachines;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes compare their states while they crash, load snapshots, lose their connections and get a new build. */
+@Slow
 class ComparedStatesTest {
     private static final int WRONG_NODE = 2;
     private static final int WRONG_FROM = 50;

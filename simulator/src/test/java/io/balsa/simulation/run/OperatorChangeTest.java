@@ -17,6 +17,7 @@ import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimMachine;
 import io.balsa.simulation.settings.SimLoad;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.util.List;
 import java.util.Objects;
@@ -154,6 +155,7 @@ class OperatorChangeTest {
     }
 
     /** Until the remaining nodes know that the change is committed, they wait for the votes of the removed ones. */
+    @Slow
     @Test
     void shouldHaveALeaderWhenRemovedNodesIncludingTheLeaderAreSwitchedOffAtOnce() {
         final SimCluster cluster = started(5);

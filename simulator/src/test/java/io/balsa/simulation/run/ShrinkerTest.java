@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,6 +35,7 @@ class ShrinkerTest {
         assertThat(Shrinker.shrink(spec, spec::equals)).isEqualTo(spec);
     }
 
+    @Slow
     @Test
     void shouldReportSeedPropertyReplayCommandAndFaults() {
         final RunSpec small = spec.with(List.of(4));

@@ -7,6 +7,7 @@ import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.fault.RunResult;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import io.balsa.testing.Thoroughness;
 import java.security.SecureRandom;
@@ -64,6 +65,7 @@ class SimulationTest {
      * Each of these seeds once showed a bug. When plans change, the faults of a seed change, too. So each bug is also planted for
      * {@code MutantHunt}, or has a test of its own.
      */
+    @Slow
     @ParameterizedTest
     @CsvSource({
         "18, storm, 2",

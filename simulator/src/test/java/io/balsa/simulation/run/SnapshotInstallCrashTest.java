@@ -10,6 +10,7 @@ import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimMachine;
 import io.balsa.simulation.settings.SimLoad;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import io.balsa.testing.Thoroughness;
 import java.util.Objects;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * All checkers are active.
  */
 @ExtendWith(QuietNodes.class)
+@Slow
 class SnapshotInstallCrashTest {
     private static final long SEED = 11;
     private static final long STEP_NS = 1_000_000L;

@@ -9,6 +9,7 @@ import io.balsa.client.UnknownGroupException;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.RaftHost;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Counts all frames of a client that knows only host 1: also those for connections, channels, the session, the command and pings. */
+@Slow
 class FindingGroupsTest {
     private static final int NOWHERE = 999;
     /** Longer than any news between hosts, and than the wait for a silent host. */

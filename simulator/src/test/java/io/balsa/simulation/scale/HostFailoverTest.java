@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.ReplicaView;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.util.List;
 import java.util.Objects;
@@ -70,6 +71,7 @@ class HostFailoverTest {
         return ms;
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"3, 1", "3, 2", "5, 1"})
     void shouldAnswerClientsAtOnceAfterAKill(final int hosts, final int loops) {

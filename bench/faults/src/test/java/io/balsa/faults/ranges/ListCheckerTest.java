@@ -3,6 +3,7 @@ package io.balsa.faults.ranges;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.simulation.SimViolation;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -95,6 +96,7 @@ class ListCheckerTest {
                 .containsExactlyInAnyOrder(edges.split(" ", -1));
     }
 
+    @Slow
     @Test
     void shouldFindOneStaleReadInLongHistory() {
         final List<ListCall> calls = new ArrayList<>();

@@ -9,6 +9,7 @@ import io.balsa.faults.run.Patience;
 import io.balsa.faults.run.Server;
 import io.balsa.faults.run.Site;
 import io.balsa.simulation.groups.RangeMachine;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,11 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts with placement and no operator, while the callers work and the groups split. */
-@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+@Thorough
 @Timeout(300)
 class GrowingHostsTest {
     private static final int REPLICAS = 3;

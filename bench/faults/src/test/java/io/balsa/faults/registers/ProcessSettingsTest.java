@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.balsa.node.NodeConfig;
 import io.balsa.simulation.SimRandom;
+import io.balsa.testing.Slow;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class ProcessSettingsTest {
     private static final Properties IDENTITY = new Properties();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.faults.registers.NodeSubject;
 import io.balsa.simulation.SimViolation;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class ServerTest {
     /** A server can learn of a loss after the clients have made progress. After the last fault, only the stop can notice that. */
     @Test

@@ -10,6 +10,7 @@ import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Shell;
 import io.balsa.rig.limits.ControlGroup.Controller;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @OnlyOnLinux("control groups")
+@Slow
 class ContainerTest {
     private static final Duration PATIENCE = Spin.LIMIT;
     private static final long MEMORY_BYTES = 96 << 20;

@@ -7,6 +7,7 @@ import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Shell;
 import io.balsa.rig.limits.ControlGroup.Controller;
 import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 @OnlyOnLinux("affinity and control groups")
+@Slow
 class OwnProcessorsTest {
     /** Prints the cores of a child. */
     static final class Confined {

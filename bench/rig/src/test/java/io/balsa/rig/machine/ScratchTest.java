@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class ScratchTest {
     @Test
     void shouldDeleteOnlyTheFoldersOfRunsThatHaveEnded(@TempDir final Path place) throws IOException {

@@ -8,6 +8,7 @@ import io.balsa.bench.cluster.NodeProcesses;
 import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class MemoryLimitTest {
     private static final int WRITTEN_MEGABYTES = 24;
 

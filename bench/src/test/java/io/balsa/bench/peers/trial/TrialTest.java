@@ -10,6 +10,8 @@ import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.platform.Progress;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,9 +19,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 final class TrialTest {
     private static final PeerLoad CLOSED = PeerLoad.closed(16, 256);
     private static final PeerLoad OPEN = PeerLoad.open(200, 16).delayed(1);
@@ -30,7 +32,7 @@ final class TrialTest {
     @TempDir
     private Path folder;
 
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     @Test
     void shouldMeasureEveryLoadAndLeaveNoNodeBehind() throws Exception {
         // Other tests of this JVM may share a browser.
@@ -51,7 +53,7 @@ final class TrialTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldMeasureUntilTheNextCommandWhenTheLeaderIsKilled() throws Exception {
         final PeerTrial trial = run(1, PeerLoad.failover(256)).get(0);
 
@@ -63,7 +65,7 @@ final class TrialTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldMeasureColdCodeAfterAChangeOfLeaderAndAfterAStart() throws Exception {
         final PeerLoad warm = PeerLoad.closed(16, 256);
 
@@ -78,7 +80,7 @@ final class TrialTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldMeasureUntilTheNextCommandWhenAllNodesStartAgain() throws Exception {
         final PeerTrial trial = run(1, PeerLoad.recovery(1, 4096)).get(0);
 
@@ -90,7 +92,7 @@ final class TrialTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldMeasureTheCreationAndTheRestartOfGroups() throws Exception {
         final PeerLoad create = CLOSED.in(GroupCase.CREATE);
         final PeerLoad restart = CLOSED.in(GroupCase.RESTART);
@@ -102,7 +104,7 @@ final class TrialTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldMeasureALoadUntilAReturningHostHasCaughtUp() throws Exception {
         final PeerLoad load = PeerLoad.open(200, 256).in(GroupCase.RETURN);
 
@@ -116,7 +118,7 @@ final class TrialTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldRecordTheFactsAndTheLatenciesOfEvents() throws Exception {
         register(RestartingSystem.class);
 
@@ -134,7 +136,7 @@ final class TrialTest {
 
     /** The trial fails if the bookings in the store differ from the transfers that the processes have reported. */
     @Test
-    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Thorough
     void shouldAddUpTheTransfersOfSeveralClientProcesses() throws Exception {
         register(LedgerSystem.class);
         final PeerLoad load = PeerLoad.onStore(new StoreLoad(StoreLoad.Kind.TRANSFER, 10, 10), 4, 16);

@@ -10,6 +10,7 @@ import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
 import io.balsa.compare.result.Json;
 import io.balsa.compare.result.Schema;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class ElectionReportTest {
     private static final Pattern DATA =
             Pattern.compile("<script type=\"application/json\" id=\"charts\">(.*?)</script>", Pattern.DOTALL);

@@ -11,6 +11,7 @@ import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,6 +113,7 @@ class PeersPageTest {
                 PeersRecord.SCHEMA_VERSION, "", directory.read().plan(), List.of(), List.of(), null, List.of(trial));
     }
 
+    @Slow
     @Test
     void shouldGiveRatiosOverTheNumberOfGroups() throws IOException {
         final PeersDirectory groups = SamplePeers.writeGroups(place);
@@ -131,6 +133,7 @@ class PeersPageTest {
                 .contains("absent@100: it is not installed", "share of a core per node in %", "round 2");
     }
 
+    @Slow
     @Test
     void shouldCompareEachVariantWithEachPeer() throws IOException {
         final PeersDirectory variants = SamplePeers.writeVariants(place, 4);
@@ -152,6 +155,7 @@ class PeersPageTest {
         assertThat(page).contains("Slower &lt;1&gt;", "Xeon &lt;8&gt;").doesNotContain("<8>", "{{");
     }
 
+    @Slow
     @Test
     void shouldBeReadableOnScreenAndPaperWhenOpened(@TempDir final Path scratch) throws IOException {
         try (Browser browser = Browser.open(file, scratch)) {

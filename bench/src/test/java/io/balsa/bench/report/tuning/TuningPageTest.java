@@ -10,6 +10,7 @@ import io.balsa.bench.tune.TuningDirectory;
 import io.balsa.bench.tune.TuningRecord;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,6 +106,7 @@ class TuningPageTest {
         assertThat(page).contains("Xeon &lt;8&gt; &amp; &quot;more&quot;").doesNotContain("<8>", "{{");
     }
 
+    @Slow
     @Test
     void shouldBeReadableOnScreenAndPaperWhenOpened(@TempDir final Path scratch) throws IOException {
         try (Browser browser = Browser.open(file, scratch)) {

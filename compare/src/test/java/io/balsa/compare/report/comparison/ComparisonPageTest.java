@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,6 +148,7 @@ class ComparisonPageTest {
                 .isEqualTo(2);
     }
 
+    @Slow
     @Test
     void shouldBeReadableOnScreenAndPaperWhenOpened(@TempDir final Path scratch) throws IOException {
         try (Browser browser = Browser.open(file, scratch)) {
@@ -156,6 +158,7 @@ class ComparisonPageTest {
         }
     }
 
+    @Slow
     @Test
     void shouldShowNoPairsWhenForksDidNotTakeTurns(@TempDir final Path other) throws IOException {
         SampleComparison.write(other, Kind.BASELINE);

@@ -11,6 +11,7 @@ import io.balsa.compare.history.MetricHistory;
 import io.balsa.compare.history.MetricHistory.Change;
 import io.balsa.compare.history.SampleHistory;
 import io.balsa.compare.report.HistoryLink;
+import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,6 +114,7 @@ class HistoryPageTest {
         assertThat(page).contains("<td class=\"left\">runs/r5</td>");
     }
 
+    @Slow
     @Test
     void shouldBeReadableOnScreenAndPaperWhenOpened(@TempDir final Path scratch) throws IOException {
         try (Browser browser = Browser.open(file, scratch)) {
@@ -121,6 +123,7 @@ class HistoryPageTest {
         }
     }
 
+    @Slow
     @Test
     void shouldLeaveSpaceForTheSubjectWhenAChangeHasALongText(@TempDir final Path other, @TempDir final Path scratch)
             throws IOException {

@@ -14,6 +14,7 @@ import io.balsa.kv.tools.nodes.ClusterFolder;
 import io.balsa.kv.tools.nodes.ClusterMembers;
 import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.node.Member;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tools.ClusterException;
@@ -38,6 +39,7 @@ import picocli.CommandLine;
 class JoinCommandTest {
     private static final List<String> MEMBERS = List.of("10.0.0.1:7401", "10.0.0.2:7401");
 
+    @Slow
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -146,6 +148,7 @@ class JoinCommandTest {
                 .doesNotThrowAnyException();
     }
 
+    @Slow
     @Test
     void shouldAddNoLearnerWhenTheAdvertisedAddressDoesNotLeadToTheBoundOne(@TempDir final Path folder) {
         try (InProcessNodes nodes = new InProcessNodes(folder.resolve("old"), 11, 1)) {

@@ -17,7 +17,9 @@ import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.node.NodeSetting;
 import io.balsa.rig.Ports;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.EndToEnd;
 import io.balsa.testing.Folders;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
@@ -121,6 +123,7 @@ class LocalClusterTest {
         assertThat(printed("remove 3")).contains("voters=(1 2)");
     }
 
+    @Slow
     @Test
     void shouldKeepThePreferredNodeInTheSettingsOfAStoppedCluster() {
         final ClusterProcesses stopped = ClusterProcesses.create(folder, 3, firstPort, profile());
@@ -135,6 +138,7 @@ class LocalClusterTest {
         assertThat(stopped.profile()).isEqualTo(profile());
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"prefer 1", "restart 1", "add"})
     void shouldLeaveAFolderWithoutAClusterAsItIs(final String line) {
@@ -353,6 +357,7 @@ class LocalClusterTest {
     }
 
     /** For example by Ctrl-C. An unrecorded node would keep running, and keep the data directory locked. */
+    @Slow
     @Test
     void shouldRecordEveryStartedNodeWhenTheStartIsInterrupted() throws Exception {
         final ClusterProcesses cluster = ClusterProcesses.create(folder, 3, firstPort, profile());
@@ -395,6 +400,7 @@ class LocalClusterTest {
         ClusterProcesses.find(Path.of(arguments[0])).orElseThrow().start();
     }
 
+    @EndToEnd("key-value store")
     @Test
     void shouldServeTypedCallsWhenStartedFromAProgram() {
         try (ClusterProcesses cluster = ClusterProcesses.create(folder, 1, firstPort, profile())) {
@@ -432,6 +438,7 @@ class LocalClusterTest {
         assertThat(printed("put city Lisbon")).startsWith("OK");
     }
 
+    @Slow
     @Test
     void shouldShowTheEndOfTheLogWhenANodeCannotStart() throws IOException {
         final ClusterProcesses cluster = ClusterProcesses.create(folder, 1, firstPort, profile());

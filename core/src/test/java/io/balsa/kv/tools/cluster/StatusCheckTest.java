@@ -23,6 +23,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
 import io.balsa.node.TestHosts;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the exit code of {@code scripts/cluster status}, with and without {@code --check}. */
+@Slow
 class StatusCheckTest {
     @TempDir
     private Path folder;

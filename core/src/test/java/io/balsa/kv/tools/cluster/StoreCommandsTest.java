@@ -11,6 +11,7 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.history.HistoryLimits;
 import io.balsa.rig.Background;
 import io.balsa.rig.Ports;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tools.CommandLines;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Tests the commands of {@code scripts/cluster} that send requests to the store. */
+@Slow
 class StoreCommandsTest {
     @TempDir
     private Path folder;

@@ -7,6 +7,7 @@ import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRights;
 import io.balsa.node.NodeSetting;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Tests {@code scripts/cluster zones} with nodes in this process. */
+@Slow
 class ZonesCommandTest {
     @TempDir
     private Path folder;

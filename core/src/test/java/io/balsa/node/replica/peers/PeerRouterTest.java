@@ -17,6 +17,7 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -98,6 +99,7 @@ class PeerRouterTest {
         assertThat(two.groups.values()).allMatch(group -> group.peerSerial != 0);
     }
 
+    @Slow
     @Test
     void shouldKeepARecoveredReplicaOutOfElectionsWhileAReportMayBeInTheBacklog() {
         final int electionTicks = (int) NodeSetting.ELECTION_TICKS.defaultValue();
@@ -133,6 +135,7 @@ class PeerRouterTest {
         assertThat(two.queue).isEmpty();
     }
 
+    @Slow
     @Test
     void shouldAnnounceEachCommitOnceAndInTimeHoweverManyWait() {
         addOnBoth(10_000);
