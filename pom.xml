@@ -87,8 +87,8 @@
     <!-- Selectors allocate nothing for descriptors up to this number. A higher one would hide more boxing of Balsa itself from the tests. -->
     <jvm.descriptors>-Djava.lang.Integer.IntegerCache.high=1024</jvm.descriptors>
 
-    <!-- Most tests wait for disks, elections and other processes. They use free ports and temporary folders, so two JVMs can run them. -->
-    <test.jvms>2</test.jvms>
+    <!-- A second JVM pays off only for slow tests, which wait for disks, elections and other processes. Their profiles add it. -->
+    <test.jvms>1</test.jvms>
     <!-- The limit is for tests that hang. On a busy machine, a test that computes for ten seconds can take three minutes. -->
     <test.timeout>300 s</test.timeout>
     <!-- `mvn -pl core -am test -Dtest=Name` passes through modules without this test. See the profile `named-tests`. -->
@@ -730,6 +730,7 @@
         <property><name>balsa.slow</name><value>true</value></property>
       </activation>
       <properties>
+        <test.jvms>2</test.jvms>
         <excluded.slow>nothing</excluded.slow>
       </properties>
     </profile>
@@ -764,6 +765,7 @@
         </property>
       </activation>
       <properties>
+        <test.jvms>2</test.jvms>
         <excluded.slow>nothing</excluded.slow>
         <excluded.thorough>nothing</excluded.thorough>
         <test.jvm.flags>-XX:+UseSerialGC -XX:InlineSmallCode=1000 -XX:FreqInlineSize=80</test.jvm.flags>
@@ -780,6 +782,7 @@
         </property>
       </activation>
       <properties>
+        <test.jvms>2</test.jvms>
         <excluded.slow>nothing</excluded.slow>
       </properties>
       <build>

@@ -28,6 +28,8 @@ import org.openjdk.jmh.annotations.TearDown;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class TurnsBenchmark {
+    private static final int BYTES = Integer.getInteger("turns.bytes", 1024);
+
     private long value;
 
     /** Writes a line when the JVM ends. */
@@ -90,10 +92,10 @@ public class TurnsBenchmark {
         return ++value;
     }
 
-    /** Allocates an array of 1,024 bytes. */
+    /** Allocates an array of 1,024 bytes, or of {@code -Dturns.bytes}. */
     @Benchmark
     public byte[] allocate() {
-        return new byte[1024];
+        return new byte[BYTES];
     }
 
     private static void tick() {
