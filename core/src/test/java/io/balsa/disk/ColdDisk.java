@@ -99,6 +99,8 @@ public final class ColdDisk {
         private final ByteBuffer view;
         private final BitSet evicted = new BitSet();
         private final BitSet used = new BitSet();
+        /** The evicted blocks that show no byte of the file. */
+        private final BitSet wiped = new BitSet();
 
         Mapping(final Path path, final DiskMapping file) {
             this.path = path;
@@ -110,11 +112,13 @@ public final class ColdDisk {
 
         void show(final int offset, final int length) {
             file.buffer().get(offset, cache, offset, Math.min(length, cache.length - offset));
+            wiped.clear(offset / BLOCK_BYTES, (offset + length) / BLOCK_BYTES + 1);
         }
 
         void evict() {
             for (int block = 0; block < DiskMapping.blockCount(cache.length); block++) {
-                if (!used.get(block)) {
+                if (!used.get(block) && !wiped.get(block)) {
+                    wiped.set(block);
                     evicted.set(block);
                     Arrays.fill(
                             cache, block * BLOCK_BYTES, Math.min(cache.length, (block + 1) * BLOCK_BYTES), (byte) -1);

@@ -51,8 +51,10 @@ public final class LogFixture {
     /** Returns a payload that is different for each index, term and length, and contains no zero byte. */
     public static UnsafeBuffer payload(final long index, final long term, final int length) {
         final byte[] bytes = new byte[length];
+        int value = Math.floorMod(index * 31 + term * 17 + length * 7L, 255);
         for (int i = 0; i < length; i++) {
-            bytes[i] = (byte) (1 + Math.floorMod(index * 31 + term * 17 + length * 7L + i, 255));
+            value = value == 255 ? 1 : value + 1;
+            bytes[i] = (byte) value;
         }
         return new UnsafeBuffer(bytes);
     }
