@@ -2,6 +2,7 @@ package io.balsa.ci;
 
 import static io.balsa.ci.FakeCheckout.REAL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.balsa.ci.FakeCheckout.Outcome;
 import io.balsa.testing.OnlyOnLinux;
@@ -101,6 +102,15 @@ class CoverageTest {
         final Pattern condition = Pattern.compile("^ *@(Disabled\\b|(En|Dis)abledIf)", Pattern.MULTILINE);
 
         assertThat(TESTS.keySet()).noneMatch(test -> condition.matcher(TESTS.get(test)).find());
+    }
+
+    @Test
+    void shouldNotDependOnABuildServerOrOnFoldersBesideTheCheckout() throws IOException {
+        final Pattern outside = Pattern.compile("getenv\\(\"(CI|GITHUB_ACTIONS)\"|\\.\\./shared\\b");
+
+        assertThat(sourcesOfTests())
+                .filteredOn(file -> file.toString().endsWith(".java"))
+                .noneMatch(file -> outside.matcher(contentOf(REAL.resolve(file).toFile())).find());
     }
 
     @Test

@@ -44,6 +44,7 @@ class NamedPathsTest {
                 .map(PATH::matcher)
                 .filter(Matcher::matches)
                 .map(path -> path.group(1).replaceFirst("\\.$", ""))
+                .filter(path -> !path.startsWith("../"))
                 .filter(path -> Files.isDirectory(REAL.resolve(Path.of(path).getName(0))))
                 .filter(path -> !path.matches("(.*/)?target(/.*)?") && !Files.exists(REAL.resolve(path)))
                 .distinct()

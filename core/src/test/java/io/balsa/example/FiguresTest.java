@@ -1,5 +1,6 @@
 package io.balsa.example;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -46,7 +47,7 @@ class FiguresTest {
             if (Boolean.getBoolean("balsa.accept")) {
                 Files.writeString(page, filled);
             }
-            assertThat(page).as("to copy the figures, add -Dbalsa.accept=true").hasContent(filled.toString());
+            assertThat(page).usingCharset(UTF_8).as("to copy the figures, add -Dbalsa.accept=true").hasContent(filled.toString());
         }
         used.remove(ALL);
         assertThat(parts()).containsExactlyInAnyOrderElementsOf(used);
@@ -72,7 +73,7 @@ class FiguresTest {
                     .forEach(owed::add);
         }
 
-        assertThat(ReadmeTest.ROOT.resolve("docs/measure/figures.md")).content().contains(owed);
+        assertThat(ReadmeTest.ROOT.resolve("docs/measure/figures.md")).content(UTF_8).contains(owed);
     }
 
     @Test
