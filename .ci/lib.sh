@@ -136,12 +136,12 @@ path_pattern() {
 
 # The stages format and style check the Java files whose names are in the variable `classes`.
 stage_format() {
-  [ -n "$classes" ] || { not_needed "no Java file has changed" && return; }
+  is_idle "$classes" "no Java file has changed" && return
   maven -q --fail-never "spotless:${FORMAT_GOAL:-check}" ${only:+-pl "$only"} "-DspotlessFiles=$(path_pattern "$classes")"
 }
 
 stage_style() {
-  [ -n "$classes" ] || { not_needed "no Java file has changed" && return; }
+  is_idle "$classes" "no Java file has changed" && return
   maven -q --fail-never -Panalysis checkstyle:check@style ${only:+-pl "$only"} "-Dcheckstyle.includes=$(sed 's|.*|**/&.java|' <<<"$classes" | paste -sd , -)"
 }
 
@@ -151,9 +151,9 @@ analysed() {
   echo "-Danalysis.files=.*/($(paste -sd '|' - <<<"$1"))/src/(main|fixtures)/.*|$(path_pattern "$2")"
 }
 
-# not_needed REASON: the verdict of a stage that has nothing to check.
-not_needed() {
-  verdict="not needed: $1"
+# is_idle WORK REASON: if a stage has no work, sets its verdict and succeeds.
+is_idle() {
+  [ -z "$1" ] && verdict="not needed: $2"
 }
 
 # Nothing on the commit path allocates.

@@ -143,10 +143,7 @@ install_test_programs() {
   need go install golang-go
   [ -d /usr/share/gocode/src/go.etcd.io/etcd ] || install golang-etcd-server-dev
   need promtool unpack promtool prometheus
-  need jq install jq
-  need curl install curl
-  need openssl install openssl
-  need vmtouch install vmtouch
+  for name in jq curl openssl vmtouch; do need $name install $name; done
   need gradle from_conda gradle
   need ip install iproute2
   compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || install_postgres ||
