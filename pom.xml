@@ -103,7 +103,7 @@
     <excluded.thorough>thorough</excluded.thorough>
     <excluded.releases>releases</excluded.releases>
     <excluded.slowdowns>slowdowns</excluded.slowdowns>
-    <excludedGroups>${excluded.slow},${excluded.thorough},${excluded.releases},${excluded.slowdowns}</excludedGroups>
+    <excludedGroups>nothing</excludedGroups>
     <!-- These variables would give the programs of a test the user's cluster, repository or JVM flags. -->
     <surefire.excludedEnvironmentVariables>BALSA_AT,BALSA_CACHE,BALSA_NODE_FLAGS,BALSA_TLS,BALSA_USER,CDPATH,GIT_DIR,GIT_INDEX_FILE,GIT_WORK_TREE,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</surefire.excludedEnvironmentVariables>
 
@@ -567,6 +567,7 @@
           <statelessTestsetInfoReporter>
             <disable>true</disable>
           </statelessTestsetInfoReporter>
+          <excludedGroups>${excluded.slow},${excluded.thorough},${excluded.releases},${excluded.slowdowns},${excludedGroups}</excludedGroups>
           <forkCount>${test.jvms}</forkCount>
           <!-- Otherwise, the order depends on the file system. Then the longest class may be the last one, which runs alone. -->
           <runOrder>alphabetical</runOrder>

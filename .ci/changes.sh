@@ -86,11 +86,11 @@ inputs_of() {
     workflows) echo '^(\.ci|\.github|scripts|compare/action|dist/systems)/' ;;
     allocation) code_of bench ;;
     javadoc) code_of core ;;
-    package | rehearsal-*) code_of dist && echo '^dist/|pom\.xml$' ;;
+    package | rehearsal-*) code_of dist && echo '^dist/|^docs/|\.md$|pom\.xml$' ;;
     simulation*) code_of simulator && echo '^simulator/src/' ;;
-    overload) code_of bench/faults ;;
+    overload | processes) code_of bench/faults && echo '^bench/faults/|/mutations/' ;;
     api | projects) echo '/src/(main|fixtures)/|pom\.xml$|^(\.ci/released|examples/projects/)' ;;
-    long-peers) code_of peers peers/* && echo '^peers/' ;;
+    long-peers) code_of peers peers/* && echo ^peers/ ;;
     *)
       [ $# -gt 1 ] || { echo . && return; }
       for module in $(printf '%s\n' "${@:2}" | modules_of); do

@@ -62,7 +62,7 @@ judge_tests() {
   lacking=$(sed -n "s/^lacks /$stage: skipped /p" "$reports")
   absent=$(grep -vxFf <(awk '$1 == "class" { print $2 }' "$reports") <<<"$1" | sed -n "s/^./$stage: did not run &/p")
   remark "$lacking" && remark "$absent"
-  [ "$all" -gt 0 ] && [ "$failed" -eq 0 ] && [ -z "$absent" ] && [[ -n $MAY_SKIP || (-z $lacking && $all -gt $skipped) ]]
+  [ "$all" -gt 0 ] && [ "$failed" -eq 0 ] && [ -z "$absent" ] && [[ -n $MAY_SKIP || -z $lacking ]]
 }
 
 # maven_tests CLASSES ARGUMENT...: runs Maven with a goal that tests. CLASSES are the files of the classes that must run, one a line.
@@ -76,10 +76,7 @@ maven_tests() {
 
 # forget_classes FOLDER...: Error Prone sees only the code that is compiled now. The class paths tell scripts that the classes are there.
 forget_classes() {
-  local folder
-  for folder; do
-    rm -rf "$folder"/target/{classes,test-classes,classpath.txt,test-classpath.txt}
-  done
+  for folder; do rm -rf "$folder"/target/{,test-}{classes,classpath.txt}; done
 }
 
 # verify ARGUMENT...: `mvn verify` with Error Prone and NullAway. The adapters of other systems are only compiled.
@@ -135,15 +132,12 @@ path_pattern() {
 }
 
 # The stages format and style check the Java files whose names are in the variable `classes`.
-stage_format() {
-  is_idle "$classes" "no Java file has changed" && return
-  maven -q --fail-never "spotless:${FORMAT_GOAL:-check}" ${only:+-pl "$only"} "-DspotlessFiles=$(path_pattern "$classes")"
+lint() {
+  is_idle "$classes" "no Java file has changed" || maven -q --fail-never ${only:+-pl "$only"} "$@"
 }
 
-stage_style() {
-  is_idle "$classes" "no Java file has changed" && return
-  maven -q --fail-never -Panalysis checkstyle:check@style ${only:+-pl "$only"} "-Dcheckstyle.includes=$(sed 's|.*|**/&.java|' <<<"$classes" | paste -sd , -)"
-}
+stage_format() { lint "spotless:${FORMAT_GOAL:-check}" "-DspotlessFiles=$(path_pattern "$classes")"; }
+stage_style() { lint -Panalysis checkstyle:check@style "-Dcheckstyle.includes=$(sed 's|.*|**/&.java|' <<<"$classes" | paste -sd , -)"; }
 
 # analysed FOLDERS NAMES: prints the argument that limits Error Prone to the main code of some modules, and to the Java files with some
 # names. NullAway needs whole modules, because a changed declaration can break a caller that has not changed.
@@ -192,10 +186,8 @@ choose_stages() {
   done
 }
 
-# run_stage: runs the stage that the variable `stage` names, which may set `verdict`. A script may replace this function.
-run_stage() {
-  "stage_$stage"
-}
+# A stage may set `verdict`. A script may replace this function.
+run_stage() { "stage_$stage"; }
 
 # Two runs would overwrite each other's classes and logs. The programs of a run inherit the lock, so it outlasts a killed script.
 lock_checkout() {

@@ -1,10 +1,12 @@
 package stock;
 
+import io.balsa.testing.Thorough;
 import io.balsa.testkit.Simulated;
 import io.balsa.testkit.UnderFaults;
 import java.util.List;
 import java.util.Random;
 
+@Thorough
 class StockFaultsTest {
     @UnderFaults
     void shouldKeepAllCopiesEqual(final long seed) {

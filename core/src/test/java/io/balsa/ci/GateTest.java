@@ -40,9 +40,9 @@ class GateTest {
         }
         checkout.write(LOG, "");
         checkout.write(STORE, "");
-        checkout.write("ranges/src/test/java/io/balsa/ranges/model/ModelTest.java", "@Slow");
+        checkout.write("ranges/src/test/java/io/balsa/ranges/model/ModelTest.java", "    @Slow");
         checkout.write("core/src/test/java/io/balsa/PageTest.java", "@Slow\n\"../notes/page\"");
-        checkout.write("core/src/test/java/io/balsa/LayersTest.java", "@Slow\n\"../extra/src\"");
+        checkout.write("core/src/test/java/io/balsa/LayersTest.java", "@Slow");
         checkout.write("peers/src/test/java/io/balsa/peers/AdapterTest.java", "");
         checkout.write(LOG_TEST, "@Thorough");
         checkout.write(HUGE_TEST, "@Thorough");
@@ -195,7 +195,6 @@ class GateTest {
         LOG + ", 'io/balsa/LayersTest,io/balsa/PageTest'",
         STORE + ", io/balsa/ranges/model/ModelTest",
         "notes/page, io/balsa/PageTest",
-        "extra/src/main/java/Port.java, io/balsa/LayersTest",
         "pom.xml, 'io/balsa/LayersTest,io/balsa/PageTest,io/balsa/ranges/model/ModelTest'"
     })
     void shouldRunTheSlowTestsOfAChangedModuleAndThoseThatReadAChangedFile(final String file, final String tests)
@@ -209,8 +208,32 @@ class GateTest {
     }
 
     @Test
+    void shouldRunASlowTestThatReadsAllModulesAfterAnyChangeOfCode() throws Exception {
+        checkout.write("core/src/test/java/io/balsa/ApiTest.java", "@Slow\nPath.of(\"..\", module)");
+        checkout.commit(1);
+        checkout.write(STORE, "changed");
+
+        assertThat(checkout.succeed("BASE=HEAD .ci/run slow").callsOf("io/balsa/ApiTest,")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"core/pom.xml", "core/src/main/sbe/peer.xml"})
+    void shouldChooseTheLongTestsOfAModuleWhenOtherFilesThanCodeChange(final String file) throws Exception {
+        checkout.write(file, "changed");
+
+        assertThat(select("tests 0")).containsExactly(LOG_TEST);
+    }
+
+    @Test
+    void shouldNeedNoQuickTestsWhenAllRelatedOnesAreSlow() throws Exception {
+        checkout.write("notes/page", "");
+
+        assertThat(checkout.succeed("BASE=HEAD .ci/quick tests").output()).contains("not needed: no test is related");
+    }
+
+    @Test
     void shouldOnlyVerifyWhenNothingDependsOnTheChange() throws Exception {
-        checkout.write("NEWS.md", "");
+        checkout.write("AUTHORS", "");
 
         assertThat(checkout.succeed("BASE=HEAD .ci/run").calls())
                 .filteredOn(call -> !call.endsWith("-version"))

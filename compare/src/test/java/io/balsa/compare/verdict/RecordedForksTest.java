@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Thorough
 class RecordedForksTest {
-    private static final Path RECORDINGS = Path.of("..", "results", "aa");
+    private static final Path RECORDINGS = Path.of("../results/aa");
     private static final int COMPARISONS = 200;
 
     @ParameterizedTest
