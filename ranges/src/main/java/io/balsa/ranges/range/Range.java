@@ -258,10 +258,7 @@ public final class Range {
         if (head.isFrozen()) {
             return Out.of(Status.MOVED);
         }
-        store(batch, Rows.sweep(batch, head, horizon, separates));
-        if (separates) {
-            versions.onMovedIn(head.deletedUntil());
-        }
+        store(batch, Rows.sweep(batch, head, horizon, separates, versions::onMovedIn));
         return reclaimUnless(!head.sweepFrom().equals(Key.FIRST));
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -173,12 +174,18 @@ final class Rows {
      * Deletes the next rows that no read at or above the horizon can see. After the last row, the sweep begins at the first one again.
      *
      * @param separates whether the other old rows and deleted keys of an earlier format move to their own areas
+     * @param onMovedDeletion gets the version of each deleted key that moves
      */
-    static Head sweep(final Batch batch, final Head head, final long newHorizon, final boolean separates) {
+    static Head sweep(
+            final Batch batch,
+            final Head head,
+            final long newHorizon,
+            final boolean separates,
+            final LongConsumer onMovedDeletion) {
         final List<Map.Entry<byte[], byte[]>> seen = new ArrayList<>();
         Head swept = head.swept(newHorizon, readSweepStep(batch, head, seen));
         for (final Map.Entry<byte[], byte[]> row : seen) {
-            swept = sweepRow(batch, swept, row.getKey(), row.getValue(), separates);
+            swept = sweepRow(batch, swept, row.getKey(), row.getValue(), separates, onMovedDeletion);
         }
         return separates && !swept.isMixed() ? swept.swept(0, Key.FIRST) : swept;
     }
@@ -210,7 +217,12 @@ final class Rows {
     }
 
     private static Head sweepRow(
-            final Batch batch, final Head head, final byte[] row, final byte[] stamped, final boolean separates) {
+            final Batch batch,
+            final Head head,
+            final byte[] row,
+            final byte[] stamped,
+            final boolean separates,
+            final LongConsumer onMovedDeletion) {
         final boolean isTop = Layout.isTop(row);
         if (isTop && !Layout.isDeleted(stamped)) {
             return head;
@@ -225,6 +237,9 @@ final class Rows {
         final byte[] moved = row.clone();
         moved[0] = isTop ? Layout.DELETED : Layout.OLD;
         batch.put(moved, stamped);
+        if (isTop) {
+            onMovedDeletion.accept(untilVersion);
+        }
         final Head copied = head.grown(0, head.sizes().plus(Sizes.of(moved, stamped)));
         return remove(batch, isTop ? copied.deleted(untilVersion) : copied, row, stamped);
     }

@@ -271,7 +271,7 @@ class RowsTest {
         head = head.inFormatThree();
 
         while (head.isMixed()) {
-            head = Rows.sweep(rows, head, 0, true);
+            head = Rows.sweep(rows, head, 0, true, versions::onMovedIn);
             restart();
             assertThat(List.of(keyCount(0), keyCount(1), keyCount(2), keyCount(3)))
                     .containsExactly(0, KEYS, KEYS, 0);
@@ -280,6 +280,21 @@ class RowsTest {
 
         assertThat(head.sweepFrom()).isEqualTo(Key.FIRST);
         assertThat(movesOf(() -> keyCount(3))).isLessThan(5);
+    }
+
+    @Test
+    void shouldStillSkipOldDeletionsAfterTheRowsOfAnEarlierFormatHaveMoved() {
+        head = Head.empty(Span.ALL).identified(1);
+        writeAndDelete();
+        head = head.inFormatThree();
+        write(key(0), null, 3);
+
+        while (head.isMixed()) {
+            head = Rows.sweep(rows, head, 0, true, versions::onMovedIn);
+            assertThat(List.of(keyCount(1), keyCount(2), keyCount(3))).containsExactly(KEYS, 2, 1);
+        }
+
+        assertThat(movesOf(() -> keyCount(2))).isLessThan(20);
     }
 
     private int keyCount(final long version) {
@@ -383,7 +398,7 @@ class RowsTest {
         int steps = 0;
 
         do {
-            head = Rows.sweep(rows, head, 2, false);
+            head = Rows.sweep(rows, head, 2, false, versions::onMovedIn);
             steps++;
         } while (!head.sweepFrom().equals(Key.FIRST));
 
