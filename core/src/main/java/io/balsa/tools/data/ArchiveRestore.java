@@ -11,7 +11,7 @@ import io.balsa.statemachine.TimedStateMachine;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,12 +61,12 @@ final class ArchiveRestore {
      * Builds a temporary backup from the archive, passes its path to the action, and then deletes the backup. If neither a time nor an
      * index is given, the backup has the newest state.
      */
-    <T> T withBackup(
+    void withBackup(
             final @Nullable Instant time,
             final @Nullable Long index,
             final RestoreFolder place,
-            final Function<Path, T> action) {
-        return place.withBackup(".restoring-backup", backup -> write(time, index, backup), action);
+            final Consumer<Path> action) {
+        place.withBackup(".restoring-backup", err, backup -> write(time, index, backup), action);
     }
 
     private void write(final @Nullable Instant time, final @Nullable Long index, final Path backup) {

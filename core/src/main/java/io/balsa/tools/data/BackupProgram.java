@@ -400,7 +400,7 @@ public final class BackupProgram {
                 requireIndex("--at-index", index);
             }
             final RestoreFolder place = ClusterRestore.requirePlace(service.localClusters(), disk, target, size);
-            return new ArchiveRestore(
+            new ArchiveRestore(
                             service,
                             disk,
                             absolute(source),
@@ -411,6 +411,7 @@ public final class BackupProgram {
                             index,
                             place,
                             backup -> restore(backup, place, clusterId, size, bump, RevisionBump.WARNING));
+            return CommandLine.ExitCode.OK;
         }
         final Path file = requireFile(source);
         if (time != null || index != null) {
@@ -418,13 +419,16 @@ public final class BackupProgram {
                     + "; leave out --at and --at-index, or restore from an archive (setting archive.dir)");
         }
         final RestoreFolder place = ClusterRestore.requirePlace(service.localClusters(), disk, target, size);
-        if (!service.isForeign(file)) {
-            return restore(file, place, clusterId, size, bump, RevisionBump.WARNING);
+        if (service.isForeign(file)) {
+            place.withBackup(
+                    ".importing",
+                    spec.commandLine().getErr(),
+                    backup -> convert(file, backup, clusterId),
+                    backup -> restore(backup, place, clusterId, size, bump, RevisionBump.IMPORT_WARNING));
+        } else {
+            restore(file, place, clusterId, size, bump, RevisionBump.WARNING);
         }
-        return place.withBackup(
-                ".importing",
-                backup -> convert(file, backup, clusterId),
-                backup -> restore(backup, place, clusterId, size, bump, RevisionBump.IMPORT_WARNING));
+        return CommandLine.ExitCode.OK;
     }
 
     private void restoreHosts(
@@ -442,7 +446,7 @@ public final class BackupProgram {
                 service,
                 disk,
                 set.files(),
-                place.unused("folder", BUMPED),
+                place.unused(BUMPED),
                 err,
                 files -> hosts.restore(disk, files, place, clusterId, size, err));
         print("restored", target, set);
@@ -457,7 +461,7 @@ public final class BackupProgram {
         }
     }
 
-    private int restore(
+    private void restore(
             final Path backup,
             final RestoreFolder target,
             final long clusterId,
@@ -465,30 +469,30 @@ public final class BackupProgram {
             final RevisionBump bump,
             final String warning) {
         if (!bump.isWanted()) {
-            final int exitCode = createCluster(backup, target, clusterId, size);
+            createCluster(backup, target, clusterId, size);
             spec.commandLine().getErr().println(warning);
-            return exitCode;
+            return;
         }
         final SnapshotFile file = GroupSet.verifyFile(disk, backup, progress());
         NodeRestore.requireNewCluster(file, clusterId);
-        return target.withBackup(
+        target.withBackup(
                 BUMPED,
+                spec.commandLine().getErr(),
                 bumped -> bump.write(service, disk, file, bumped, progress()),
                 bumped -> createCluster(bumped, target, clusterId, size));
     }
 
-    private int createCluster(final Path backup, final RestoreFolder target, final long clusterId, final int size) {
+    private void createCluster(final Path backup, final RestoreFolder target, final long clusterId, final int size) {
         final Map<Integer, Path> directories = ClusterRestore.restore(
                 service.localClusters(), disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, progress());
         final long index = SnapshotCopy.describe(disk, backup).head().index();
         if (asJson) {
             out.println(Json.line(Json.of(clusterId, target.path(), directories).put("index", index)));
-            return CommandLine.ExitCode.OK;
+            return;
         }
         directories.forEach((nodeId, data) -> out.println("node " + nodeId + "  data " + data));
         out.println("restored: cluster=" + clusterId + ", index=" + index + "; start it with: "
                 + PathText.command("cluster start --dir ") + PathText.quoted(target.path()));
-        return CommandLine.ExitCode.OK;
     }
 
     private static void requireIndex(final String option, final long index) {

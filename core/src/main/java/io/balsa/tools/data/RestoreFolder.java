@@ -5,11 +5,11 @@ import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
 import io.balsa.tools.ClusterException;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * The new or empty folder that a restore fills. No data directory appears in it until all are complete; {@link io.balsa.node.NodeRestore}
@@ -39,7 +39,7 @@ final class RestoreFolder {
             throw new ClusterException("the folder is a link to a directory that does not exist: folder=" + path
                     + "; mount its disk, create that directory, or use another folder");
         }
-        unused("folder", UNFINISHED);
+        unused(UNFINISHED);
         if (!isNew) {
             requireEmpty();
         }
@@ -59,19 +59,15 @@ final class RestoreFolder {
     }
 
     /** Lets the writer create a temporary backup, passes its path to the action, and then deletes it. */
-    <T> T withBackup(final String suffix, final Consumer<Path> writer, final Function<Path, T> action) {
-        final Path backup = unused("file", suffix);
-        writer.accept(backup);
-        try {
-            return action.apply(backup);
-        } finally {
-            delete(backup);
-        }
+    void withBackup(
+            final String suffix, final PrintWriter err, final Consumer<Path> writer, final Consumer<Path> action) {
+        ScratchFolder.use(
+                disk, unused(suffix), err, folder -> writer.andThen(action).accept(folder.resolve("backup")));
     }
 
     /** Writes the content under a temporary name, and then moves it into place. */
     void fill(final Folders.Content content) {
-        final Path unfinished = unused("folder", UNFINISHED);
+        final Path unfinished = unused(UNFINISHED);
         try {
             Folders.create(disk, unfinished, content);
             if (isNew) {
@@ -89,13 +85,13 @@ final class RestoreFolder {
         }
     }
 
-    /** Returns the path for a temporary file or folder on the same disk. Fails if an earlier restore has left it. */
-    Path unused(final String kind, final String suffix) {
+    /** Returns the path for a temporary folder on the same disk. Fails if an earlier restore has left it. */
+    Path unused(final String suffix) {
         final Path temporary =
                 isNew ? path.resolveSibling(path.getFileName() + suffix) : path.resolve("cluster" + suffix);
         if (disk.isTaken(temporary)) {
             throw new ClusterException(
-                    "an earlier restore did not finish: " + kind + "=" + temporary + "; delete it and try again");
+                    "an earlier restore did not finish: folder=" + temporary + "; delete it and try again");
         }
         return temporary;
     }
@@ -110,14 +106,6 @@ final class RestoreFolder {
             }
         } catch (final IOException e) {
             throw new ClusterException("the folder cannot be listed: folder=" + path + ", cause=" + e, e);
-        }
-    }
-
-    private void delete(final Path backup) {
-        try {
-            disk.delete(backup);
-        } catch (final IOException e) {
-            throw new ClusterException("a temporary file cannot be deleted: file=" + backup + ", cause=" + e, e);
         }
     }
 }

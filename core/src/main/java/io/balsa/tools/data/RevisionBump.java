@@ -3,13 +3,10 @@ package io.balsa.tools.data;
 import io.balsa.backup.ReadingProgress;
 import io.balsa.backup.ReplayedState;
 import io.balsa.disk.Disk;
-import io.balsa.disk.Folders;
-import io.balsa.disk.StorageException;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.tools.ClusterException;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -83,26 +80,11 @@ final class RevisionBump {
         }
         final LongConsumer progress = new ReadingProgress(err::println);
         final SortedMap<Integer, SnapshotFile> copies = new TreeMap<>();
-        // The copies have all data of the store, so Ctrl-C must delete them, too.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(disk, scratch, err), "balsa-restore-cleaner"));
-        try {
-            disk.createDirectories(scratch);
+        ScratchFolder.use(disk, scratch, err, folder -> {
             backups.forEach((id, file) -> copies.put(
-                    id, write(service, disk, file, scratch.resolve(file.path().getFileName()), progress)));
+                    id, write(service, disk, file, folder.resolve(file.path().getFileName()), progress)));
             action.accept(copies);
-        } catch (final IOException e) {
-            throw StorageException.of("the temporary folder cannot be created", scratch, e);
-        } finally {
-            delete(disk, scratch, err);
-        }
-    }
-
-    private static void delete(final Disk disk, final Path scratch, final PrintWriter err) {
-        try {
-            Folders.delete(disk, scratch);
-        } catch (final IOException e) {
-            err.println("warning: a temporary copy remains: folder=" + scratch + ", cause=" + e + "; delete it");
-        }
+        });
     }
 
     /** Writes a copy of the backup with the raised numbers. */
