@@ -4,6 +4,7 @@ import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimScheduler;
+import io.balsa.simulation.cluster.RequestAlarm;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
@@ -28,7 +29,6 @@ final class ReplayNode {
     private final Runnable step = this::step;
     private final Runnable sync = this::sync;
     private final Runnable tick = this::onTick;
-    private final Runnable requestsDue = this::onRequestsDue;
     private @Nullable SteppedNode node;
     private @Nullable IntSupplier cycle;
     private @Nullable IntSupplier diskWork;
@@ -81,9 +81,7 @@ final class ReplayNode {
         if (running.isSyncRequested()) {
             planSync();
         }
-        if (running.untilRequestsDueNs() != Long.MAX_VALUE) {
-            scheduler.after(running.untilRequestsDueNs(), requestsDue);
-        }
+        RequestAlarm.set(scheduler, running, ns -> ns, this::wakeUp);
         if (!tickPlanned) {
             tickPlanned = true;
             scheduler.after(running.untilNextTickNs() + 1, tick);
@@ -103,12 +101,6 @@ final class ReplayNode {
             // Repeats until there is no more work.
         }
         wakeUp();
-    }
-
-    private void onRequestsDue() {
-        if (Objects.requireNonNull(node).untilRequestsDueNs() <= 0) {
-            wakeUp();
-        }
     }
 
     private void onTick() {

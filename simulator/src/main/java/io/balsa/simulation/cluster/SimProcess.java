@@ -248,7 +248,10 @@ final class SimProcess {
     private void planTick(final SteppedAgents running) {
         if (sleeps) {
             sleep(running);
-        } else if (!tickPlanned) {
+            return;
+        }
+        RequestAlarm.set(scheduler, running, machine.clock()::untilPassed, this::wakeUp);
+        if (!tickPlanned) {
             tickPlanned = true;
             scheduler.after(machine.clock().untilPassed(running.untilNextTickNs()), tick);
         }

@@ -16,6 +16,7 @@ import io.balsa.node.SteppedHost;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.SimViolation;
+import io.balsa.simulation.cluster.RequestAlarm;
 import io.balsa.simulation.tcp.SimTcp;
 import java.util.Objects;
 import java.util.Random;
@@ -143,6 +144,8 @@ final class ScaleHost {
     private void work() {
         if (agents.doConsensusWork() > 0) {
             wakeUp();
+        } else {
+            RequestAlarm.set(scheduler, agents, ns -> ns, this::wakeUp);
         }
         if (failure != null) {
             throw SimViolation.unexpected(failure);
