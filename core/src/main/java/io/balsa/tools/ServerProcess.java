@@ -58,6 +58,9 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
         final Thread hook = new Thread(() -> closeOnRequest(asked, command.getOut()), "balsa-shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         endWithParent();
+        // Move the objects of the start to the old generation. Otherwise each of the rare young collections copies them
+        // again, under load.
+        System.gc();
         final Member self = config.self();
         final Thread firstLine = print(
                 command.getOut(),

@@ -100,10 +100,15 @@ class ProcessExitTest {
         run(1, front, "blocked");
     }
 
+    @Test
+    void shouldCollectTheGarbageOfAnyServerBeforeItIsReady() throws Exception {
+        assertThat(run(1, "server", "main")).containsSubsequence("(System.gc())", "node 1 serves");
+    }
+
     private String run(final int exitCode, final String front, final String call) throws Exception {
         final Path output = directory.resolve("output");
         final Process process = new ProcessBuilder(ChildJvm.command(
-                        List.of("--add-opens=java.base/java.lang=ALL-UNNAMED"),
+                        List.of("--add-opens=java.base/java.lang=ALL-UNNAMED", "-Xlog:gc"),
                         Program.class,
                         directory.resolve("data").toString(),
                         front,
@@ -154,7 +159,7 @@ class ProcessExitTest {
             }
             if (front.equals("server")) {
                 final CommandLine command = new CommandLine(CommandLine.Model.CommandSpec.create());
-                new ServerProcess(config, () -> {}, IOException::new, node::close).serve(command);
+                System.exit(new ServerProcess(config, () -> {}, IOException::new, node::close).serve(command));
             }
             if (front.equals("invoker")) {
                 new Thread(() -> Spin.until(() -> node.doWork() < 0)).start();

@@ -62,9 +62,6 @@ public final class ServerProgram implements Callable<Integer> {
         final KvStateMachine store = ServerProcess.started(KvStateMachine::new);
         final RaftNode node = ServerProcess.started(() -> RaftNode.launch(nodeConfig, store));
         start(gateways, node, store);
-        // Move the objects of the start to the old generation. Otherwise each of the rare young collections copies them
-        // again, under load.
-        System.gc();
         return new ServerProcess(nodeConfig, node::awaitStop, node::failure, () -> {
                     gateways.close();
                     node.close();
