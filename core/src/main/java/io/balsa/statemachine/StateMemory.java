@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.BufferUtil;
@@ -28,7 +29,7 @@ public final class StateMemory implements AutoCloseable {
     /** Memory allocated above the limit, in bytes. */
     private static final AtomicLong BEYOND = new AtomicLong();
 
-    /** Java needs this much for code, classes, threads and its compiler, however small the container is. */
+    /** A busy Java needs up to this much for code, classes, threads and its compiler, however small the container is. */
     private static final long JAVA_BYTES = 96 << 20;
     /** One sixteenth of the machine's memory is reserved besides, for the allocator's waste and for the page cache. */
     private static final int SHARE_FOR_JAVA = 16;
@@ -50,6 +51,7 @@ public final class StateMemory implements AutoCloseable {
      * @param bytes length, at least 1
      */
     public StateMemory(final int bytes) {
+        Limit.update();
         direct = allocateDirect(bytes);
         if (direct == null) {
             buffer = new UnsafeBuffer(UnsafeApi.allocateMemory(bytes), bytes);
@@ -117,9 +119,10 @@ public final class StateMemory implements AutoCloseable {
      * @param setBytes limit of the JVM
      * @param heapBytes maximum size of the heap
      * @param machineBytes memory of the machine or of the container
+     * @param javaBytes what heap and code have taken so far. The code costs the state nothing while it fits into the unused part of the heap's room
      */
-    static long limit(final long setBytes, final long heapBytes, final long machineBytes) {
-        final long restBytes = machineBytes - heapBytes - JAVA_BYTES - machineBytes / SHARE_FOR_JAVA;
+    static long limit(final long setBytes, final long heapBytes, final long machineBytes, final long javaBytes) {
+        final long restBytes = machineBytes - Math.max(heapBytes, javaBytes) - machineBytes / SHARE_FOR_JAVA;
         return Math.min(setBytes, Math.max(restBytes, machineBytes / LEAST_SHARE));
     }
 
@@ -130,10 +133,10 @@ public final class StateMemory implements AutoCloseable {
 
     /**
      * Returns how much memory is left below the limit, in bytes. The result is negative if committed commands needed
-     * memory above the limit.
+     * memory above the limit. In a small container, up to 96 MiB for Java's code count as used once the heap has been nearly full.
      */
     public static long freeBytes() {
-        return Limit.BYTES - Limit.DIRECT_BUFFERS.getMemoryUsed() - BEYOND.get();
+        return Limit.currentBytes - Limit.DIRECT_BUFFERS.getMemoryUsed() - BEYOND.get();
     }
 
     /** Releases the block. Further calls have no effect. */
@@ -149,6 +152,7 @@ public final class StateMemory implements AutoCloseable {
         } else {
             BufferUtil.free(direct);
         }
+        Limit.update();
     }
 
     /** The limit for memory outside the heap. It is computed at its first use, when a node starts. */
@@ -158,16 +162,37 @@ public final class StateMemory implements AutoCloseable {
                         .filter(pool -> pool.getName().equals("direct"))
                         .findFirst()
                         .orElseThrow();
-        static final long BYTES = bytes();
+        static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+        static final long MACHINE_BYTES = machineBytes();
+        static final long BYTES = limit(setBytes(), HEAP_BYTES, MACHINE_BYTES, 0);
+        static volatile long currentBytes = BYTES;
 
         private Limit() {}
 
-        private static long bytes() {
+        private static long setBytes() {
             final long set = Long.parseLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                     .getVMOption("MaxDirectMemorySize")
                     .getValue());
-            final long heapBytes = Runtime.getRuntime().maxMemory();
-            return limit(set > 0 ? set : heapBytes, heapBytes, machineBytes());
+            return set > 0 ? set : HEAP_BYTES;
+        }
+
+        /** Measures Java, unless the machine has room for the most that it takes. */
+        static void update() {
+            if (limit(BYTES, HEAP_BYTES, MACHINE_BYTES, HEAP_BYTES + JAVA_BYTES) < BYTES) {
+                // Threads, symbols and the compiler are in no pool, and take about as much as code and classes.
+                final long javaBytes = Math.min(HEAP_BYTES, touchedBytes(MemoryType.HEAP))
+                        + Math.min(JAVA_BYTES, 2 * touchedBytes(MemoryType.NON_HEAP));
+                currentBytes = limit(BYTES, HEAP_BYTES, MACHINE_BYTES, javaBytes);
+            }
+        }
+
+        /** The operating system provides a page when it is first used, and takes it back when its pool shrinks. */
+        private static long touchedBytes(final MemoryType type) {
+            return ManagementFactory.getMemoryPoolMXBeans().stream()
+                    .filter(pool -> pool.getType() == type)
+                    .mapToLong(pool -> Math.min(
+                            pool.getPeakUsage().getUsed(), pool.getUsage().getCommitted()))
+                    .sum();
         }
     }
 }
