@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AppliedSnapshot implements AutoCloseable {
     private SnapshotHead head;
-    private @Nullable ClockImage clock;
+    private volatile @Nullable ClockImage clock;
     private final SessionImage sessions;
     private final StateSnapshot state;
     private final SnapshotBrake brake;
@@ -35,11 +35,17 @@ public final class AppliedSnapshot implements AutoCloseable {
             final SessionImage sessions,
             final StateSnapshot state,
             final MemoryGauge memory) {
-        brake = new SnapshotBrake(memory, state);
+        brake = new SnapshotBrake(memory, this::keptBytes);
         this.head = head;
         this.clock = clock;
         this.sessions = sessions;
         this.state = state;
+    }
+
+    private long keptBytes() {
+        final ClockImage timers = clock;
+        final long timerBytes = timers == null ? 0 : timers.keptBytes();
+        return Math.min(state.keptBytes(), Long.MAX_VALUE - timerBytes) + timerBytes;
     }
 
     /** Returns the metadata of the snapshot, such as its index, term and membership. */

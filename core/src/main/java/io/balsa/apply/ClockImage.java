@@ -51,6 +51,11 @@ final class ClockImage implements AutoCloseable {
         buffer = new UnsafeBuffer(new byte[HEADER_LENGTH + Math.min(timerCount, TIMERS_PER_WRITE) * TIMER_LENGTH]);
     }
 
+    /** Returns the most memory that the old versions of the timers can take. Any thread may call this. */
+    long keptBytes() {
+        return (long) timerCount * ReplicatedClock.BYTES_PER_TIMER;
+    }
+
     /** Writes the next part. Returns whether more parts follow. */
     boolean write(final SnapshotSink sink) throws IOException {
         if (written < 0) {

@@ -169,18 +169,21 @@ final class EntryBatches {
         final SnapshotBrake open = brake;
         if (open != null && open.isReleased()) {
             brake = null;
+        } else if (open != null) {
+            open.beginBatch();
         }
         limit.begin();
         while (limit.isOpen()
                 && reply.hasRoom()
                 && !isPaused()
-                && (open == null || open.mayApply())
+                && (open == null || !open.isHolding())
                 && (isInEntry || cursor.tryNext(untilIndex))) {
             if (!isInEntry && rights != null && rights.mustWait(cursor)) {
                 cursor.seek(cursor.index());
                 break;
             }
             applyEntry(scratch);
+            countKeptMemory(open);
             limit.onDone();
             // A state on disk is written only between two entries. So batches must not always end inside one.
             if (diskState != null && !isInEntry && (wasInEntry || diskState.isBatchFull())) {
@@ -190,8 +193,15 @@ final class EntryBatches {
         if (hasChanged) {
             hasChanged = false;
             endBatch();
+            countKeptMemory(open);
         }
         return limit.end();
+    }
+
+    private static void countKeptMemory(final @Nullable SnapshotBrake open) {
+        if (open != null) {
+            open.count();
+        }
     }
 
     private void applyEntry(final ApplyScratch scratch) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicatedClock implements Timers {
     private static final System.Logger LOG = Logs.named("io.balsa.statemachine");
     /** Memory that is counted for a timer. This is about twice its usual size. */
-    private static final int BYTES_PER_TIMER = 64;
+    static final int BYTES_PER_TIMER = 64;
 
     /** Shared by all replicas that have not used their clock. It never changes. */
     private static final TimerSet NO_TIMERS = new TimerSet();

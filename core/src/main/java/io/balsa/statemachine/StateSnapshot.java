@@ -6,8 +6,8 @@ import java.io.IOException;
 /**
  * The state of a state machine at one log index. It is written while the state machine continues.
  *
- * <p>The view may keep old versions of what changes meanwhile. If the heap or the {@link StateMemory} then runs short, the node applies no
- * commands until the view is closed.
+ * <p>The view may keep old versions of what changes meanwhile. If they use up the heap or the {@link StateMemory}, the node applies no
+ * commands until the view is closed; see {@link #keptBytes}.
  *
  * <p>Threading: created by {@link StateMachine#beginSnapshot} on the apply thread. One other thread then calls {@link #write} and
  * {@link #close}, in parallel to {@link StateMachine#apply} and {@link StateMachine#query}. That thread sees all earlier changes of the apply
@@ -24,9 +24,21 @@ public interface StateSnapshot extends AutoCloseable {
     boolean write(SnapshotSink sink) throws IOException;
 
     /**
-     * Returns how much memory outside the heap the state has allocated, and can still use for its copies. The apply thread calls this.
+     * Returns at most how many bytes of memory this view keeps for old versions of what has changed since it began. A view that is a copy,
+     * or reads from a disk, should return 0: it then never delays a command.
      *
-     * @hidden only the key-value store uses it
+     * <p>By default, the size is unknown. The node then counts what the commands allocate, as far as the free memory falls, too.
+     *
+     * <p>Threading: the apply thread calls this, possibly during {@link #write} or {@link #close}. It must not block or throw.
+     */
+    default long keptBytes() {
+        return Long.MAX_VALUE;
+    }
+
+    /**
+     * Has no effect, because memory that the state reuses is not counted.
+     *
+     * @hidden remains for programs that override it
      */
     default long spareBytes() {
         return 0;

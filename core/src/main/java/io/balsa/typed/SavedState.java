@@ -64,6 +64,11 @@ final class SavedState implements StateSnapshot {
     }
 
     @Override
+    public long keptBytes() {
+        return 0;
+    }
+
+    @Override
     public void close() {
         // Nothing to release: the garbage collector frees the bytes.
     }

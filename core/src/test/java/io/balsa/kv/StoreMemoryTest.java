@@ -25,6 +25,7 @@ import io.balsa.testing.ChildJvm;
 import io.balsa.testing.Seeds;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -371,6 +372,36 @@ class StoreMemoryTest {
         return kv.machine.canTake(new UnsafeBuffer(command), 0, command.length, 0);
     }
 
+    @Test
+    void shouldAcceptWritesWhenOnlyGarbageFillsTheMemory() {
+        final AtomicReference<Object> buffer = new AtomicReference<>(new Object());
+        final WeakReference<Object> garbage = new WeakReference<>(buffer.get());
+        final StoreRoom room = new StoreRoom(() -> garbage.refersTo(null) ? 3 * MEGABYTE : 0, MEGABYTE);
+        try (KvStateMachine machine = new KvStateMachine(room)) {
+            buffer.set(null);
+
+            assertThat(canTake(machine, KvRequestLayout.PUT, MEGABYTE / 2, 0)).isTrue();
+        }
+        assertThat(log.linesWith("no memory to grow")).isEmpty();
+    }
+
+    @Test
+    void shouldCountOnlyOldVersionsAsKeptByASnapshot() {
+        try (KvHarness kv = new KvHarness(1 << 16)) {
+            final KvClient client = KvHistoryTest.clientOf(kv);
+            kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+            client.limitHistory(HistoryLimits.NOTHING);
+            IntStream.range(0, 20).forEach(i -> client.put(new byte[] {1, (byte) i}, new byte[100_000]));
+            try (StateSnapshot view = kv.machine.beginSnapshot()) {
+                IntStream.range(0, 20).forEach(i -> client.put(new byte[] {2, (byte) i}, new byte[100_000]));
+                assertThat(view.keptBytes()).isLessThan(100_000);
+
+                IntStream.range(0, 20).forEach(i -> client.put(new byte[] {1, (byte) i}, new byte[100_000]));
+                assertThat(view.keptBytes()).isBetween(1_800_000L, 2_200_000L);
+            }
+        }
+    }
+
     /** Each warning triggers a garbage collection, which stops the whole node. */
     @Test
     void shouldLogOnceThatTheStoreIsFullWhenOnlyManyCommandsExceedIt() {
@@ -387,7 +418,7 @@ class StoreMemoryTest {
                 .singleElement()
                 .asString()
                 .contains("every node more memory (-XX:MaxDirectMemorySize, and enough"
-                        + " RAM for it): usedBytes=81920, limitBytes=");
+                        + " RAM for it in the machine or container): usedBytes=81920, limitBytes=");
     }
 
     @Thorough

@@ -9,7 +9,10 @@ import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -28,13 +31,20 @@ final class CopyingMachine implements StateMachine {
 
     volatile boolean mayEnd = true;
     volatile long spareUnits;
+    volatile long freedUnits;
+    volatile long declaredUnits = Long.MAX_VALUE;
     volatile boolean isViewOpen;
     volatile boolean hasLoadedBesideView;
     volatile Runnable afterLoadedPiece = () -> {};
     private volatile long hash = StateHash.SEED;
 
     MemoryGauge directMemory() {
-        return new MemoryGauge(LIMIT, () -> ROOM - copies.get(), () -> false);
+        return gaugeOf(() -> ROOM + freedUnits - Math.max(0, copies.get() - spareUnits));
+    }
+
+    /** Returns the gauge of a memory without garbage. */
+    static MemoryGauge gaugeOf(final LongSupplier freeUnits) {
+        return new MemoryGauge(BooleanSupplier::getAsBoolean, List.of(MemoryGauge.Area.outsideHeap(LIMIT, freeUnits)));
     }
 
     @Override
@@ -75,8 +85,8 @@ final class CopyingMachine implements StateMachine {
             }
 
             @Override
-            public long spareBytes() {
-                return spareUnits;
+            public long keptBytes() {
+                return declaredUnits;
             }
 
             @Override

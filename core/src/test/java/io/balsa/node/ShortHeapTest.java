@@ -31,20 +31,37 @@ class ShortHeapTest {
     @ParameterizedTest
     @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
     void shouldFinishSnapshotsWithinTheHeap(final String collector, @TempDir final Path directory) throws Exception {
+        assertThat(run(collector, directory, "keeps")).contains("is short of memory");
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
+    void shouldNotWaitWhenTheOldBlocksAreGarbage(final String collector, @TempDir final Path directory)
+            throws Exception {
+        assertThat(run(collector, directory, "drops")).doesNotContain("is short of memory");
+    }
+
+    private static String run(final String collector, final Path directory, final String view) throws Exception {
         final List<String> flags =
                 List.of(collector, "-Xmx72m", "-XX:MaxDirectMemorySize=256m", "-XX:+ExitOnOutOfMemoryError");
-        final Process process = new ProcessBuilder(ChildJvm.command(flags, Blocks.class, directory.toString()))
+        final Process process = new ProcessBuilder(ChildJvm.command(flags, Blocks.class, directory.toString(), view))
                 .redirectErrorStream(true)
                 .start();
 
         final String said = new String(process.getInputStream().readAllBytes(), UTF_8);
 
         assertThat(process.waitFor()).as(said).isZero();
-        assertThat(said).contains("is short of memory");
+        return said;
     }
 
     static final class Blocks implements StateMachine {
         private final byte[][] blocks = new byte[BLOCKS][BLOCK_BYTES];
+        private final boolean keepsOldBlocks;
+
+        Blocks(final boolean keepsOldBlocks) {
+            this.keepsOldBlocks = keepsOldBlocks;
+        }
 
         public static void main(final String[] arguments) {
             final NodeConfig config = SmallNode.config()
@@ -55,7 +72,7 @@ class ShortHeapTest {
                     .set(NodeSetting.SNAPSHOT_ENTRIES, BLOCKS)
                     .set(NodeSetting.SNAPSHOT_WRITE_BYTES, 1 << 20)
                     .build();
-            try (RaftNode node = RaftNode.launch(config, new Blocks())) {
+            try (RaftNode node = RaftNode.launch(config, new Blocks(arguments[1].equals("keeps")))) {
                 while (node.status().snapshotIndex() < 2 * BLOCKS) {
                     Stream.generate(() -> node.submit(new byte[1]))
                             .limit(200)
@@ -77,13 +94,13 @@ class ShortHeapTest {
 
         @Override
         public StateSnapshot beginSnapshot() {
-            final byte[][] view = blocks.clone();
+            final byte[][] view = keepsOldBlocks ? blocks.clone() : new byte[BLOCKS][1 << 10];
             return new StateSnapshot() {
                 private int next;
 
                 @Override
                 public boolean write(final SnapshotSink sink) throws IOException {
-                    sink.write(new UnsafeBuffer(view[next++]), 0, BLOCK_BYTES);
+                    sink.write(new UnsafeBuffer(view[next]), 0, view[next++].length);
                     return next < BLOCKS;
                 }
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -110,7 +111,10 @@ class ShortMemoryTest {
 
     @Test
     void shouldWaitWhenTheHeapIsShort() {
-        start(new MemoryGauge(0, () -> 1, () -> machine.copies.get() > 0), config -> {});
+        final MemoryGauge.Area direct = MemoryGauge.Area.outsideHeap(CopyingMachine.LIMIT, () -> CopyingMachine.ROOM);
+        final MemoryGauge.Area heap =
+                new MemoryGauge.Area(10, 8, () -> CopyingMachine.ROOM - machine.copies.get(), machine.copies::get);
+        start(new MemoryGauge(BooleanSupplier::getAsBoolean, List.of(direct, heap)), config -> {});
         machine.mayEnd = false;
 
         write(3 * ENTRIES);
@@ -131,6 +135,33 @@ class ShortMemoryTest {
         cluster.assertAlike();
         assertThat(machine.isViewOpen).isTrue();
         assertThat(log.linesWith(WARNING)).isEmpty();
+    }
+
+    @Test
+    void shouldNotWaitForAViewThatKeepsNothing() {
+        start(machine.directMemory(), config -> {});
+        machine.declaredUnits = 0;
+        machine.mayEnd = false;
+
+        write(3 * ENTRIES);
+
+        cluster.assertAlike();
+        assertThat(machine.copies.get()).isGreaterThan(CopyingMachine.ROOM);
+        assertThat(log.linesWith(WARNING)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldContinueDuringTheSnapshotWhenMemoryIsFreeAgain(final int applyThread) {
+        start(machine.directMemory(), config -> config.set(NodeSetting.APPLY_THREAD, applyThread));
+        machine.mayEnd = false;
+        write(3 * ENTRIES);
+        assertThat(follower().appliedIndex()).isLessThan(2L * ENTRIES);
+
+        machine.freedUnits = 1000;
+
+        cluster.assertAlike();
+        assertThat(machine.isViewOpen).isTrue();
     }
 
     @Test
@@ -172,8 +203,9 @@ class ShortMemoryTest {
         assertThat(log.linesWith("node 3 installed a snapshot")).isNotEmpty();
     }
 
-    @Test
-    void shouldHoldOnlyTheReplicaWithTheSnapshotOnAHost(@TempDir final Path directory) {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1000})
+    void shouldHoldOnlyTheReplicaWithTheSnapshotOnAHost(final int freedUnits, @TempDir final Path directory) {
         final Environment environment = new MachineEnvironment() {
             @Override
             public MemoryGauge memory() {
@@ -206,10 +238,12 @@ class ShortMemoryTest {
             Spin.until(() -> !log.linesWith(WARNING).isEmpty());
             assertThat(Spin.join(host.group(2).submit(CountingMachine.ADD))).isNotEmpty();
             assertThat(answers.get(ENTRIES - 1)).isNotDone();
-            machine.mayEnd = true;
+            machine.mayEnd = freedUnits == 0;
+            machine.freedUnits = freedUnits;
 
             answers.forEach(Spin::join);
-            assertThat(machine.mostCopies.get()).isLessThanOrEqualTo(CopyingMachine.ROOM);
+            assertThat(machine.mostCopies.get()).isLessThanOrEqualTo(CopyingMachine.ROOM + freedUnits);
+            machine.mayEnd = true;
         }
     }
 

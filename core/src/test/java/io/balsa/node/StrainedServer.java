@@ -57,7 +57,7 @@ final class StrainedServer implements AutoCloseable {
     int outOfOrder;
     /** Whether queries get late answers, from an executor that runs one in each step. */
     boolean answersLate;
-    /** Time that the next snapshot takes, during which the heap is short. With 0, the service takes no snapshots. */
+    /** Time that the next snapshot takes, during which memory is short. With 0, the service takes no snapshots. */
     long snapshotNs;
 
     private final Queue<Runnable> lateAnswers = new ArrayDeque<>();
@@ -83,7 +83,7 @@ final class StrainedServer implements AutoCloseable {
         final MachineEnvironment machine = new MachineEnvironment(new SimDisk(), nowNs::get) {
             @Override
             public MemoryGauge memory() {
-                return new MemoryGauge(0, () -> 1, () -> true);
+                return CopyingMachine.gaugeOf(new AtomicLong()::decrementAndGet);
             }
         };
         clientConfig.members(self.clientAddress());

@@ -4,6 +4,7 @@ import io.balsa.codec.CommandFrame;
 import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.page.StorePages;
+import io.balsa.monitoring.Garbage;
 import io.balsa.monitoring.Logs;
 import io.balsa.statemachine.StateMemory;
 import java.util.concurrent.atomic.AtomicLong;
@@ -188,6 +189,10 @@ public final class StoreRoom {
         final long room = makeRoom(store, reservedBytes, neededBytes);
         final boolean fits = neededBytes <= room;
         if (!fits && !isFull) {
+            // The margin keeps a nearly full store from collecting for each command.
+            if (Garbage.collect(() -> room(store, reservedBytes) >= neededBytes + reservedBytes)) {
+                return true;
+            }
             isFull = true;
             missedBytes = neededBytes;
             LOG.log(
@@ -197,13 +202,10 @@ public final class StoreRoom {
                             + (store.memory().growthWithin(heapBytes) < unusedBytes(store)
                                     ? " (-Xmx"
                                     : " (-XX:MaxDirectMemorySize")
-                            + ", and enough RAM for it): usedBytes="
+                            + ", and enough RAM for it in the machine or container): usedBytes="
                             + store.usedBytes() + ", limitBytes="
-                            + StateMemory.limitBytes() + ", leases="
+                            + StateMemory.limitBytes() + ", machineBytes=" + StateMemory.machineBytes() + ", leases="
                             + store.leases().size());
-            // Direct buffers that are no longer referenced count as used memory until they are garbage collected. A
-            // node allocates so little that a garbage collection might never start by itself.
-            System.gc();
         } else if (isFull && room > Math.max(reservedBytes, missedBytes)) {
             isFull = false;
             hasWarnedOfTrims = false;

@@ -93,8 +93,9 @@ public final class StoreSnapshot implements StateSnapshot {
     }
 
     @Override
-    public long spareBytes() {
-        return changingMemory.freeBytes();
+    public long keptBytes() {
+        return changingMemory.pages().retiredBytes()
+                + changingMemory.valuePages().retiredBytes();
     }
 
     @Override

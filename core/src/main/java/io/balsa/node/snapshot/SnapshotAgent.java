@@ -111,7 +111,7 @@ public final class SnapshotAgent implements Agent {
         return snapshot != null || offered.get() != null;
     }
 
-    /** Returns whether the replica is short of memory until the current snapshot ends. */
+    /** Returns whether the replica is short of memory because of the current snapshot. */
     boolean isUrgent() {
         final AppliedSnapshot underWay = snapshot == null ? offered.get() : snapshot;
         return underWay != null && underWay.brake().isUrgent();

@@ -100,6 +100,11 @@ public final class PageArena {
         return usedPages;
     }
 
+    /** Returns the memory that only the snapshot still uses. */
+    public long retiredBytes() {
+        return (long) retired.size() * pageLength;
+    }
+
     /** If the reader has released its snapshot, makes the memory that only the snapshot used available again. */
     void takeBack() {
         if (frozen != null && frozen.isReleased()) {
