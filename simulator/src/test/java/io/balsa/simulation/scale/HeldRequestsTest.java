@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.node.SteppedHost;
 import io.balsa.testing.QuietNodes;
+import io.balsa.testing.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(QuietNodes.class)
 class HeldRequestsTest {
     /** The commands stop as soon as the host holds one, so that no later command wakes it. */
+    @Slow
     @Test
     void shouldTakeHeldRequestsWhenTheyAreDue() {
         final ScaleCluster cluster = new ScaleCluster(1, 3, (id, settings) -> settings);
