@@ -10,6 +10,9 @@ import java.util.function.Consumer;
 
 /** A folder for the temporary backups of a restore. They have all data of the store, so a failure and Ctrl-C delete them, too. */
 final class ScratchFolder {
+    /** The restore continues beside the hook, and may create or delete a file in the middle of an attempt. */
+    private static final int MOST_ATTEMPTS = 10;
+
     private ScratchFolder() {}
 
     /** Creates a folder that does not exist yet, passes it to the action, and then deletes it. */
@@ -32,10 +35,15 @@ final class ScratchFolder {
     }
 
     private static synchronized void delete(final Disk disk, final Path folder, final PrintWriter err) {
-        try {
-            Folders.delete(disk, folder);
-        } catch (final IOException e) {
-            err.println("warning: a temporary copy remains: folder=" + folder + ", cause=" + e + "; delete it");
+        IOException failure = null;
+        for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+            try {
+                Folders.delete(disk, folder);
+                return;
+            } catch (final IOException e) {
+                failure = e;
+            }
         }
+        err.println("warning: a temporary copy remains: folder=" + folder + ", cause=" + failure + "; delete it");
     }
 }

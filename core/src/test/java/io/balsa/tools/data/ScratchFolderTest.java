@@ -40,6 +40,20 @@ class ScratchFolderTest {
         assertThat(folder).isEmptyDirectory();
     }
 
+    @Test
+    void shouldLeaveNoCopyWhenFilesAppearDuringTheDeletion() {
+        final Path scratch = folder.resolve("scratch");
+        final StoppingDisk disk = new StoppingDisk(done -> {
+            if (done < 6 && Files.exists(scratch)) {
+                Restore.write(scratch.resolve("part-" + done));
+            }
+        });
+
+        ScratchFolder.use(disk, scratch, new PrintWriter(Writer.nullWriter()), used -> {});
+
+        assertThat(folder).isEmptyDirectory();
+    }
+
     static final class Restore {
         private Restore() {}
 
