@@ -33,20 +33,28 @@ class RealComparisonTest {
     @Test
     void shouldFailABuildThatAllocatesMore() throws Exception {
         final List<String> arguments = new ArrayList<>(List.of(
-                "TurnsBenchmark.allocate", "--warmup-iterations=0", "--iterations=2", "--iteration-ms=10", "--minutes=4"));
-        for (final String flag : List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx32m", "-Dturns.notes=" + folder.resolve("notes"))) {
+                "TurnsBenchmark.allocate",
+                "--warmup-iterations=0",
+                "--iterations=2",
+                "--iteration-ms=10",
+                "--minutes=4"));
+        for (final String flag : List.of(
+                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx32m", "-Dturns.notes=" + folder.resolve("notes"))) {
             arguments.addAll(List.of("--old-jvm-arg=" + flag, "--new-jvm-arg=" + flag));
         }
         arguments.add("--new-jvm-arg=-Dturns.bytes=4000000");
 
         final Process versus = start(2, arguments);
         try {
-            assertThat(versus.waitFor()).as(() -> Assertions.contentOf(folder.resolve("log").toFile())).isOne();
+            assertThat(versus.waitFor())
+                    .as(() -> Assertions.contentOf(folder.resolve("log").toFile()))
+                    .isOne();
         } finally {
             versus.destroy();
         }
 
-        final Path directory = FileTree.list(folder.resolve(".versus/comparisons")).get(0);
+        final Path directory =
+                FileTree.list(folder.resolve(".versus/comparisons")).get(0);
         assertThat(folder.resolve("log")).content(StandardCharsets.UTF_8).contains("REGRESSED", "1 allocates more");
         assertThat(directory.resolve("report/index.html")).content().contains("TurnsBenchmark.allocate");
     }
@@ -111,7 +119,8 @@ class RealComparisonTest {
     /** Runs Versus on this many builds until it has printed a text. Returns the file with its output. */
     private Path interrupt(final int builds, final String awaited) throws Exception {
         final Path log = folder.resolve("log");
-        final Process versus = start(builds, List.of("FeaturesBenchmark.both", "--warmup-iterations=0", "--iterations=2", "--margin=0.001"));
+        final Process versus = start(
+                builds, List.of("FeaturesBenchmark.both", "--warmup-iterations=0", "--iterations=2", "--margin=0.001"));
         try {
             Spin.until(() ->
                     !versus.isAlive() || Assertions.contentOf(log.toFile()).contains(awaited));

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CoverageTest {
     private static final Pattern HAS_TESTS =
             Pattern.compile("^ *@(Test|ParameterizedTest|TestFactory|RepeatedTest|UnderFaults)\\b", Pattern.MULTILINE);
-    private static final Pattern NEEDED_PROPERTY = Pattern.compile(
-            "(?:@Tag\\(\"|Boolean\\.getBoolean\\(\"balsa\\.)(?!accept)([^\"]+)\"\\s*[,)]");
+    private static final Pattern NEEDED_PROPERTY =
+            Pattern.compile("(?:@Tag\\(\"|Boolean\\.getBoolean\\(\"balsa\\.)(?!accept)([^\"]+)\"\\s*[,)]");
 
     /** The sources of the test classes, by path. */
     private static final Map<String, String> TESTS = new TreeMap<>();
@@ -101,7 +101,8 @@ class CoverageTest {
     void shouldSelectTestsOnlyByTags() {
         final Pattern condition = Pattern.compile("^ *@(Disabled\\b|(En|Dis)abledIf)", Pattern.MULTILINE);
 
-        assertThat(TESTS.keySet()).noneMatch(test -> condition.matcher(TESTS.get(test)).find());
+        assertThat(TESTS.keySet())
+                .noneMatch(test -> condition.matcher(TESTS.get(test)).find());
     }
 
     @Test
@@ -110,19 +111,31 @@ class CoverageTest {
 
         assertThat(sourcesOfTests())
                 .filteredOn(file -> file.toString().endsWith(".java"))
-                .noneMatch(file -> outside.matcher(contentOf(REAL.resolve(file).toFile())).find());
+                .noneMatch(file ->
+                        outside.matcher(contentOf(REAL.resolve(file).toFile())).find());
     }
 
     @Test
     void shouldUseEachProductOnceInTheQuickTests() {
         final Pattern mark = Pattern.compile("^ *@EndToEnd\\(\"(.*)\"\\)", Pattern.MULTILINE);
-        final Pattern hidden = Pattern.compile("\n@(Slow|Thorough)\n|@(Slow|Thorough)(\n.+)*@EndToEnd|@EndToEnd(.+\n)+ *@(Slow|Thorough)");
+        final Pattern hidden = Pattern.compile(
+                "\n@(Slow|Thorough)\n|@(Slow|Thorough)(\n.+)*@EndToEnd|@EndToEnd(.+\n)+ *@(Slow|Thorough)");
 
         assertThat(TESTS.values().stream()
-                        .filter(source -> mark.matcher(source).find() && !hidden.matcher(source).find())
+                        .filter(source -> mark.matcher(source).find()
+                                && !hidden.matcher(source).find())
                         .flatMap(source -> mark.matcher(source).results().map(product -> product.group(1))))
                 .doesNotHaveDuplicates()
-                .contains("consensus module", "nodes", "hosts", "key-value store", "gateway for etcd", "range store", "test kit", "suite", "Versus");
+                .contains(
+                        "consensus module",
+                        "nodes",
+                        "hosts",
+                        "key-value store",
+                        "gateway for etcd",
+                        "range store",
+                        "test kit",
+                        "suite",
+                        "Versus");
     }
 
     @Test

@@ -115,7 +115,8 @@ class FullCheckTest {
         ".mvn/jvm.config, verify allocation long-core long-layouts-1"
     })
     void shouldRunOnlyTheStagesWhoseInputsHaveChanged(final String file, final String stages) throws Exception {
-        checkout.succeed("echo 'choose_stages() { STAGES=\"verify allocation long-core long-layouts-1\"; }' >>.ci/lib.sh && .ci/full");
+        checkout.succeed(
+                "echo 'choose_stages() { STAGES=\"verify allocation long-core long-layouts-1\"; }' >>.ci/lib.sh && .ci/full");
         checkout.write(file, "");
 
         assertThat(checkout.succeed(".ci/full").output().lines())

@@ -35,7 +35,8 @@ class GateTest {
     @BeforeEach
     void create(@TempDir final Path folder) throws IOException, InterruptedException {
         checkout = new FakeCheckout(folder);
-        for (final String module : List.of("ranges", "etcd", "simulator", "bench", "peers", "peers/aeron", "peers/ignite")) {
+        for (final String module :
+                List.of("ranges", "etcd", "simulator", "bench", "peers", "peers/aeron", "peers/ignite")) {
             checkout.write(module + "/pom.xml", "<artifactId>balsa-core</artifactId>");
         }
         checkout.write(LOG, "");
@@ -213,7 +214,8 @@ class GateTest {
         checkout.commit(1);
         checkout.write(STORE, "changed");
 
-        assertThat(checkout.succeed("BASE=HEAD .ci/run slow").callsOf("io/balsa/ApiTest,")).hasSize(1);
+        assertThat(checkout.succeed("BASE=HEAD .ci/run slow").callsOf("io/balsa/ApiTest,"))
+                .hasSize(1);
     }
 
     @ParameterizedTest

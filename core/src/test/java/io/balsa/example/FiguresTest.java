@@ -47,7 +47,10 @@ class FiguresTest {
             if (Boolean.getBoolean("balsa.accept")) {
                 Files.writeString(page, filled);
             }
-            assertThat(page).usingCharset(UTF_8).as("to copy the figures, add -Dbalsa.accept=true").hasContent(filled.toString());
+            assertThat(page)
+                    .usingCharset(UTF_8)
+                    .as("to copy the figures, add -Dbalsa.accept=true")
+                    .hasContent(filled.toString());
         }
         used.remove(ALL);
         assertThat(parts()).containsExactlyInAnyOrderElementsOf(used);
@@ -73,7 +76,9 @@ class FiguresTest {
                     .forEach(owed::add);
         }
 
-        assertThat(ReadmeTest.ROOT.resolve("docs/measure/figures.md")).content(UTF_8).contains(owed);
+        assertThat(ReadmeTest.ROOT.resolve("docs/measure/figures.md"))
+                .content(UTF_8)
+                .contains(owed);
     }
 
     @Test
