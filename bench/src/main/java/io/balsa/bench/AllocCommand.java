@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -58,7 +59,7 @@ final class AllocCommand implements Callable<Integer> {
             names = "--output",
             paramLabel = "DIR",
             description = "Directory for logs and flame graphs. Default: target/allocation.")
-    private Path output = Path.of(System.getProperty("balsa.home", "."), "target", "allocation");
+    private @Nullable Path output;
 
     private AllocCommand() {}
 
@@ -78,7 +79,10 @@ final class AllocCommand implements Callable<Integer> {
                 "3",
                 BenchSetting.JMH_FORKS.key(),
                 "1"));
-        final AllocationGate gate = new AllocationGate(settings, brief, output);
+        final AllocationGate gate = new AllocationGate(
+                settings,
+                brief,
+                output == null ? Path.of(System.getProperty("balsa.home", "."), "target", "allocation") : output);
         final int count = gate.count();
         final AllocationGate.Verdict verdict = gate.run((number, name) -> {
             out.printf("%d of %d  %s%n", number, count, name);

@@ -174,9 +174,9 @@ final class BaselineRun {
         final Arm arm = suite.here("B");
         final Comparison comparison = new Comparison(
                 directory, suite, startedAt, noise(suite.results(), suite.environment()), plan, Edits.UNKNOWN);
-        final double seconds = plan.secondsOf(count);
+        final double seconds = plan.longestSecondsOf(count);
         System.out.print(PlanText.of(plan));
-        System.out.printf("%d forks per benchmark, about %.0f s, results in %s%n", count, seconds, directory.path());
+        System.out.printf("%d forks per benchmark, up to %.0f s, results in %s%n", count, seconds, directory.path());
         final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds);
         final ComparisonRecord begun = then == null ? null : comparison.begin(then, arm, count);
         final List<ForkRecord> forks = comparison.run(arm, count, progress);
@@ -187,9 +187,20 @@ final class BaselineRun {
         int code = 0;
         if (begun != null) {
             comparison.judge(begun, forks);
-            code = ComparisonOutcome.tell(directory);
+            code = withoutClusters(ComparisonOutcome.tell(directory));
         }
         return ComparisonOutcome.worse(ComparisonOutcome.worse(code, remembered), save(comparisons, forks));
+    }
+
+    /** Returns the exit code of a comparison with saved results. They have no loads, and a load that was not compared cannot pass. */
+    int withoutClusters(final int time) {
+        if (!LoadComparison.isWanted(settings)) {
+            return time;
+        }
+        System.out.println(
+                "against baseline " + baseline + ": " + ComparisonOutcome.words(time, Main.EXIT_UNDECIDED, settings)
+                        + "; save the baseline again, or leave turns.loads empty");
+        return ComparisonOutcome.worse(time, Main.EXIT_UNDECIDED);
     }
 
     /** Saves the forks of arm B and the current build as a baseline, if the user gave a name with {@code --save}. */

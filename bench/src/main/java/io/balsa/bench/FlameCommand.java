@@ -46,6 +46,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class FlameCommand implements Callable<Integer> {
+    /** Time to attach the profiler to two nodes, and to draw their samples. */
+    private static final double DRAWING_SECONDS = 10;
+
     private static final double HUNDRED = 100;
 
     @Spec
@@ -126,7 +129,11 @@ final class FlameCommand implements Callable<Integer> {
         for (final ForkPlan plan : plans) {
             for (final ProfileEvent event : events) {
                 System.out.printf(
-                        Locale.ROOT, "profiling %s, %s, about %.0f s%n", plan.key(), event.word(), plan.seconds());
+                        Locale.ROOT,
+                        "profiling %s, %s, up to %.0f s%n",
+                        plan.key(),
+                        event.word(),
+                        plan.longestSeconds());
                 final String made =
                         String.format(Locale.ROOT, "1 fork of %.1f s", plan.iterations() * plan.iterationMs() / 1e3);
                 final PageHead head =
@@ -168,7 +175,8 @@ final class FlameCommand implements Callable<Integer> {
                 profile,
                 Files.createDirectories(home.resolve("results").resolve(FlameLinks.FOLDER)),
                 Files.createDirectories(directory.resolve("nodes")),
-                outstanding)) {
+                outstanding,
+                events.size() * (seconds + DRAWING_SECONDS))) {
             for (final ProfileEvent event : events) {
                 System.out.printf(Locale.ROOT, "profiling leader and follower, %s, %.0f s%n", event.word(), seconds);
                 for (final NodeSamples node : profiler.record(event, seconds, directory)) {

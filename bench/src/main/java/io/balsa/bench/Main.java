@@ -3,8 +3,10 @@ package io.balsa.bench;
 import io.balsa.bench.profile.ProfileOptions;
 import io.balsa.compare.comparison.HardwareMismatchException;
 import io.balsa.compare.platform.Interruption;
+import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -157,13 +159,34 @@ public final class Main {
 
     private static int execute(final CommandLine.ParseResult arguments) {
         for (final CommandLine command : arguments.asCommandLineList()) {
-            if (command.getMixins().get(PROCESSORS) instanceof ProcessorOptions processors
-                    && !command.isUsageHelpRequested()
-                    && !command.isVersionHelpRequested()) {
+            if (command.isUsageHelpRequested() || command.isVersionHelpRequested()) {
+                break;
+            }
+            if (command.getMixins().get(PROCESSORS) instanceof ProcessorOptions processors) {
                 processors.apply(command);
+            }
+            // These commands save no results.
+            if (command.getParent() != null && !command.getCommandName().matches("jmh|log|start|store")) {
+                chooseHome(command);
             }
         }
         return new CommandLine.RunLast().execute(arguments);
+    }
+
+    private static void chooseHome(final CommandLine command) {
+        final String home = System.getProperty("balsa.home");
+        if (home != null) {
+            final Path current = Path.of("");
+            final Path output = command.getParseResult().matchedOptionValue("--output", current);
+            try {
+                System.setProperty(
+                        "balsa.home",
+                        WorkFolder.choose(Path.of(home), List.of(current, output))
+                                .toString());
+            } catch (final IOException e) {
+                throw new CommandLine.ExecutionException(command, reason(e), e);
+            }
+        }
     }
 
     /** Lists the commands that a command line has. {@link ServiceBench} has only some of the first group. */
@@ -202,7 +225,7 @@ public final class Main {
     static String reason(final Exception error) {
         if (error instanceof AccessDeniedException refusal) {
             return "no permission: file=" + refusal.getFile()
-                    + "; make it accessible to this user, or use a checkout of your own";
+                    + "; make it accessible to this user, or work in a checkout or folder of your own";
         }
         final String message = error.getMessage();
         final boolean isFileAlone = error instanceof FileSystemException refusal && refusal.getReason() == null;

@@ -110,7 +110,7 @@ final class PeersCommand implements Callable<Integer> {
                 PeersDirectory.create(runs, startedAt, scenarios.topic() + "-" + environment.commit7());
         directory.write(environment);
         System.out.printf(
-                "%s, about %.0f minutes, results in %s%n",
+                "%s, up to %.0f minutes, results in %s%n",
                 String.join(", ", plan.systems()), Math.ceil(plan.plannedSeconds() / 60), directory.path());
         final Progress progress =
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plan.plannedSeconds());

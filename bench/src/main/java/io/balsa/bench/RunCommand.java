@@ -47,7 +47,8 @@ import picocli.CommandLine.Spec;
                     + " latency objective, kills of the leader, and benchmarks.",
             "Exit codes: 0 success; 1 an acknowledged command was lost or applied twice,"
                     + " or a benchmark allocates memory although it must not; 3 a part could not be measured,"
-                    + " or a load FAILED, for example because it did not reach its fixed rate; 64 usage error."
+                    + " or a load FAILED, for example because it did not reach a rate that you have set; 64 usage error."
+                    + " A default rate above the capacity of the cluster is a result, not a failure."
                     + " The report is always written, except after a usage error."
         },
         mixinStandardHelpOptions = true,
@@ -93,7 +94,8 @@ final class RunCommand implements Callable<Integer> {
                     "Also compare this build with a baseline: both builds run in turns, as in bench compare and compare --load, with the same"
                             + " exit codes. Exit code 4 means that the baseline was measured on different hardware. If the"
                             + " baseline's build no longer exists and cannot be built again, its saved results are used."
-                            + " A comparison with saved results finds only large changes.")
+                            + " A comparison with saved results finds only large changes. It measures no cluster,"
+                            + " so it passes only if turns.loads is empty.")
     private @Nullable String baseline;
 
     @Option(
@@ -162,7 +164,11 @@ final class RunCommand implements Callable<Integer> {
         final BenchRun bench = new BenchRun(
                 profile, source, environment, directory, data, startedAt, out, Terminal.isStandardOutput());
         out.printf(
-                "profile %s, about %.0f s, results in %s%n", profile.name(), bench.plannedSeconds(), directory.path());
+                "profile %s, up to %.0f s%s, results in %s%n",
+                profile.name(),
+                bench.plannedSeconds(),
+                baselines.isWanted() ? " before the baseline" : "",
+                directory.path());
         if (isVerbose) {
             out.print(SettingsText.ofRun(profile.settings()));
             out.print(

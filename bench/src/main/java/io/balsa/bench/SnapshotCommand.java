@@ -119,7 +119,9 @@ final class SnapshotCommand implements Callable<Integer> {
         files.write(environment);
         final double plannedSeconds =
                 ClusterTurns.warmupSeconds(profile.settings()) + 2 * rounds * (SnapshotTurns.WARMUP_SECONDS + seconds);
-        System.out.printf("%d rounds, about %.0f s, raw latencies in %s%n", rounds, plannedSeconds, files.path());
+        System.out.printf(
+                "%d rounds, up to %.0f s once the store is filled, raw latencies in %s%n",
+                rounds, plannedSeconds, files.path());
         final Progress progress =
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
         final Measured measured = measure(profile, nodes, files, data, progress);

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -52,8 +53,6 @@ final class TlsCommand implements Callable<Integer> {
     private static final int MOST_OUTSTANDING = 1 << 16;
     /** Unmeasured time at the start of a turn, in which the nodes connect again after their pause. */
     private static final double LEAD_SECONDS = 0.5;
-
-    private final Path home = Path.of(System.getProperty("balsa.home", ""));
 
     @Spec
     private CommandSpec spec;
@@ -92,7 +91,7 @@ final class TlsCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Directory for the results, and for the nodes' data during the run. The benchmark measures"
                     + " the disk of this directory. Default: results/tls.")
-    private Path output = home.resolve("results").resolve("tls");
+    private @Nullable Path output;
 
     private TlsCommand() {}
 
@@ -111,10 +110,10 @@ final class TlsCommand implements Callable<Integer> {
             kinds.remove(Encryption.CONSCRYPT);
             System.out.println(problem + "; measuring without it");
         });
-        Files.createDirectories(output);
+        Files.createDirectories(output());
         final Environment environment =
-                EnvironmentReader.read(home, output, profile.nodes().jvmArguments());
-        final RunDirectory files = RunDirectory.create(output, Instant.now(), profile.name(), environment.commit7());
+                EnvironmentReader.read(home(), output(), profile.nodes().jvmArguments());
+        final RunDirectory files = RunDirectory.create(output(), Instant.now(), profile.name(), environment.commit7());
         files.write(environment);
         final Table table = measure(profile, kinds, files).table(outstanding);
         System.out.print("\n" + TextTables.render(table));
@@ -123,11 +122,19 @@ final class TlsCommand implements Callable<Integer> {
         return 0;
     }
 
+    private static Path home() {
+        return Path.of(System.getProperty("balsa.home", ""));
+    }
+
+    private Path output() {
+        return output == null ? home().resolve("results").resolve("tls") : output;
+    }
+
     private TlsCost measure(final Profile profile, final Set<Encryption> kinds, final RunDirectory files)
             throws IOException, InterruptedException {
         final double plannedSeconds =
                 kinds.size() * (ClusterTurns.warmupSeconds(profile.settings()) + rounds * (LEAD_SECONDS + seconds));
-        System.out.printf("%d rounds, about %.0f s, raw latencies in %s%n", rounds, plannedSeconds, files.path());
+        System.out.printf("%d rounds, up to %.0f s, raw latencies in %s%n", rounds, plannedSeconds, files.path());
         final Progress progress =
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
         final List<Map<Encryption, TlsCost.Turn>> measured = new ArrayList<>();
@@ -135,7 +142,7 @@ final class TlsCommand implements Callable<Integer> {
         for (final Encryption encryption : kinds) {
             arms.add(encryption.arm(ClusterSpec.of(profile), files.nodes()));
         }
-        try (ClusterTurns turns = new ClusterTurns(profile.settings(), output, progress)) {
+        try (ClusterTurns turns = new ClusterTurns(profile.settings(), output(), progress)) {
             turns.start(arms);
             turns.warmUp(List.of(load("warmup")));
             while (measured.size() < rounds) {
@@ -164,7 +171,7 @@ final class TlsCommand implements Callable<Integer> {
 
     private Profile profile() {
         try {
-            return new ProfileCatalog(home.resolve("profiles")).load(profileName);
+            return new ProfileCatalog(home().resolve("profiles")).load(profileName);
         } catch (final ProfileException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }

@@ -152,7 +152,7 @@ final class TuneCommand implements Callable<Integer> {
         final RunDirectory files =
                 RunDirectory.create(tunings, startedAt, request.objective().word(), environment.commit7());
         System.out.printf(
-                "tuning profile %s for the objective %s, about %.0f minutes, --seed %d, results in %s%n",
+                "tuning profile %s for the objective %s, --minutes %.0f, --seed %d, results in %s%n",
                 profile.name(), request.objective().word(), minutes, request.seed(), files.path());
         System.out.print(SettingsText.ofNodes(profile.nodes()));
         final TuningRecord tuning = new TuneRun(

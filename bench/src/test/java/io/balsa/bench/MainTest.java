@@ -138,8 +138,8 @@ class MainTest {
     @Test
     void shouldExplainAMissingPermission() {
         assertThat(Main.reason(new AccessDeniedException("target/arms")))
-                .isEqualTo("no permission: file=target/arms; make it accessible to this user, or use a checkout of your"
-                        + " own");
+                .isEqualTo("no permission: file=target/arms; make it accessible to this user,"
+                        + " or work in a checkout or folder of your own");
     }
 
     @Test

@@ -109,7 +109,7 @@ class RunCommandTest {
         final File file = directory.path().resolve("run.json").toFile();
         final JsonNode run = new ObjectMapper().readTree(file);
         for (int i = 0; i < 30; i++) {
-            run.withArrayProperty("loads").add(run.path("loads").get(0));
+            run.withArrayProperty("loads").add(run.path("loads").get(7));
             run.withArrayProperty("problems").add("x".repeat(150) + "\n" + i);
         }
         new ObjectMapper().writeValue(file, run);

@@ -106,7 +106,7 @@ public final class SideBySide {
         final Begun begun = begin(
                 words,
                 arms.one().label() + " against itself and against a slowed copy, " + blocks + " forks of each copy",
-                plan.secondsOf(3 * blocks));
+                plan.longestSecondsOf(3 * blocks));
         return new Found(begun.directory(), begun.comparison().record(arms, blocks, begun.progress()));
     }
 

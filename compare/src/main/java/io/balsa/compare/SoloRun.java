@@ -60,15 +60,14 @@ public record SoloRun(List<ForkRecord> forks, Standing standing) {
             throws IOException, InterruptedException {
         final int rounds = (int) Math.max(FEWEST_ROUNDS, Math.min(MOST_ROUNDS, BRIEF_SECONDS / plan.secondsOf(1)));
         final Progress progress = new Progress(
-                System.out,
-                Terminal.isStandardOutput(),
-                System::nanoTime,
-                Math.min(plan.seconds(), plan.secondsOf(rounds)));
+                        System.out, Terminal.isStandardOutput(), System::nanoTime, plan.longestSecondsOf(rounds))
+                .endingBy(plan.secondsAtMost());
         final List<ForkPlan> open = new ArrayList<>(plan.benchmarks());
 
         runner.limit(plan.secondsAtMost());
         for (int round = 0; round < rounds && !open.isEmpty() && !runner.isTimeOver(); round++) {
-            progress.phase("fork " + (round + 1) + " of " + rounds + ", benchmarks: " + open.size(), plan.secondsOf(1));
+            progress.phase(
+                    "fork " + (round + 1) + " of " + rounds + ", benchmarks: " + open.size(), plan.longestSecondsOf(1));
             for (final ForkPlan benchmark : List.copyOf(open)) {
                 final ForkPlan warmed = benchmark.warmedAfter(benchmark.among(forks));
                 for (final ForkRecord fork :

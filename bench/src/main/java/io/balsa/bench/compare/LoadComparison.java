@@ -114,7 +114,7 @@ public final class LoadComparison {
                 earlier.isPresent() ? "continued: " : resumes ? "nothing to resume, so a new comparison starts: " : "",
                 armB.build().label(),
                 armA.build().label(),
-                seconds,
+                PairPlan.secondsAtMost(seconds),
                 directory.path());
         return Interruption.reporting(
                 () -> {
@@ -139,7 +139,9 @@ public final class LoadComparison {
         ForkFile.dropUnfinishedLine(directory.forksFile());
         final int first = nextPair(directory);
         final PairPlan plan = new PairPlan(seconds, Math.max(1, Starts.FEWEST_PAIRS - first));
-        final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds);
+        final Progress progress = new Progress(
+                        System.out, Terminal.isStandardOutput(), System::nanoTime, Double.POSITIVE_INFINITY)
+                .endingBy(PairPlan.secondsAtMost(seconds));
         try (ClusterTurns turns = new ClusterTurns(settings, dataPlace, progress)) {
             boolean hasNext = true;
             for (int pair = first; hasNext; pair++) {
@@ -166,8 +168,7 @@ public final class LoadComparison {
                 final PairPlan.Rest rest = plan.afterWarmup(pair - first + 1, fromSeconds, progress.elapsedSeconds());
                 progress.phase(
                         "pair %d of at most %d: turns".formatted(pair + 1, pair + 1 + rest.pairs()),
-                        rest.turnSeconds(),
-                        seconds - progress.elapsedSeconds());
+                        rest.turnSeconds());
                 final List<Map<String, StartTurns>> starts =
                         measure(turns, loads, warmups, rest.turnSeconds(), progress);
                 save(starts, directory, pair, progress.elapsedSeconds() - fromSeconds);

@@ -26,6 +26,11 @@ record PairPlan(double seconds, int fewestPairs) {
     /** Under a shorter limit, the fewest pairs may still take this long, as the fewest forks may. */
     private static final double GRACE_SECONDS = 60;
 
+    /** Returns how long a comparison with the given limit may take. */
+    static double secondsAtMost(final double seconds) {
+        return Math.max(seconds, GRACE_SECONDS);
+    }
+
     /** Returns when the warm-up of a pair that starts at the given time must end. */
     double warmUntil(final double fromSeconds) {
         final double share = Math.max(seconds / WANTED_PAIRS, Math.min(WARM_PAIR_SECONDS, seconds / fewestPairs));
@@ -40,7 +45,7 @@ record PairPlan(double seconds, int fewestPairs) {
         final double cost = nowSeconds - fromSeconds + CLOSING_SECONDS;
         final double left = seconds - nowSeconds - CLOSING_SECONDS;
         final double turns = Math.min(TURNS_SECONDS, cost);
-        final int needed = nowSeconds + cost <= Math.max(seconds, GRACE_SECONDS) ? fewestPairs - pair : 0;
+        final int needed = nowSeconds + cost <= secondsAtMost(seconds) ? fewestPairs - pair : 0;
         final int pairs = Math.max(Math.max(0, needed), (int) ((left - turns) / (cost + turns)));
         return new Rest(Math.max(0, (left - pairs * cost) / (pairs + 1)), pairs);
     }

@@ -91,6 +91,9 @@ final class StartTurns {
                 .reduce(Outcomes::plus)
                 .orElseThrow();
         details.put(Starts.REJECTED, outcomes.rejected() / (double) outcomes.operations());
+        details.put(
+                Starts.MISSED,
+                turns.stream().filter(turn -> turn.sent().shortfall() != null).count() / (double) turns.size());
         final Map<String, Double> percentiles = new LinkedHashMap<>();
         for (final Percentile percentile : Percentile.values()) {
             percentiles.put(percentile.figure(), (double) latencies.getValueAtPercentile(percentile.percent()));

@@ -39,8 +39,8 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  */
 public final class JmhSuite {
     private static final String ALLOCATION = "gc.alloc.rate.norm";
-    /** Time to start a JVM and connect it to JMH. */
-    private static final double FORK_OVERHEAD_SECONDS = 0.8;
+    /** Time to start a JVM and connect it to JMH, on a busy machine. */
+    private static final double FORK_OVERHEAD_SECONDS = 5;
 
     private static final double MS_PER_SECOND = 1e3;
 
@@ -140,7 +140,7 @@ public final class JmhSuite {
         return valuesOf(entry).values().stream().mapToInt(List::size).reduce(1, (one, other) -> one * other);
     }
 
-    /** Returns the approximate duration of one benchmark. */
+    /** Returns the longest planned duration of one benchmark. */
     public double secondsPerBenchmark() {
         final int iterations =
                 settings.integer(BenchSetting.JMH_WARMUP_ITERATIONS) + settings.integer(BenchSetting.JMH_ITERATIONS);

@@ -61,6 +61,7 @@ public final class ClosedLoop implements LoadGenerator, CommandPort.AnswerHandle
                 sentInWindow,
                 answeredInWindow,
                 sendTimes.outstanding(),
+                0,
                 refused,
                 firstRefusal,
                 window.measuredNs() / 1e9,

@@ -21,6 +21,7 @@ public interface LoadGenerator {
     /**
      * Returns a closed loop, or an open loop with its {@link Pacer}.
      *
+     * @param outstanding for an open loop, its bound, or 0 for none
      * @param arrivals null for a closed loop
      * @param service null if the latencies from the actual time of sending are not needed
      */
@@ -36,6 +37,7 @@ public interface LoadGenerator {
         }
         return new OpenLoop(
                 port,
+                outstanding,
                 arrivals,
                 SystemNanoClock.INSTANCE,
                 window,

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param intended commands that were due in the measured part; for a closed loop, the commands sent
  * @param answered commands that the cluster handled in the measured time; in an open loop, the intended ones minus the growth of the backlog
  * @param unanswered commands of the whole load that were never answered
+ * @param withheld commands that an open loop never sent, because of its bound
  * @param refused commands of the whole load that were answered with a failure
  * @param firstRefusal the first of these failures
  * @param response latency from the intended time of sending
@@ -18,6 +19,7 @@ public record LoadResult(
         long intended,
         long answered,
         long unanswered,
+        long withheld,
         long refused,
         @Nullable String firstRefusal,
         double measuredSeconds,
@@ -46,7 +48,7 @@ public record LoadResult(
         if (answered == 0) {
             return "no command was answered in the measured time: seconds=" + measuredSeconds;
         }
-        if (ratePerSecond > 0 && answered < REQUIRED_SHARE * intended) {
+        if (ratePerSecond > 0 && (withheld > 0 || answered < REQUIRED_SHARE * intended)) {
             // Report the rate of the commands that were actually due. With random (Poisson) arrivals, it differs from
             // the configured rate.
             return "rate missed: intended=%,.0f/s, achieved=%,.0f/s"
@@ -65,6 +67,7 @@ public record LoadResult(
                 intended + other.intended,
                 answered + other.answered,
                 unanswered + other.unanswered,
+                withheld + other.withheld,
                 refused + other.refused,
                 firstRefusal == null ? other.firstRefusal : firstRefusal,
                 measuredSeconds,

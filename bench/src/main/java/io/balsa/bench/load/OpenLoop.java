@@ -12,14 +12,20 @@ import org.jspecify.annotations.Nullable;
  * time still counts from the time at which it was due. The service time counts from the time at which it was sent. The difference between
  * the two is waiting time that a closed loop would hide.
  *
+ * <p>A loop with a <i>bound</i> may try a rate far above the capacity of the cluster. It keeps no more commands outstanding than the bound,
+ * and stops sending soon after its end. So it misses its rate, but every command that it has sent must still be answered.
+ *
  * <p>Threading: {@link #run} on one thread; any thread may call {@link #completed}. Nothing is allocated while it runs.
  */
 public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
     private static final long MAX_WAIT_NS = 10_000_000;
     /** The loop sends at most this many commands before it processes answers, even if it is behind its schedule. */
     private static final int SEND_BATCH = 64;
+    /** How long after its end a loop with a bound still sends late commands. */
+    private static final long CATCH_UP_NS = 1_000_000_000;
 
     private final CommandPort port;
+    private final int bound;
     private final NanoClock clock;
     private final LatencyTrack response;
     private final LatencyTrack service;
@@ -31,24 +37,28 @@ public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
     private long nextTag;
     private long nextDueNs;
     private long intendedInWindow;
+    private long answeredInWindow;
     private long refused;
     private @Nullable String firstRefusal;
 
     /**
      * Creates a loop.
      *
+     * @param bound most outstanding commands; 0 for no bound
      * @param arrivals when commands are due
      * @param response records latencies from the intended time of sending
      * @param service records latencies from the actual time of sending
      */
     public OpenLoop(
             final CommandPort port,
+            final int bound,
             final Arrivals arrivals,
             final NanoClock clock,
             final LoadWindow window,
             final LatencyTrack response,
             final LatencyTrack service) {
         this.port = port;
+        this.bound = bound;
         this.clock = clock;
         this.window = window;
         this.response = response;
@@ -61,16 +71,18 @@ public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
     @Override
     public LoadResult run() {
         long nowNs = clock.nanoTime();
-        while (nowNs < window.drainUntilNs() && (isMoreToSend() || sendTimes.outstanding() > 0)) {
+        while (nowNs < window.drainUntilNs() && (isSending(nowNs) || sendTimes.outstanding() > 0)) {
             final boolean blocked = !sendDue(nowNs);
             port.poll(this, blocked ? MAX_WAIT_NS : waitNs(clock.nanoTime()));
             nowNs = clock.nanoTime();
         }
         final long unsent = skipUnsent();
+        final long withheld = bound > 0 ? unsent : 0;
         return new LoadResult(
                 intendedInWindow,
-                backlog.handled(intendedInWindow),
-                sendTimes.outstanding() + unsent,
+                withheld > 0 ? answeredInWindow : backlog.handled(intendedInWindow),
+                sendTimes.outstanding() + unsent - withheld,
+                withheld,
                 refused,
                 firstRefusal,
                 window.measuredNs() / 1e9,
@@ -92,11 +104,16 @@ public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
         return nextDueNs < window.endNs();
     }
 
+    private boolean isSending(final long nowNs) {
+        return isMoreToSend() && (bound == 0 || nowNs < window.endNs() + CATCH_UP_NS);
+    }
+
     /** Sends the commands that are due. Returns false if the port accepts no more commands for now. */
     private boolean sendDue(final long fromNs) {
         long nowNs = fromNs;
         for (int sent = 0; sent < SEND_BATCH && isMoreToSend() && nextDueNs <= nowNs; sent++) {
-            if (!sendTimes.hasRoom(nextTag) || !port.offer(nextTag)) {
+            final boolean isAtBound = bound > 0 && sendTimes.outstanding() >= bound;
+            if (isAtBound || !isSending(nowNs) || !sendTimes.hasRoom(nextTag) || !port.offer(nextTag)) {
                 return false;
             }
             sendTimes.onSent(nextTag++, nextDueNs, nowNs);
@@ -141,6 +158,7 @@ public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
             service.record(nowNs, nowNs - sentNs);
             backlog.onAnswer(dueNs, nowNs);
         }
+        answeredInWindow += nowNs >= window.measureFromNs() && nowNs < window.endNs() ? 1 : 0;
         completed.lazySet(completed.getPlain() + 1);
     }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. Ctrl-C kills all nodes and deletes their data.
  */
 public final class PeerRounds implements AutoCloseable {
-    private static final int COLD_REPEATS = 2;
+    static final int COLD_REPEATS = 2;
 
     private final PeersPlan plan;
     private final Path output;
@@ -187,8 +187,7 @@ public final class PeerRounds implements AutoCloseable {
             throws IOException, InterruptedException {
         for (final PeerLoad load : group) {
             for (final int round : PeersPlan.roundsFor(load, rounds)) {
-                if (load.killsLeader() && load.store() != null && round != rounds.get(0)) {
-                    // The last victim is still starting, so no majority would be ready after the next kill.
+                if (PeersPlan.warmsBetweenRounds(load) && round != rounds.get(0)) {
                     warmUp(List.of(load));
                 }
                 progress.phase(

@@ -149,12 +149,17 @@ public record PeersPlan(
         return new Warmup(share * FIRST_WARMUP_SECONDS, warmupLimitSeconds(group), before);
     }
 
+    /** After a kill, the victim is still starting. Without another warm-up, no majority would be ready after the next kill. */
+    static boolean warmsBetweenRounds(final PeerLoad load) {
+        return load.killsLeader() && load.store() != null;
+    }
+
     /** Returns the longest warm-up of a group. */
     double warmupLimitSeconds(final List<PeerLoad> group) {
         return group.contains(loads.get(0)) ? warmupLimitSeconds : warmupLimitSeconds / 2;
     }
 
-    /** Returns the expected length of one system's warm-up; 0 for a recovery, which measures new processes. */
+    /** Returns the longest duration of one system's warm-up; 0 for a recovery, which measures new processes. */
     double warmupSeconds(final List<PeerLoad> group) {
         return !group.get(0).sends() || (group.get(0).kills() && !group.get(0).killsLeader())
                 ? 0
@@ -166,7 +171,7 @@ public record PeersPlan(
         return Math.min(LEAD_SECONDS, warmupLimitSeconds);
     }
 
-    /** Returns approximately how long it takes to measure one load on one system once. */
+    /** Returns how long one round of one load may take on one system, with its repetitions on cold code. */
     double turnSeconds(final PeerLoad load) {
         if (load.groupCase() == GroupCase.COLLECTION) {
             return COLLECTION_SECONDS;
@@ -176,7 +181,9 @@ public record PeersPlan(
         }
         final StoreLoad store = load.store();
         final int keys = store != null && store.kind() == StoreLoad.Kind.RECOVERY ? store.keys() : 0;
-        return load.logMegabytes() / MEGABYTES_PER_SECOND + keys / KEYS_PER_SECOND + leadSeconds() + seconds;
+        return load.logMegabytes() / MEGABYTES_PER_SECOND
+                + keys / KEYS_PER_SECOND
+                + (1 + PeerRounds.COLD_REPEATS) * (leadSeconds() + seconds);
     }
 
     /** Returns approximately how long it takes to start a system, and to fill its store. */
@@ -189,7 +196,7 @@ public record PeersPlan(
                         : 0);
     }
 
-    /** Returns the approximate duration of the run. */
+    /** Returns the longest planned duration of the run. */
     public double plannedSeconds() {
         final double startSeconds = startSeconds()
                 + groups().stream().mapToDouble(this::warmupSeconds).sum();
@@ -198,6 +205,10 @@ public record PeersPlan(
                         * systems.stream().filter(system -> gives(load, system)).count()
                         * (load.groupCase() == GroupCase.COLLECTION ? starts : rounds))
                 .sum();
-        return systems.size() * starts * startSeconds + loadSeconds;
+        final double betweenKills = loads.stream()
+                .filter(PeersPlan::warmsBetweenRounds)
+                .mapToDouble(load -> (rounds - starts) * warmupSeconds(List.of(load)))
+                .sum();
+        return systems.size() * (starts * startSeconds + betweenKills) + loadSeconds + PeersRun.PROBING_SECONDS;
     }
 }

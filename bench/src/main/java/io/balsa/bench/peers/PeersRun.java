@@ -27,6 +27,8 @@ public final class PeersRun {
     private static final long PROBE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(2);
 
+    static final double PROBING_SECONDS = (STALL_NS + 2 * PROBE_NS) / 1e9;
+
     private final PeersPlan plan;
     private final PeerModules modules;
     private final PeersDirectory directory;

@@ -32,6 +32,9 @@ public final class Warmup {
 
     private static final int DEFAULT_EXTENSION = 10;
 
+    /** Time to collect the last answers of a slice, and to query the nodes. */
+    private static final double BETWEEN_SLICES_SECONDS = 0.15;
+
     private final double sliceSeconds;
     private final long leastSlices;
     private final long mostSlices;
@@ -86,9 +89,9 @@ public final class Warmup {
         return sliceSeconds;
     }
 
-    /** Returns an estimate of the duration, for progress reports. */
+    /** Returns the longest duration, for progress reports. */
     public double plannedSeconds() {
-        return Math.min((double) mostSlices, leastSlices + (mostSlices - leastSlices) / 3.0) * sliceSeconds;
+        return mostSlices * (sliceSeconds + BETWEEN_SLICES_SECONDS);
     }
 
     /** Records the rate of a slice, and what the processes have used in total at its end. */

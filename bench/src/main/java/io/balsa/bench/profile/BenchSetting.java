@@ -22,6 +22,8 @@ public enum BenchSetting {
     WARMUP_SECONDS("warmup.seconds", Kind.SECONDS, "12"),
     /** Longest warm-up. 0 means ten times {@code warmup.seconds}, but no extension if {@code warmup.seconds} is below 5. */
     WARMUP_LIMIT_SECONDS("warmup.limit.seconds", Kind.NUMBER, "0"),
+    /** Replaces a {@code warmup.limit.seconds} of 0 for the loads of {@code run}. Comparisons and other commands keep the longer limit. */
+    WARMUP_RUN_LIMIT_SECONDS("warmup.run.limit.seconds", Kind.NUMBER, "0"),
     /** Class of the state machine that the nodes run; empty for the key-value store. */
     SERVICE("service", Kind.NAME, ""),
     /** What the clients send: {@code puts}, {@code ycsb-a} to {@code ycsb-f}, or a class that implements {@code Workload}. */
@@ -44,8 +46,11 @@ public enum BenchSetting {
     CLOSED_WARMUP_SECONDS("closed.warmup.seconds", Kind.SECONDS, "2"),
     /** Length of the measured part of each closed loop. */
     CLOSED_SECONDS("closed.seconds", Kind.SECONDS, "8"),
-    /** Rates per second. The run measures one open loop for each rate. */
-    OPEN_RATES("open.rates", Kind.COUNTS, "1000,5000,10000,25000,50000"),
+    /**
+     * Rates per second. The run measures one open loop for each rate, and fails if the cluster misses it. A rate that ends with {@code ?}
+     * is optional: it may be above the capacity of the cluster.
+     */
+    OPEN_RATES("open.rates", Kind.RATES, "1000?,5000?,10000?,25000?,50000?"),
     /** Length of the warm-up of each open loop. */
     OPEN_WARMUP_SECONDS("open.warmup.seconds", Kind.SECONDS, "1"),
     /** Length of the measured part of each open loop. */
@@ -160,6 +165,7 @@ public enum BenchSetting {
         NUMBER("a whole number, 0 or more"),
         COUNT("a whole number, 1 or more"),
         COUNTS("a comma-separated list of positive whole numbers, or an empty value"),
+        RATES("a comma-separated list of positive whole numbers, each with or without a final ?, or an empty value"),
         ARRIVALS("constant or poisson"),
         PERCENTILE("a number above 0 and below 100"),
         OBJECTIVE("a number of milliseconds (0 or more), or an empty value"),
@@ -234,6 +240,9 @@ public enum BenchSetting {
                 case NUMBER -> Integer.parseInt(value) >= 0;
                 case COUNT -> Integer.parseInt(value) >= 1;
                 case COUNTS -> parseCounts(value).stream().allMatch(count -> count >= 1);
+                case RATES ->
+                    parseCounts(value.replaceAll("(?<=\\d)\\?(?=\\s*(,|$))", "")).stream()
+                            .allMatch(rate -> rate >= 1);
                 case ARRIVALS -> List.of("constant", "poisson").contains(value);
                 case PERCENTILE -> Double.parseDouble(value) > 0 && Double.parseDouble(value) < 100;
                 case OBJECTIVE ->

@@ -4,6 +4,7 @@ import io.balsa.node.KeyHint;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The validated values of all {@link BenchSetting}s. */
 public final class BenchSettings {
@@ -69,9 +70,14 @@ public final class BenchSettings {
         return Integer.parseInt(text(setting));
     }
 
-    /** Returns a list of whole numbers. */
+    /** Returns a list of whole numbers, including the optional ones. */
     public List<Integer> integers(final BenchSetting setting) {
-        return BenchSetting.parseCounts(text(setting));
+        return BenchSetting.parseCounts(text(setting).replace("?", ""));
+    }
+
+    /** Returns whether a list has this number with a final {@code ?}. */
+    public boolean isOptional(final BenchSetting setting, final int number) {
+        return Stream.of(text(setting).split(",", -1)).map(String::strip).anyMatch((number + "?")::equals);
     }
 
     /** Parses a setting that contains several named lists, and returns the lists by name. */

@@ -49,9 +49,11 @@ public final class LoadProfiler implements AutoCloseable {
      * @param place existing directory for the nodes' data
      * @param logs existing directory for the nodes' output
      * @param outstanding number of outstanding commands, at least 1
+     * @param laterSeconds planned duration of all recordings, for the time left
      * @throws IOException if a directory cannot be created
      */
-    public static LoadProfiler start(final Profile profile, final Path place, final Path logs, final int outstanding)
+    public static LoadProfiler start(
+            final Profile profile, final Path place, final Path logs, final int outstanding, final double laterSeconds)
             throws IOException, InterruptedException {
         final List<String> arguments = new ArrayList<>(profile.nodes().jvmArguments());
         arguments.addAll(Profiler.JVM_FLAGS);
@@ -64,7 +66,7 @@ public final class LoadProfiler implements AutoCloseable {
                 System.out,
                 Terminal.isStandardOutput(),
                 System::nanoTime,
-                Warmup.of(profile.settings(), ProcessUse.NONE).plannedSeconds());
+                Warmup.of(profile.settings(), ProcessUse.NONE).plannedSeconds() + laterSeconds);
         try {
             cluster.start();
             final LoadSender sender = LoadSender.open(cluster, profile.settings(), logs, progress::tick);

@@ -19,7 +19,7 @@ import java.util.Optional;
 /**
  * Writes a run as JUnit XML for a build server. There is one test case for each load, each kill of the leader, and each
  * benchmark. A test case fails if a command was lost or applied twice, or if a benchmark allocates although it must not. Parts that could
- * not be measured are errors.
+ * not be measured are errors. A load above the capacity of the cluster is skipped.
  */
 public final class RunJUnit {
     private static final double NS_PER_MS = 1e6;
@@ -58,7 +58,13 @@ public final class RunJUnit {
         final LoadRecord.Numbers numbers = load.numbers();
         if (numbers == null) {
             final String failure = String.valueOf(load.failure());
-            return new Case("load", load.name(), load.measuredSeconds(), Result.ERROR, failure, "");
+            return new Case(
+                    "load",
+                    load.name(),
+                    load.measuredSeconds(),
+                    load.aboveCapacity() ? Result.SKIPPED : Result.ERROR,
+                    failure,
+                    "");
         }
         return new Case(
                 "load",

@@ -159,7 +159,7 @@ final class RunTables {
                     outcomes == null ? NONE : outcomes.share(outcomes.rejected()),
                     outcomes == null ? NONE : outcomes.share(outcomes.failed())));
             if (numbers == null) {
-                table.remarkRow(FAILED + load.failure(), row.toArray(String[]::new));
+                table.remarkRow(load.failureText(), row.toArray(String[]::new));
             } else {
                 row.addAll(figures.apply(load, numbers));
                 table.row(row.toArray(String[]::new));

@@ -32,12 +32,14 @@ public final class ShortAnswer {
             end.addAll(wrap("", tile.name() + ": " + tile.value() + " (" + tile.remark() + ")"));
         }
         final Validity validity = Validity.of(run);
-        end.add(validity.standing()
-                + (validity.isGood()
-                        ? ": " + validity.sentence()
-                        : validity.isComplete()
-                                ? ": figures with" + validity.usedMarks() + " are less reliable"
-                                : ":"));
+        end.addAll(wrap(
+                "",
+                validity.standing()
+                        + (validity.isGood()
+                                ? ": " + validity.sentence()
+                                : validity.isComplete()
+                                        ? ": figures with" + validity.usedMarks() + " are less reliable"
+                                        : ":")));
         end.addAll(fit(
                 validity.reasons().stream()
                         .flatMap(reason -> wrap("  - ", reason).stream())

@@ -1,6 +1,7 @@
 package io.balsa.bench.report;
 
 import io.balsa.bench.probe.WarmupRecord;
+import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.MicroRecord;
 import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunRecord;
@@ -14,14 +15,19 @@ import java.util.stream.Stream;
  * @param defects reasons why the run is not valid
  * @param remarks ways in which the machine distorted some results
  * @param cold why the code may not have been warm
+ * @param aboveCapacity names of the loads whose optional rate the cluster did not hold
  */
-record Validity(List<String> defects, List<String> remarks, List<String> cold) {
+record Validity(List<String> defects, List<String> remarks, List<String> cold, List<String> aboveCapacity) {
 
     static Validity of(final RunRecord run) {
         return new Validity(
                 run.defects(),
                 Remarks.of(run),
                 Stream.concat(Remarks.ofCold(run.loads()).stream(), ofWarmup(run).stream())
+                        .toList(),
+                run.loads().stream()
+                        .filter(LoadRecord::aboveCapacity)
+                        .map(LoadRecord::name)
                         .toList());
     }
 
@@ -82,7 +88,11 @@ record Validity(List<String> defects, List<String> remarks, List<String> cold) {
                 remarks.isEmpty() && cold.isEmpty() ? "" : " Figures with" + usedMarks() + " are less reliable.";
         return switch (defects.size()) {
             case 0 ->
-                "Everything in the profile was measured" + (isGood() ? ", and the machine was quiet." : "." + marked);
+                (aboveCapacity.isEmpty()
+                                ? "Everything in the profile was measured"
+                                : "The cluster lacks the capacity for " + String.join(", ", aboveCapacity)
+                                        + ". The rest was measured")
+                        + (isGood() ? ", and the machine was quiet." : "." + marked);
             case 1 -> "There is one problem. All other results are still usable." + marked;
             default -> "There are " + defects.size() + " problems. All other results are still usable." + marked;
         };

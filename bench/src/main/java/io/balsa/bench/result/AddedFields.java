@@ -59,6 +59,7 @@ final class AddedFields {
         }
         putNull(load, "arrivalSeed");
         putNull(load, "outcomes");
+        load.putIfAbsent("aboveCapacity", load.booleanNode(false));
         if (!load.has("events")) {
             load.putArray("events");
         }

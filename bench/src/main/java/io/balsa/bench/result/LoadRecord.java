@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     the hardware alone needs for a commit
  * @param outcomes how the operations ended; null in older runs
  * @param failure why there are no numbers, or null
+ * @param aboveCapacity whether the only failure is a missed optional rate, which leaves the run valid
  * @param numbers the results; null if the load failed
  * @param events events on the nodes during the measured part, in order of time
  * @param hlog file of the raw latencies, relative to the run's directory
@@ -43,6 +44,7 @@ public record LoadRecord(
         String probe,
         @Nullable Outcomes outcomes,
         @Nullable String failure,
+        boolean aboveCapacity,
         @Nullable Numbers numbers,
         List<ClusterEvent> events,
         String hlog) {
@@ -90,6 +92,11 @@ public record LoadRecord(
             double syncsPerCommand,
             long collections,
             Map<String, LatencySummary> operations) {}
+
+    /** Returns the words that replace the numbers of a load that has none. */
+    public String failureText() {
+        return (aboveCapacity ? "above capacity: " : "FAILED: ") + failure;
+    }
 
     /** Returns the tag that identifies a load's service times in its {@code .hlog} file. */
     public static String serviceTag(final String name) {

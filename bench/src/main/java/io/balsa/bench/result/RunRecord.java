@@ -78,7 +78,7 @@ public record RunRecord(
     public List<String> defects() {
         final List<String> defects = new ArrayList<>(problems);
         for (final LoadRecord load : loads) {
-            if (load.failure() != null) {
+            if (load.failure() != null && !load.aboveCapacity()) {
                 defects.add("load " + load.name() + ": " + load.failure());
             }
         }

@@ -11,6 +11,7 @@ import io.balsa.bench.failover.FailoverTrial;
 import io.balsa.bench.gate.AllocationGate;
 import io.balsa.bench.jmh.JmhSuite;
 import io.balsa.bench.probe.HiccupProbe;
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
@@ -55,7 +56,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BenchRun {
     private static final String SYNC_POLICY = "sync.policy";
-    private static final double REACHABLE_SHARE = 0.6;
 
     private final Profile profile;
     private final ClusterSource source;
@@ -106,7 +106,7 @@ public final class BenchRun {
         this.directory = directory;
         this.dataPlace = dataPlace;
         this.startedAt = startedAt;
-        settings = possible(profile.settings(), source.form());
+        settings = possible(RunPlan.withWarmupLimit(profile.settings()), source.form());
         nodes = StageSettings.applyTo(profile.nodes(), settings.integer(BenchSetting.STAGES_EVERY));
         measured = new ClusterRecord(source.form(), 0, null);
         durable = !"NEVER".equalsIgnoreCase(profile.nodes().nodeProperties().getProperty(SYNC_POLICY, "EVERY_BATCH"));
@@ -131,7 +131,7 @@ public final class BenchRun {
         };
     }
 
-    /** Returns the approximate duration of the run. */
+    /** Returns the longest planned duration of the run. */
     public double plannedSeconds() {
         return plan.totalSeconds();
     }
@@ -177,11 +177,14 @@ public final class BenchRun {
         save(told);
     }
 
-    private RunRecord save(final List<String> told) throws IOException {
-        final boolean here = source.form() != ClusterForm.ADDRESSES
+    private boolean isHere() {
+        return source.form() != ClusterForm.ADDRESSES
                 && Topology.of(settings).hosts().isEmpty();
+    }
+
+    private RunRecord save(final List<String> told) throws IOException {
         final List<LoadRecord> records =
-                loads.stream().map(load -> load.toRecord(looks.all(), here)).toList();
+                loads.stream().map(load -> load.toRecord(looks.all(), isHere())).toList();
         final RunRecord run = new RunRecord(
                 RunRecord.SCHEMA_VERSION,
                 directory.id(),
@@ -297,13 +300,7 @@ public final class BenchRun {
                 }
             }
             for (final LoadSpec spec : plan.openLoops()) {
-                if (isOutOfReach(spec)) {
-                    progress.result(
-                            "skipped %s: too near to this workload's throughput, or above; set open.rates to try it"
-                                    .formatted(spec.name()));
-                } else {
-                    runLoad(phases, spec);
-                }
+                runLoad(phases, spec);
             }
             if (KneeSweep.isWanted(settings)) {
                 final KneeSweep sweep = new KneeSweep(settings, progress);
@@ -315,32 +312,18 @@ public final class BenchRun {
         }
     }
 
-    /** The default rates are chosen for puts. They must not fail the run of a heavier workload. */
-    private boolean isOutOfReach(final LoadSpec spec) {
-        final double throughput = loads.stream()
-                .filter(load -> load.spec().arrivals() == null)
-                .mapToDouble(load -> load.sent().commandsPerSecond())
-                .max()
-                .orElse(Double.POSITIVE_INFINITY);
-        return settings.isDefault(BenchSetting.OPEN_RATES)
-                && !settings.isDefault(BenchSetting.WORKLOAD)
-                && spec.ratePerSecond() > REACHABLE_SHARE * throughput;
-    }
-
     private void runLoad(final LoadPhases phases, final LoadSpec spec) throws IOException, InterruptedException {
-        final MeasuredLoad load = phases.run(spec);
+        final MeasuredLoad load = plan.isOptional(spec) ? phases.runOptional(spec) : phases.run(spec);
         loads.add(load);
         saveUnfinished();
-        final String failure = load.sent().shortfall();
-        final LatencySummary response = load.summary(spec.name());
-        progress.result("%,.0f commands/s%s, "
-                        .formatted(
-                                load.sent().commandsPerSecond(),
-                                load.sent().outcomes().suffix())
-                + (failure != null
-                        ? "FAILED: " + failure
-                        : "p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms"
-                                .formatted(response.p50Ns() / 1e6, response.p99Ns() / 1e6, response.p999Ns() / 1e6)));
+        final LoadRecord record = load.toRecord(looks.all(), isHere());
+        final LoadRecord.Numbers numbers = record.numbers();
+        final WarmupRecord warmup = measured.warmup();
+        progress.result(
+                numbers == null
+                        ? load.sent().rateText() + ", " + record.failureText()
+                        : load.sent().describe(spec.name())
+                                + Remarks.marks(numbers, warmup != null && warmup.remark() != null));
     }
 
     private void runFailovers(final ProcessCluster cluster) throws IOException, InterruptedException {

@@ -38,6 +38,12 @@ final class KneeSearch {
         rate = fromRate;
     }
 
+    /** Returns the length of a search that goes up to the highest rate, and tries each rate twice. */
+    static int mostSteps(final int fromRate) {
+        final int doublings = Integer.SIZE - Integer.numberOfLeadingZeros(HIGHEST_RATE / fromRate);
+        return 2 * (doublings + HALVINGS);
+    }
+
     /** Returns the next rate to try; empty if the search is finished. */
     OptionalInt next() {
         return done ? OptionalInt.empty() : OptionalInt.of(rate);

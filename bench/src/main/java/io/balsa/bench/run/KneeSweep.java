@@ -17,11 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class KneeSweep {
     private static final double NS_PER_MS = 1e6;
-    /**
-     * Number of steps in a typical search. It counts all steps: doubling the rate, the binary search, and the retries of failed
-     * rates.
-     */
-    private static final int USUAL_STEPS = 12;
 
     private final BenchSettings settings;
     private final Progress progress;
@@ -43,13 +38,15 @@ final class KneeSweep {
         return settings.number(BenchSetting.KNEE_OBJECTIVE_MS) > 0;
     }
 
-    /** Returns the approximate duration. */
+    /** Returns the longest duration. */
     static double plannedSeconds(final BenchSettings settings) {
-        return isWanted(settings)
-                ? USUAL_STEPS
-                        * (settings.seconds(BenchSetting.OPEN_WARMUP_SECONDS)
-                                + settings.seconds(BenchSetting.KNEE_SECONDS))
-                : 0;
+        return isWanted(settings) ? secondsAfter(0, settings) : 0;
+    }
+
+    private static double secondsAfter(final int steps, final BenchSettings settings) {
+        final int from = settings.integer(BenchSetting.KNEE_FROM);
+        final LoadSpec step = LoadSpec.open("knee", settings, from, settings.seconds(BenchSetting.KNEE_SECONDS));
+        return (KneeSearch.mostSteps(from) - steps) * RunPlan.secondsOf(step, false);
     }
 
     /** Returns whether the search is finished. */
@@ -75,6 +72,7 @@ final class KneeSweep {
         if (!isOver()) {
             return new KneeRecord(percentile, objectiveNs, null, List.copyOf(steps));
         }
+        progress.skip(secondsAfter(steps.size(), settings));
         progress.result(
                 search.knee() == 0
                         ? "knee: below %,d/s, the first rate that was tried"

@@ -101,6 +101,17 @@ public final class LoadPhases implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted
      */
     public MeasuredLoad run(final LoadSpec spec) throws IOException, InterruptedException {
+        announce(spec, RunPlan.secondsOf(spec, false));
+        return warm.measure(spec, this::measure);
+    }
+
+    /** Like {@link #run}, for an open loop whose rate may be above the capacity of the cluster. */
+    MeasuredLoad runOptional(final LoadSpec spec) throws IOException, InterruptedException {
+        announce(spec, RunPlan.secondsOf(spec, true));
+        return warm.measureOptional(spec, this::measure);
+    }
+
+    private void announce(final LoadSpec spec, final double seconds) {
         final Arrivals arrivals = spec.arrivals();
         progress.phase(
                 arrivals == null
@@ -110,8 +121,7 @@ public final class LoadPhases implements AutoCloseable {
                                         spec.name(),
                                         spec.ratePerSecond(),
                                         arrivals.kind() == Arrivals.Kind.POISSON ? ", Poisson" : ""),
-                spec.totalSeconds());
-        return warm.measure(spec, () -> measure(spec));
+                seconds);
     }
 
     private MeasuredLoad measure(final LoadSpec spec) throws IOException, InterruptedException {
@@ -205,6 +215,7 @@ public final class LoadPhases implements AutoCloseable {
 
     @Override
     public void close() {
+        progress.reserve(0);
         sender.close();
         watch.close();
     }

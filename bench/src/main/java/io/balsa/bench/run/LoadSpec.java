@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * One load to run on the cluster.
  *
- * @param outstanding number of outstanding commands of a closed loop, else 0
+ * @param outstanding number of outstanding commands of a closed loop. For an open loop, their bound, or 0 for none
  * @param arrivals send times of an open loop; null for a closed one
  */
 public record LoadSpec(
         String name, int outstanding, @Nullable Arrivals arrivals, double warmupSeconds, double seconds) {
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A bounded open loop may end with its whole bound outstanding, on a machine that has become much slower. */
+    private static final long BOUNDED_DRAIN_NS = TimeUnit.SECONDS.toNanos(20);
 
     /** Returns the closed-loop loads that the settings define. */
     static List<LoadSpec> closedLoops(final BenchSettings settings) {
@@ -79,6 +82,15 @@ public record LoadSpec(
                         seconds);
     }
 
+    /** Returns this open loop with a bound; see {@link io.balsa.bench.load.OpenLoop}. */
+    LoadSpec bounded(final int mostOutstanding) {
+        return new LoadSpec(name, mostOutstanding, arrivals, warmupSeconds, seconds);
+    }
+
+    boolean isBounded() {
+        return arrivals != null && outstanding > 0;
+    }
+
     LoadRecord.Kind kind() {
         return arrivals == null ? LoadRecord.Kind.CLOSED : LoadRecord.Kind.OPEN;
     }
@@ -90,7 +102,11 @@ public record LoadSpec(
 
     /** Returns the times of this load. */
     public LoadWindow startingAt(final long startNs) {
-        return LoadWindow.of(startNs, Math.round(warmupSeconds * 1e9), Math.round(seconds * 1e9), DRAIN_NS);
+        return LoadWindow.of(
+                startNs,
+                Math.round(warmupSeconds * 1e9),
+                Math.round(seconds * 1e9),
+                isBounded() ? BOUNDED_DRAIN_NS : DRAIN_NS);
     }
 
     /** Divides this load among generators. A small load has fewer parts than there are generators. */
@@ -105,7 +121,7 @@ public record LoadSpec(
                             ? closed(name, part, warmupSeconds, seconds)
                             : new LoadSpec(
                                     name,
-                                    0,
+                                    (outstanding + count - 1) / count,
                                     new Arrivals(arrivals.kind(), part, arrivals.seed() + i),
                                     warmupSeconds,
                                     seconds));

@@ -51,12 +51,13 @@ public record MeasuredLoad(
         final MachineProbe nearest = probes.stream()
                 .min(Comparator.comparingDouble(probe -> Math.abs(probe.atSeconds() - middle)))
                 .orElseThrow();
-        final String failure = sent.shortfall();
+        final String failure =
+                isAboveCapacity() ? "held only %,.0f/s".formatted(sent.commandsPerSecond()) : sent.shortfall();
         final Arrivals arrivals = spec.arrivals();
         return new LoadRecord(
                 spec.name(),
                 spec.kind(),
-                spec.outstanding(),
+                arrivals == null ? spec.outstanding() : 0,
                 spec.ratePerSecond(),
                 arrivals == null ? null : arrivals.kind(),
                 arrivals != null && arrivals.kind() == Arrivals.Kind.POISSON ? arrivals.seed() : null,
@@ -67,9 +68,15 @@ public record MeasuredLoad(
                 nearest.name(),
                 sent.outcomes(),
                 failure,
+                isAboveCapacity(),
                 failure == null ? numbers(here ? nearest.limit().sharedDiskNs() : null) : null,
                 events,
                 hlog);
+    }
+
+    /** Returns whether an optional rate was missed, although the cluster was at work and answered everything that it was sent. */
+    boolean isAboveCapacity() {
+        return spec.isBounded() && sent.shortfall() != null && sent.failure() == null && sent.commandsPerSecond() > 0;
     }
 
     LatencySummary summary(final String tag) {

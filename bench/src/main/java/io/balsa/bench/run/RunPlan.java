@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a run that a profile asks for, and their approximate duration.
+ * The parts of a run that a profile asks for, and their longest duration.
  *
  * @param looks number of machine probes in one run
  * @param benchmarks number of JMH benchmarks
@@ -24,13 +24,24 @@ record RunPlan(
         int looks,
         int benchmarks,
         double secondsPerBenchmark) {
-    /** Seconds to start three processes and elect a leader. */
-    static final double START_SECONDS = 4;
+    /** Seconds to start three processes and elect a leader, on a busy machine. */
+    static final double START_SECONDS = 15;
 
-    /** Approximate seconds needed after a kill, to read the store and restart the node. */
-    private static final double RESTART_SECONDS = 3;
+    /** Seconds after a kill to read the store and to restart the node, which replays its log, on a busy machine. */
+    private static final double RESTART_SECONDS = 25;
 
-    private static final double REPORT_SECONDS = 2;
+    private static final double REPORT_SECONDS = 4;
+
+    /** Seconds to collect the last answers and the stage times of a load. */
+    private static final double COLLECT_SECONDS = 1;
+
+    /** Returns the settings with the limit that the warm-up of a run has. */
+    static BenchSettings withWarmupLimit(final BenchSettings settings) {
+        return settings.integer(BenchSetting.WARMUP_LIMIT_SECONDS) > 0
+                ? settings
+                : settings.with(
+                        BenchSetting.WARMUP_LIMIT_SECONDS, settings.text(BenchSetting.WARMUP_RUN_LIMIT_SECONDS));
+    }
 
     /** Returns the plan of a profile. */
     static RunPlan of(final BenchSettings settings, final JmhSuite suite) {
@@ -52,6 +63,15 @@ record RunPlan(
      */
     static boolean isSingle(final LoadSpec spec) {
         return spec.outstanding() == 1;
+    }
+
+    boolean isOptional(final LoadSpec spec) {
+        return settings.isOptional(BenchSetting.OPEN_RATES, spec.ratePerSecond());
+    }
+
+    /** Returns the duration of a load. An optional rate may be tried twice. */
+    static double secondsOf(final LoadSpec spec, final boolean isOptional) {
+        return (isOptional ? 2 : 1) * (spec.totalSeconds() + COLLECT_SECONDS);
     }
 
     boolean wantsLoads() {
@@ -102,7 +122,7 @@ record RunPlan(
         return missing;
     }
 
-    /** Returns the approximate duration of everything. */
+    /** Returns the duration of everything, if the warm-up reaches its limit. */
     double totalSeconds() {
         double seconds = looks * settings.seconds(BenchSetting.PROBE_SECONDS)
                 + settings.seconds(BenchSetting.HICCUP_SECONDS)
@@ -111,13 +131,16 @@ record RunPlan(
                 + benchmarks * secondsPerBenchmark
                 + REPORT_SECONDS;
         if (wantsCluster()) {
-            seconds += START_SECONDS + Warmup.of(settings, ProcessUse.NONE).plannedSeconds();
+            seconds += START_SECONDS;
+        }
+        if (wantsLoads()) {
+            seconds += Warmup.of(settings, ProcessUse.NONE).plannedSeconds();
         }
         for (final LoadSpec spec : closedLoops) {
-            seconds += spec.totalSeconds();
+            seconds += secondsOf(spec, false);
         }
         for (final LoadSpec spec : openLoops) {
-            seconds += spec.totalSeconds();
+            seconds += secondsOf(spec, isOptional(spec));
         }
         return seconds;
     }

@@ -2,6 +2,7 @@ package io.balsa.bench.run;
 
 import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.stats.HistogramLog;
+import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.fork.LatencyHistogram;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,17 @@ public record SentLoad(
     /** Returns the latencies with a tag. The response times have the name of the load as their tag. */
     public Histogram latencies(final String tag) {
         return LatencyHistogram.decode(Objects.requireNonNull(histograms.get(tag), tag));
+    }
+
+    String rateText() {
+        return "%,.0f commands/s%s".formatted(commandsPerSecond, outcomes.suffix());
+    }
+
+    /** Returns the rate and the response times of the named load, in one line. */
+    String describe(final String name) {
+        final LatencySummary response = LatencySummary.of(latencies(name));
+        return "%s, p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms"
+                .formatted(rateText(), response.p50Ns() / 1e6, response.p99Ns() / 1e6, response.p999Ns() / 1e6);
     }
 
     /** Adds the part of the same load that another generator has sent. */

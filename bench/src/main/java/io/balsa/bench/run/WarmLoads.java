@@ -5,6 +5,7 @@ import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.result.Remarks;
 import io.balsa.compare.platform.Progress;
 import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
@@ -29,10 +30,19 @@ public final class WarmLoads {
     private static final int REHEARSALS = 10;
     private static final int ATTEMPTS = 3;
 
+    /** An optional rate may keep as many commands outstanding as the cluster has been seen to answer in this time. */
+    private static final double BOUND_SECONDS = 2;
+
+    /** The warm-up prints its figures whenever the rate has grown by this factor. */
+    private static final double SHOWN_RISE = 1.2;
+
     private final LoadSender sender;
     private final Supplier<ProcessUse> meter;
     private final Progress progress;
     private double throughput;
+    /** The highest rate of a slice or a measured load. */
+    private double highestRate;
+
     private double spareSeconds;
 
     /** @param meter checks the nodes, and returns what nodes and sender have used so far */
@@ -63,8 +73,16 @@ public final class WarmLoads {
         final LoadSpec main = new LoadSpec("warmup", outstanding, null, 0, 0);
         final int perSlice = (others.size() + ROTATION - 1) / ROTATION;
         final double othersSeconds = others.isEmpty() ? 0 : OTHERS_SHARE * warmup.sliceSeconds();
+        double shownRate = 0;
         for (int next = 0; !warmup.isOver(); ) {
-            throughput = send(main, warmup.sliceSeconds() - othersSeconds);
+            final SentLoad sent = send(main, warmup.sliceSeconds() - othersSeconds);
+            throughput = sent.commandsPerSecond();
+            highestRate = Math.max(highestRate, throughput);
+            if (throughput > SHOWN_RISE * shownRate) {
+                shownRate = throughput;
+                progress.result("at %.0f s, %d outstanding: %s%s"
+                        .formatted(progress.elapsedSeconds(), outstanding, sent.describe(main.name()), Remarks.COLD));
+            }
             for (int i = 0; i < perSlice; i++) {
                 send(others.get(next++ % others.size()), othersSeconds / perSlice);
             }
@@ -72,12 +90,13 @@ public final class WarmLoads {
         }
         spareSeconds = warmup.spareSeconds();
         progress.result(warmup.result().describe());
+        progress.reserve(spareSeconds);
         return warmup.result();
     }
 
     @FunctionalInterface
     interface Measurement {
-        MeasuredLoad take() throws IOException, InterruptedException;
+        MeasuredLoad take(LoadSpec load) throws IOException, InterruptedException;
     }
 
     /**
@@ -87,7 +106,8 @@ public final class WarmLoads {
     MeasuredLoad measure(final LoadSpec load, final Measurement measurement) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             rehearse(load);
-            final MeasuredLoad measured = measurement.take();
+            final MeasuredLoad measured = measurement.take(load);
+            highestRate = Math.max(highestRate, measured.sent().commandsPerSecond());
             if (!Warmup.isCold(measured.processes().compilerShare())
                     || measured.sent().shortfall() != null
                     || attempt == ATTEMPTS
@@ -96,6 +116,25 @@ public final class WarmLoads {
             }
             progress.result("the compiler was still working, so the load is repeated");
         }
+    }
+
+    /**
+     * Measures an open loop whose rate may be above the capacity. A missed rate gets a second try if the miss may have another cause:
+     * a stall, because the cluster has been faster before, or the bound, because the cluster is far faster than was known.
+     */
+    MeasuredLoad measureOptional(final LoadSpec load, final Measurement measurement)
+            throws IOException, InterruptedException {
+        final double known = highestRate;
+        final MeasuredLoad first = measure(bounded(load), measurement);
+        if (!first.isAboveCapacity() || (load.ratePerSecond() > known && highestRate < 2 * known)) {
+            return first;
+        }
+        progress.result(first.sent().shortfall() + "; trying once more");
+        return measure(bounded(load), measurement);
+    }
+
+    private LoadSpec bounded(final LoadSpec load) {
+        return load.bounded((int) Math.max(1, BOUND_SECONDS * highestRate));
     }
 
     private void rehearse(final LoadSpec load) throws IOException, InterruptedException {
@@ -110,18 +149,20 @@ public final class WarmLoads {
 
     private boolean trySpend(final double seconds) {
         final boolean fits = seconds <= spareSeconds;
-        spareSeconds -= fits ? seconds : 0;
+        if (fits) {
+            spareSeconds -= seconds;
+            progress.useReserve(seconds);
+        }
         return fits;
     }
 
-    /** Returns the rate. An open loop stays within the throughput, so that it cannot overload a cold cluster. */
-    private double send(final LoadSpec load, final double seconds) throws IOException, InterruptedException {
+    /** An open loop stays within the throughput, so that it cannot overload a cold cluster. */
+    private SentLoad send(final LoadSpec load, final double seconds) throws IOException, InterruptedException {
         final SentLoad sent = sender.send(load.atMost(throughput).slice(seconds), null);
         progress.tick();
         if (sent.failure() != null) {
-            throw new IllegalStateException("the warm-up failed at %,.0f commands/s%s: %s"
-                    .formatted(sent.commandsPerSecond(), sent.outcomes().suffix(), sent.failure()));
+            throw new IllegalStateException("the warm-up failed at " + sent.rateText() + ": " + sent.failure());
         }
-        return sent.commandsPerSecond();
+        return sent;
     }
 }

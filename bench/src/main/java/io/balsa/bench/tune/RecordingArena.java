@@ -15,7 +15,7 @@ final class RecordingArena implements Arena {
     private final Progress progress;
     private final double trialSeconds;
 
-    /** @param trialSeconds approximate duration of a trial */
+    /** @param trialSeconds longest duration of a trial */
     RecordingArena(
             final Arena arena, final TuningDirectory directory, final Progress progress, final double trialSeconds) {
         this.arena = arena;

@@ -102,9 +102,7 @@ public final class TuneRun {
         final Progress silent = new Progress(out, terminal, System::nanoTime, 0).silent();
         final ClusterTurns turns = new ClusterTurns(withWarmup(from.settings(), load), dataPlace, silent);
         try (ClusterArena arena = new ClusterArena(space, ClusterSpec.of(from), load, files, turns)) {
-            out.printf(
-                    "measuring the throughput of %s: about %.0f s%n",
-                    from.name(), load.seconds() + ClusterArena.OVERHEAD_SECONDS);
+            out.printf("measuring the throughput of %s: up to %.0f s%n", from.name(), longestTrialSeconds(load));
             final int rate = rateFor(arena.capacity(Candidate.unchanged(from.name())));
             arena.keepRate(rate);
             if (arena.isFirstCold()) {
@@ -118,10 +116,27 @@ public final class TuneRun {
             final TunePlan plan = TunePlan.of(
                     SECONDS_PER_MINUTE * request.minutes() - silent.elapsedSeconds(), load.seconds() + overheadSeconds);
             out.printf(
-                    "%d factors, open loop at %,d/s, %d trials of %.1f s: about %.0f s%n",
-                    space.size(), rate, plan.trials(), plan.trialSeconds(), plan.seconds());
+                    "%d factors, open loop at %,d/s, %d trials of %.1f s: planned for %.0f s, up to %.0f s%n",
+                    space.size(),
+                    rate,
+                    plan.trials(),
+                    plan.trialSeconds(),
+                    plan.seconds(),
+                    plan.trials() * longestTrialSeconds(load, plan));
             return search(space, load, rate, arena, plan);
         }
+    }
+
+    private double longestTrialSeconds(final TrialLoad load) {
+        return ClusterTurns.warmupSeconds(withWarmup(request.from().settings(), load))
+                + load.seconds()
+                - load.warmupSeconds()
+                + ClusterArena.OVERHEAD_SECONDS;
+    }
+
+    /** The plan rests on the first cluster. Later ones may warm up for longer. */
+    private double longestTrialSeconds(final TrialLoad load, final TunePlan plan) {
+        return Math.max(plan.trialSeconds(), longestTrialSeconds(load));
     }
 
     /** Unless the profile sets a limit, a warm-up may take all the time that the fewest trials of a search leave. */
@@ -140,8 +155,9 @@ public final class TuneRun {
     TuningRecord search(
             final SearchSpace space, final TrialLoad load, final int rate, final Arena arena, final TunePlan plan)
             throws IOException, InterruptedException {
-        final Progress progress = new Progress(out, terminal, System::nanoTime, plan.seconds());
-        final Arena recording = new RecordingArena(arena, directory, progress, plan.trialSeconds());
+        final Progress progress =
+                new Progress(out, terminal, System::nanoTime, plan.trials() * longestTrialSeconds(load, plan));
+        final Arena recording = new RecordingArena(arena, directory, progress, longestTrialSeconds(load, plan));
         final TuneResult result =
                 new Tuner(space, request.objective(), request.from().name(), recording, request.seed()).run(plan);
         progress.finish();

@@ -104,7 +104,7 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
         return over;
     }
 
-    /** Returns the expected length of one arm's warm-up. */
+    /** Returns the longest duration of one arm's warm-up. */
     public static double warmupSeconds(final BenchSettings settings) {
         return Warmup.of(settings, ProcessUse.NONE).plannedSeconds();
     }

@@ -124,9 +124,9 @@ class OpenLoopTest {
     void shouldPassOnlyWhenNinetyNinePercentAreAnsweredInTime() {
         final LatencyTrack track = new LatencyTrack("any", 0, SECOND, SECOND, 0);
 
-        assertThat(new LoadResult(1_000, 990, 0, 0, null, 1, track, track).failure(RATE))
+        assertThat(new LoadResult(1_000, 990, 0, 0, 0, null, 1, track, track).failure(RATE))
                 .isNull();
-        assertThat(new LoadResult(1_000, 989, 0, 0, null, 1, track, track).failure(RATE))
+        assertThat(new LoadResult(1_000, 989, 0, 0, 0, null, 1, track, track).failure(RATE))
                 .isEqualTo("rate missed: intended=1,000/s, achieved=989/s");
     }
 
@@ -134,7 +134,7 @@ class OpenLoopTest {
     void shouldReportTheDueRateWhenArrivalsExceededTheirMean() {
         final LatencyTrack track = new LatencyTrack("any", 0, SECOND, SECOND, 0);
 
-        assertThat(new LoadResult(1_050, 1_020, 0, 0, null, 1, track, track).failure(RATE))
+        assertThat(new LoadResult(1_050, 1_020, 0, 0, 0, null, 1, track, track).failure(RATE))
                 .isEqualTo("rate missed: intended=1,050/s, achieved=1,020/s");
     }
 
@@ -205,6 +205,33 @@ class OpenLoopTest {
         assertThat(result.unanswered()).isCloseTo(dueWithin(arrivals, 6 * SECOND, WINDOW.endNs()), within(3L));
     }
 
+    @Test
+    void shouldOnlyMissItsRateWhenABoundedLoopIsFarAboveTheCapacity() {
+        final LoadResult result = runBounded(new SimulatedPort(MS, 100_000).spacing(20 * MS));
+
+        assertThat(result.unanswered()).isZero();
+        assertThat(result.failure(RATE)).isEqualTo("rate missed: intended=1,000/s, achieved=50/s");
+    }
+
+    @Test
+    void shouldStillFailABoundedLoopWhenACommandFailsOrGetsNoAnswer() {
+        assertThat(runBounded(new SimulatedPort(MS, 1_000).spacing(20 * MS).failing(7))
+                        .failure(RATE))
+                .startsWith("commands failed: count=1");
+        assertThat(runBounded(new SimulatedPort(MS, 1_000).stall(5 * SECOND, 99 * SECOND))
+                        .failure(RATE))
+                .isEqualTo("commands left without an answer: count=100");
+    }
+
+    @Test
+    void shouldShowAStallAsLatencyWhenABoundedLoopCatchesUp() {
+        final LoadResult result = runBounded(new SimulatedPort(MS, 1_000).stall(4 * SECOND, 6 * SECOND));
+
+        assertThat(result.failure(RATE)).isNull();
+        assertThat(result.response().total().getTotalCount()).isEqualTo(10 * RATE);
+        assertThat(result.response().total().getValueAtPercentile(90)).isCloseTo(SECOND, within(200 * MS));
+    }
+
     private static long dueWithin(final Arrivals arrivals, final long fromNs, final long untilNs) {
         final ArrivalTimes times = arrivals.times(0);
         long count = 0;
@@ -225,10 +252,23 @@ class OpenLoopTest {
 
     private static LoadResult run(
             final CommandPort port, final SimulatedPort clock, final Arrivals arrivals, final LoadWindow window) {
+        return run(port, clock, arrivals, window, 0);
+    }
+
+    private static LoadResult runBounded(final SimulatedPort port) {
+        return run(port, port, Arrivals.constant(RATE), LoadWindow.of(0, SECOND, 10 * SECOND, 5 * SECOND), 100);
+    }
+
+    private static LoadResult run(
+            final CommandPort port,
+            final SimulatedPort clock,
+            final Arrivals arrivals,
+            final LoadWindow window,
+            final int bound) {
         final LatencyTrack response =
                 new LatencyTrack("response", window.measureFromNs(), window.measuredNs(), SECOND, 0);
         final LatencyTrack service =
                 new LatencyTrack("service", window.measureFromNs(), window.measuredNs(), SECOND, 0);
-        return new OpenLoop(port, arrivals, clock, window, response, service).run();
+        return new OpenLoop(port, bound, arrivals, clock, window, response, service).run();
     }
 }

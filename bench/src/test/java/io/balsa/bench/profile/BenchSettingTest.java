@@ -3,6 +3,7 @@ package io.balsa.bench.profile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,5 +50,13 @@ class BenchSettingTest {
     void shouldSearchNoKneeWhenThereIsNoObjective() throws ProfileException {
         assertThat(BenchSettings.of(Map.of("knee.objective.ms", "")).number(BenchSetting.KNEE_OBJECTIVE_MS))
                 .isZero();
+    }
+
+    @Test
+    void shouldAcceptAQuestionMarkOnlyAfterARate() {
+        for (final String rates : List.of("?", "?5", "5??", "1?0", "0?")) {
+            assertThatThrownBy(() -> BenchSettings.of(Map.of("open.rates", rates)))
+                    .hasMessageContaining("a final ?");
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class ShippedProfilesTest {
@@ -48,5 +49,31 @@ class ShippedProfilesTest {
     void shouldKillTwentyLeadersOrMoreWhenTheProfileIsFailover() throws ProfileException {
         assertThat(catalog.load("failover").settings().integer(BenchSetting.FAILOVER_KILLS))
                 .isGreaterThanOrEqualTo(20);
+    }
+
+    @Test
+    void shouldDemandNoRateUnlessTheProfileExistsForIt() throws ProfileException {
+        for (final String name : catalog.names()) {
+            final BenchSettings settings = catalog.load(name).settings();
+
+            assertThat(settings.integers(BenchSetting.OPEN_RATES))
+                    .as(name)
+                    .allMatch(rate ->
+                            settings.isOptional(BenchSetting.OPEN_RATES, rate) != name.matches("campaign|soak"));
+        }
+    }
+
+    @Test
+    void shouldMeasureEveryLoadOfTheFiguresWhenTheProfileIsCampaign() throws IOException, ProfileException {
+        final BenchSettings settings = catalog.load("campaign").settings();
+        final String page = Files.readString(Path.of("../docs/measure/figures.md"));
+
+        assertThat(Pattern.compile("\\| (closed|open)-(\\d+)").matcher(page).results())
+                .isNotEmpty()
+                .allMatch(load -> settings.integers(
+                                load.group(1).equals("open")
+                                        ? BenchSetting.OPEN_RATES
+                                        : BenchSetting.CLOSED_OUTSTANDING)
+                        .contains(Integer.valueOf(load.group(2))));
     }
 }

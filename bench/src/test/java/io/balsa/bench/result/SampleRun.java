@@ -94,6 +94,7 @@ public final class SampleRun {
                 "after",
                 new Outcomes(400_000, 0, 1_000),
                 "rate missed: intended=50,000/s, achieved=41,200/s",
+                false,
                 null,
                 List.of(),
                 "hlog/open-50000.hlog"));
@@ -176,6 +177,7 @@ public final class SampleRun {
                 "before 1 outstanding",
                 new Outcomes(1_000, closed ? 875 : 0, 0),
                 null,
+                false,
                 new LoadRecord.Numbers(
                         perSecond,
                         summary,

@@ -68,6 +68,7 @@ class KneeSearchTest {
             tried.add(rate);
             search.onTried(keeps.test(rate));
         }
+        assertThat(tried).hasSizeLessThanOrEqualTo(KneeSearch.mostSteps(from));
         return search.knee();
     }
 }

@@ -3,12 +3,16 @@ package io.balsa.bench.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.jmh.JmhSuite;
+import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.result.KneeRecord;
+import io.balsa.rig.machine.ProcessUse;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunPlanTest {
     private static final KneeRecord SEARCHING = new KneeRecord(99, 10_000_000, null, List.of());
@@ -38,6 +42,18 @@ class RunPlanTest {
 
         assertThat(plan("true").missing(loads, FOUND, 3, 2)).containsExactly("the allocation check of the benchmarks");
         assertThat(plan("false").missing(loads, FOUND, 3, 2)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 120", "0, 60, 60", "200, 60, 200"})
+    void shouldPlanTheWarmupUpToItsLimit(final String limit, final String ofRun, final int expected)
+            throws ProfileException {
+        final BenchSettings settings =
+                BenchSettings.of(Map.of("warmup.limit.seconds", limit, "warmup.run.limit.seconds", ofRun));
+
+        final Warmup warmup = Warmup.of(RunPlan.withWarmupLimit(settings), ProcessUse.NONE);
+
+        assertThat(warmup.spareSeconds()).isEqualTo(expected).isLessThan(warmup.plannedSeconds());
     }
 
     private static RunPlan plan(final String gate) throws ProfileException {

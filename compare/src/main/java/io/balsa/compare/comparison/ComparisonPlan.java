@@ -78,4 +78,9 @@ public record ComparisonPlan(
     public double secondsOf(final int forks) {
         return forks * benchmarks.stream().mapToDouble(ForkPlan::seconds).sum();
     }
+
+    /** Like {@link #secondsOf}, if every warm-up reaches its limit. */
+    public double longestSecondsOf(final int forks) {
+        return forks * benchmarks.stream().mapToDouble(ForkPlan::longestSeconds).sum();
+    }
 }

@@ -6,7 +6,6 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.platform.Progress;
-import io.balsa.compare.verdict.Precision;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,7 +72,7 @@ final class ForkSession {
     void run(final ForkSchedule schedule, final Continuation needs, final ComparisonPlan plan)
             throws IOException, InterruptedException {
         runner.limit(plan.secondsAtMost() - progress.elapsedSeconds());
-        progress.phase("starting the first forks", 0, secondsLeft(plan.benchmarks(), plan));
+        progress.endingBy(plan.secondsAtMost()).phase("starting the first forks", 0);
         for (int block = 0; !runner.isTimeOver(); block++) {
             final List<ForkPlan> open = needs.open(forks);
             final List<ForkPlan> next = next(open, needs, plan);
@@ -87,25 +86,11 @@ final class ForkSession {
                             new ForkSchedule.Contest(
                                     benchmark.after(benchmark.among(needs.all(forks))), contest.arms()),
                             block);
-                    progress.step(
-                            benchmark.key() + ": " + needs.state(benchmark.key(), forks), secondsLeft(open, plan));
+                    progress.step(benchmark.key() + ": " + needs.state(benchmark.key(), forks));
                 }
             }
             requireSuccess();
         }
-    }
-
-    /** Assumes that each open benchmark passes as early as it usually can. */
-    private double secondsLeft(final List<ForkPlan> open, final ComparisonPlan plan) {
-        return Math.min(
-                plan.secondsAtMost() - progress.elapsedSeconds(),
-                open.stream()
-                        .mapToDouble(one -> Math.max(
-                                        1,
-                                        Precision.FEWEST_PAIRS
-                                                - one.among(forks).size() / 2)
-                                * pairSeconds(one))
-                        .sum());
     }
 
     /** Chooses the benchmarks of a block. If time is short, a verdict on some of them is worth more than too few pairs of all. */

@@ -133,6 +133,10 @@ public final class Judgement {
      */
     private static List<String> problems(final ComparisonRecord begun, final List<ForkRecord> forks) {
         final List<String> problems = failures(forks);
+        if (Starts.areIn(forks)) {
+            problems.addAll(Starts.unmeasured(
+                    ForkPairs.of(forks, begun.armA().name(), begun.armB().name())));
+        }
         for (final String key : keys(forks)) {
             if (begun.kind() == Kind.BASELINE && count(forks, key, begun.armA().name()) == 0) {
                 problems.add("not in the " + begun.armA().label() + ": benchmark=" + key

@@ -52,11 +52,11 @@ public final class BranchProfiler {
         final String count = forks + (forks == 1 ? " fork" : " forks");
         progress.accept(String.format(
                 Locale.ROOT,
-                "profiling %s, %s, %s of each build; this takes about %.0f s",
+                "profiling %s, %s, %s of each build; this takes up to %.0f s",
                 plan.key(),
                 event.word(),
                 count,
-                2 * forks * plan.seconds()));
+                2 * forks * plan.longestSeconds()));
         final Stacks stacksA = new Stacks();
         final Stacks stacksB = new Stacks();
         for (int fork = 0; fork < forks; fork++) {

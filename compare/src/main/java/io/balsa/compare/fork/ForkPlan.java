@@ -209,6 +209,11 @@ public record ForkPlan(
         return mode == Mode.SINGLE_SHOT ? 0 : LONGEST_WARMUP * warmupIterations;
     }
 
+    /** Returns the duration of a fork whose warm-up reaches its limit. */
+    public double longestSeconds() {
+        return START_SECONDS + (mostWarmups() + iterations) * iterationMs / MS_PER_SECOND;
+    }
+
     /** Returns the approximate duration of a fork in seconds. */
     public double seconds() {
         return START_SECONDS + (warmupIterations + addedWarmups + iterations) * iterationMs / MS_PER_SECOND;

@@ -32,10 +32,10 @@ public final class ForkSchedule {
         return order;
     }
 
-    /** Returns the approximate duration of a block in seconds. */
+    /** Returns the longest duration of a block in seconds. */
     public double secondsPerBlock() {
         return contests.stream()
-                .mapToDouble(contest -> contest.arms().size() * contest.plan().seconds())
+                .mapToDouble(contest -> contest.arms().size() * contest.plan().longestSeconds())
                 .sum();
     }
 }

@@ -35,6 +35,9 @@ public final class Starts {
     /** The detail that gives the share of the operations that the service rejected. */
     public static final String REJECTED = "rejectedShare";
 
+    /** The detail that gives the share of the turns that missed their rate. */
+    public static final String MISSED = "missedShare";
+
     /** Prefix of the details that give the variance which the turns add to the pair's ratio of a figure. At a fixed rate, the rate hides it. */
     public static final String TURN_VARIANCE = "turnVariance.";
     /** Minimum number of pairs. One pair shows nothing about the difference between starts. */
@@ -44,6 +47,9 @@ public final class Starts {
     private static final double BETWEEN_STARTS = Math.log(1.04);
     /** The expected variance weighs as much as this many pairs. */
     private static final int KNOWN = 4;
+
+    /** One stall lets a short turn miss its rate. Only a higher share of missed turns shows a lack of capacity. */
+    private static final double MOST_MISSED = 0.9;
 
     private Starts() {}
 
@@ -77,6 +83,24 @@ public final class Starts {
             }
         }
         return Gate.judge(family, asked);
+    }
+
+    /**
+     * Names each load that was not measured, one per line: it has too few pairs, or the new build hardly ever held its rate. Such a load
+     * must not let the comparison pass.
+     */
+    public static List<String> unmeasured(final List<ForkPairs> loads) {
+        final List<String> problems = new ArrayList<>();
+        for (final ForkPairs pairs : loads) {
+            if (pairs.armA().size() < FEWEST_PAIRS) {
+                problems.add("too few pairs of starts for a verdict: load=" + pairs.key() + ", found="
+                        + pairs.armA().size() + ", expected=" + FEWEST_PAIRS + "; continue with --resume");
+            } else if (pairs.armB().stream()
+                    .allMatch(start -> detail(start, MISSED).orElse(0.0) > MOST_MISSED)) {
+                problems.add("the rate is above the capacity of arm B: load=" + pairs.key() + "; choose a lower one");
+            }
+        }
+        return problems;
     }
 
     /**

@@ -15,7 +15,7 @@ class ProgressTest {
 
     @Test
     void shouldRepeatALongPhaseWhenTheOutputIsNoTerminal() {
-        final Progress progress = new Progress(new PrintStream(shown, true, UTF_8), false, () -> nowNs, 90);
+        final Progress progress = progress(90);
 
         progress.phase("one", 90);
         for (int second = 0; second < 59; second++) {
@@ -24,23 +24,58 @@ class ProgressTest {
         }
 
         assertThat(shown.toString(UTF_8).lines())
-                .containsExactly("[  0 s, about  90 s left] one", "[ 30 s, about  60 s left] one");
+                .containsExactly("[  0 s, up to  90 s left] one", "[ 30 s, up to  60 s left] one");
     }
 
     @Test
-    void shouldCorrectTheRemainingTimeWhenAPhaseTookLonger() {
-        final Progress progress = new Progress(new PrintStream(shown, true, UTF_8), false, () -> nowNs, 90);
+    void shouldStretchThePlanWhenAPhaseTookLonger() {
+        final Progress progress = progress(100);
 
         progress.phase("one", 10);
-        nowNs = TimeUnit.SECONDS.toNanos(70);
-        progress.phase("two", 70, 420);
-        nowNs = TimeUnit.SECONDS.toNanos(140);
-        progress.phase("three", 70);
+        nowNs = TimeUnit.SECONDS.toNanos(30);
+        progress.tick();
+        progress.phase("two", 10);
 
         assertThat(shown.toString(UTF_8).lines())
                 .containsExactly(
-                        "[  0 s, about  90 s left] one",
-                        "[ 70 s, about 420 s left] two",
-                        "[140 s, about 350 s left] three");
+                        "[  0 s, up to 100 s left] one",
+                        "[ 30 s, up to  90 s after this step] one",
+                        "[ 30 s, up to 180 s left] two");
+    }
+
+    @Test
+    void shouldKeepOnlyTheReserveWhenAPhaseEndsEarly() {
+        final Progress progress = progress(100);
+
+        progress.phase("one", 80);
+        progress.reserve(30);
+        progress.phase("two", 10);
+        progress.useReserve(25);
+        nowNs = TimeUnit.SECONDS.toNanos(35);
+        progress.phase("three", 10);
+
+        assertThat(shown.toString(UTF_8).lines())
+                .endsWith("[  0 s, up to  50 s left] two", "[ 35 s, up to  15 s left] three");
+    }
+
+    @Test
+    void shouldCountDownToALimitWhateverThePhasesTake() {
+        final Progress progress = progress(Double.POSITIVE_INFINITY).endingBy(60);
+
+        progress.phase("one", 1);
+        nowNs = TimeUnit.SECONDS.toNanos(45);
+        progress.step("two");
+        nowNs = TimeUnit.SECONDS.toNanos(61);
+        progress.step("three");
+
+        assertThat(shown.toString(UTF_8).lines())
+                .containsExactly(
+                        "[  0 s, up to  60 s left] one",
+                        "[ 45 s, up to  15 s left] two",
+                        "[ 61 s, the time is over] three");
+    }
+
+    private Progress progress(final double plannedSeconds) {
+        return new Progress(new PrintStream(shown, true, UTF_8), false, () -> nowNs, plannedSeconds);
     }
 }

@@ -3,6 +3,7 @@ package io.balsa.compare.report.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.comparison.Judgement;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.fork.ForkDetails;
@@ -10,14 +11,19 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.LoadFigure;
 import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Metric;
+import io.balsa.compare.verdict.NoiseHistory;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.Verdict;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadSectionTest {
     private static final ForkRecord FAST =
@@ -44,8 +50,36 @@ class LoadSectionTest {
     @Test
     void shouldPrintTheSetupOnceAndOneNextStep() {
         final Benchmark load = load(Outcome.IMPROVED, SLOW, FAST);
+        final ComparisonRecord found = comparison(load.verdicts());
+
+        assertThat(ComparisonConsole.render(new SavedComparison(Path.of(""), found, List.of(load), 2, List.of())))
+                .containsOnlyOnce("5 nodes")
+                .containsOnlyOnce("next: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 0, 0, PASS", "8, 0.5, 0.5, PASS", "8, 1, 0, PASS", "8, 1, 1, INVALID", "1, 0, 0, INVALID"})
+    void shouldPassOnlyIfEveryLoadWasMeasured(
+            final int pairs, final double missedByA, final double missedByB, final Standing expected) {
+        final List<ForkRecord> starts = new ArrayList<>();
+        for (int pair = 0; pair < 8; pair++) {
+            starts.add(start("closed-1", pair, "A", 10_000, Map.of()));
+            starts.add(start("closed-1", pair, "B", 10_000, Map.of()));
+            if (pair < pairs) {
+                starts.add(start("open-9", pair, "A", 10_000, Map.of(Starts.MISSED, missedByA)));
+                starts.add(start("open-9", pair, "B", 10_000, Map.of(Starts.MISSED, missedByB)));
+            }
+        }
+
+        final ComparisonRecord found = Judgement.of(comparison(List.of()), starts, NoiseHistory.NONE);
+
+        assertThat(Standing.of(found)).isEqualTo(expected);
+        assertThat(found.problems()).allMatch(problem -> problem.contains("open-9"));
+    }
+
+    private static ComparisonRecord comparison(final List<Verdict> verdicts) {
         final Environment machine = SampleEnvironment.of("cpu", "17");
-        final ComparisonRecord found = new ComparisonRecord(
+        return new ComparisonRecord(
                 ComparisonRecord.SCHEMA_VERSION,
                 "id",
                 ComparisonRecord.Kind.BRANCHES,
@@ -56,15 +90,11 @@ class LoadSectionTest {
                 Map.of(),
                 new ComparisonRecord.ArmRecord("A", "main", machine),
                 new ComparisonRecord.ArmRecord("B", "branch", machine),
-                load.verdicts(),
+                verdicts,
                 List.of(),
                 List.of(),
                 List.of(),
                 false);
-
-        assertThat(ComparisonConsole.render(new SavedComparison(Path.of(""), found, List.of(load), 2, List.of())))
-                .containsOnlyOnce("5 nodes")
-                .containsOnlyOnce("next: ");
     }
 
     private static Benchmark load(final Outcome outcome, final ForkRecord one, final ForkRecord other) {
@@ -85,20 +115,25 @@ class LoadSectionTest {
     }
 
     private static ForkRecord start(final String arm, final double ns, final Map<String, Double> stages) {
+        return start("closed-1", 0, arm, ns, stages);
+    }
+
+    private static ForkRecord start(
+            final String load, final int pair, final String arm, final double ns, final Map<String, Double> stages) {
         return new ForkRecord(
                 1,
-                0,
+                pair,
                 0,
                 arm,
-                "Cluster.closed-1",
+                "Cluster." + load,
                 Map.of("profile", "quick, 5 nodes"),
                 Starts.UNIT,
                 800,
                 "2026-01-01T00:00:00Z",
                 70,
                 List.of(),
-                List.of(new ForkRecord.Iteration(ns, ns, 0, 0, null, null, 0, null)),
-                Map.of(),
+                Collections.nCopies(2, new ForkRecord.Iteration(ns, ns, 0, 0, null, null, 0, null)),
+                Map.of(LoadFigure.P50.figure(), ns, LoadFigure.P99.figure(), ns),
                 null,
                 null,
                 new ForkDetails(List.of(), Map.of(), stages, ForkDetails.Fixtures.NONE, false, List.of(), Map.of()));
