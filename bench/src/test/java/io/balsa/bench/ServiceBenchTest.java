@@ -11,7 +11,7 @@ import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.kv.tools.NodeProfile;
-import io.balsa.testing.EndToEnd;
+import io.balsa.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -71,7 +71,7 @@ class ServiceBenchTest {
     }
 
     @Test
-    @EndToEnd("suite")
+    @Thorough
     void shouldReportEachKindOfOperationAndSaveTheBuild() throws Exception {
         final Path classes = Files.createDirectories(project.resolve("classes"));
         final List<String> arguments = new ArrayList<>(List.of(

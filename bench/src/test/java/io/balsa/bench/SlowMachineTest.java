@@ -10,9 +10,12 @@ import io.balsa.bench.run.BenchRun;
 import io.balsa.bench.turns.ColdProfile;
 import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.report.JUnitSuite;
+import io.balsa.testing.EndToEnd;
+import io.balsa.testing.Slow;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,10 +25,19 @@ class SlowMachineTest {
     @TempDir
     private Path runs;
 
-    // SLOW
-    @ParameterizedTest
-    @CsvSource({"50000000?, 0, above capacity: held only, <skipped", "50000000, 3, FAILED: , <error"})
-    void shouldFailAMissedRateOnlyWhenItIsDemanded(
+    @EndToEnd("suite")
+    @Test
+    void shouldReportAnOptionalRateAsAboveCapacity() throws Exception {
+        checkRun("50000000?", 0, "above capacity: held only", "<skipped");
+    }
+
+    @Slow
+    @Test
+    void shouldFailWhenADemandedRateIsMissed() throws Exception {
+        checkRun("50000000", 3, "FAILED: ", "<error");
+    }
+
+    private void checkRun(
             final String rate, final int code, final String words, final String testCase) throws Exception {
         final Profile profile = ColdProfile.with(Map.of(
                 "probe.seconds",

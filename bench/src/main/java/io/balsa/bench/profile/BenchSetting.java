@@ -22,8 +22,6 @@ public enum BenchSetting {
     WARMUP_SECONDS("warmup.seconds", Kind.SECONDS, "12"),
     /** Longest warm-up. 0 means ten times {@code warmup.seconds}, but no extension if {@code warmup.seconds} is below 5. */
     WARMUP_LIMIT_SECONDS("warmup.limit.seconds", Kind.NUMBER, "0"),
-    /** Replaces a {@code warmup.limit.seconds} of 0 for the loads of {@code run}. Comparisons and other commands keep the longer limit. */
-    WARMUP_RUN_LIMIT_SECONDS("warmup.run.limit.seconds", Kind.NUMBER, "0"),
     /** Class of the state machine that the nodes run; empty for the key-value store. */
     SERVICE("service", Kind.NAME, ""),
     /** What the clients send: {@code puts}, {@code ycsb-a} to {@code ycsb-f}, or a class that implements {@code Workload}. */

@@ -106,7 +106,7 @@ public final class BenchRun {
         this.directory = directory;
         this.dataPlace = dataPlace;
         this.startedAt = startedAt;
-        settings = possible(RunPlan.withWarmupLimit(profile.settings()), source.form());
+        settings = possible(profile.settings(), source.form());
         nodes = StageSettings.applyTo(profile.nodes(), settings.integer(BenchSetting.STAGES_EVERY));
         measured = new ClusterRecord(source.form(), 0, null);
         durable = !"NEVER".equalsIgnoreCase(profile.nodes().nodeProperties().getProperty(SYNC_POLICY, "EVERY_BATCH"));

@@ -35,14 +35,6 @@ record RunPlan(
     /** Seconds to collect the last answers and the stage times of a load. */
     private static final double COLLECT_SECONDS = 1;
 
-    /** Returns the settings with the limit that the warm-up of a run has. */
-    static BenchSettings withWarmupLimit(final BenchSettings settings) {
-        return settings.integer(BenchSetting.WARMUP_LIMIT_SECONDS) > 0
-                ? settings
-                : settings.with(
-                        BenchSetting.WARMUP_LIMIT_SECONDS, settings.text(BenchSetting.WARMUP_RUN_LIMIT_SECONDS));
-    }
-
     /** Returns the plan of a profile. */
     static RunPlan of(final BenchSettings settings, final JmhSuite suite) {
         final List<LoadSpec> closedLoops = LoadSpec.closedLoops(settings);

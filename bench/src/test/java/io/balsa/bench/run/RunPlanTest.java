@@ -45,13 +45,13 @@ class RunPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0, 120", "0, 60, 60", "200, 60, 200"})
-    void shouldPlanTheWarmupUpToItsLimit(final String limit, final String ofRun, final int expected)
+    @CsvSource({"0, 120", "200, 200"})
+    void shouldPlanTheWarmupUpToItsLimit(final String limit, final int expected)
             throws ProfileException {
         final BenchSettings settings =
-                BenchSettings.of(Map.of("warmup.limit.seconds", limit, "warmup.run.limit.seconds", ofRun));
+                BenchSettings.of(Map.of("warmup.limit.seconds", limit));
 
-        final Warmup warmup = Warmup.of(RunPlan.withWarmupLimit(settings), ProcessUse.NONE);
+        final Warmup warmup = Warmup.of(settings, ProcessUse.NONE);
 
         assertThat(warmup.spareSeconds()).isEqualTo(expected).isLessThan(warmup.plannedSeconds());
     }
