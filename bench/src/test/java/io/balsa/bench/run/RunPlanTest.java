@@ -18,6 +18,17 @@ class RunPlanTest {
     private static final KneeRecord SEARCHING = new KneeRecord(99, 10_000_000, null, List.of());
     private static final KneeRecord FOUND = new KneeRecord(99, 10_000_000, 4_000, List.of());
 
+    @ParameterizedTest
+    @CsvSource({"ycsb-e, '1000,5000,10000,25000,50000', true", "ycsb-e, 50000, false", "puts, '1000,5000,10000,25000,50000', false"})
+    void shouldNotDemandTheFormerDefaultRatesOfAHeavierWorkload(final String workload, final String rates, final boolean isOptional) throws ProfileException {
+        final BenchSettings settings = BenchSettings.of(Map.of("workload", workload, "open.rates", rates, "jmh.include", ""));
+
+        final RunPlan plan = RunPlan.of(settings, new JmhSuite(settings));
+
+        assertThat(plan.openLoops()).map(plan::isOptional).containsOnly(isOptional);
+        assertThat(plan.closedLoops()).noneMatch(plan::isOptional);
+    }
+
     @Test
     void shouldNameMissingPartsWhenARunIsInProgress() throws ProfileException {
         final RunPlan plan = plan("true");
