@@ -104,8 +104,8 @@
     <excluded.releases>releases</excluded.releases>
     <excluded.slowdowns>slowdowns</excluded.slowdowns>
     <excludedGroups>nothing</excludedGroups>
-    <!-- These variables would give the programs of a test the user's cluster, repository or JVM flags. -->
-    <surefire.excludedEnvironmentVariables>BALSA_AT,BALSA_CACHE,BALSA_NODE_FLAGS,BALSA_TLS,BALSA_USER,CDPATH,GIT_DIR,GIT_INDEX_FILE,GIT_WORK_TREE,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</surefire.excludedEnvironmentVariables>
+    <!-- These variables would give the programs of a test the user's cluster, repository, language or JVM flags. -->
+    <surefire.excludedEnvironmentVariables>BALSA_AT,BALSA_CACHE,BALSA_NODE_FLAGS,BALSA_TLS,BALSA_USER,CDPATH,GIT_DIR,GIT_INDEX_FILE,GIT_WORK_TREE,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,LANGUAGE,_JAVA_OPTIONS</surefire.excludedEnvironmentVariables>
 
     <!-- The format is checked in the files that differ from this commit. NONE means all files. -->
     <format.since>NONE</format.since>
@@ -549,8 +549,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.0</version>
         <configuration>
-          <!-- balsa.checks: borrowed views are unwrapped after each callback, so that late use throws. -->
-          <argLine>${jvm.flags} ${jvm.descriptors} ${test.jvm.flags} -Dbalsa.checks=true -Dagrona.disable.bounds.checks=false</argLine>
+          <!-- balsa.checks: borrowed views are unwrapped after each callback, so that late use throws. Programs set their locale in main, which most tests bypass. -->
+          <argLine>${jvm.flags} ${jvm.descriptors} ${test.jvm.flags} -Duser.language=en -Duser.country=US -Dbalsa.checks=true -Dagrona.disable.bounds.checks=false</argLine>
           <environmentVariables>
             <!-- The profiler unpacks itself there. The default is in the home folder, which some users lack. -->
             <XDG_DATA_HOME>${project.build.directory}/user-data</XDG_DATA_HOME>
@@ -980,6 +980,19 @@
       <properties>
         <test.jvm.pages>-XX:+UseTransparentHugePages</test.jvm.pages>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <!-- Messages quote the reasons of the C library, which Linux translates. -->
+                <LC_ALL>C.UTF-8</LC_ALL>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>lint-jdk-21</id>
