@@ -174,7 +174,7 @@ build() {
       # Maven keeps its copy of a deleted resource. Deleting a file changes its folder.
       [ -z "$(find "$BALSA_HOME/$last/src/main/resources" -type d -newer "$BALSA_HOME/$jar" 2>/dev/null)" ] || rm -rf "$BALSA_HOME/$last/target/classes"
     done
-    printf 'building %s (about 10 s, longer the first time: Maven downloads what it needs) ...\n' "$jar" >&2
+    printf 'building %s (up to a minute on two idle cores, longer the first time: Maven downloads what it needs) ...\n' "$jar" >&2
     run_maven -pl "$last" -am package -Dmaven.test.skip=true \
       || die "the build of $jar failed, see above; for the full output: cd '$BALSA_HOME' && mvn package"
   ) 9>"$BALSA_HOME/target/build.lock" || exit_after_build $?
@@ -222,7 +222,7 @@ build_tests() {
         flock 9
         are_tests_stale "$@" || exit 0
       fi
-      printf 'compiling the tests of %s (about 30 s, longer the first time: Maven downloads what it needs) ...\n' "$1" >&2
+      printf 'compiling the tests of %s (up to two minutes on two idle cores, longer the first time: Maven downloads what it needs) ...\n' "$1" >&2
       run_maven -pl "$1" -am process-test-classes \
         || die "the tests of $1 do not compile, see above; for the full output: cd '$BALSA_HOME' && mvn verify"
     ) 9>"$BALSA_HOME/target/build.lock" || exit_after_build $?
