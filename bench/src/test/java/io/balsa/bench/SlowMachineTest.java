@@ -37,8 +37,8 @@ class SlowMachineTest {
         checkRun("50000000", 3, "FAILED: ", "<error");
     }
 
-    private void checkRun(
-            final String rate, final int code, final String words, final String testCase) throws Exception {
+    private void checkRun(final String rate, final int code, final String words, final String testCase)
+            throws Exception {
         final Profile profile = ColdProfile.with(Map.of(
                 "probe.seconds",
                 "0.1",

@@ -11,7 +11,8 @@ class TestEnvironmentTest {
     @Test
     void shouldHideTheSettingsOfTheUser() {
         assertThat(System.getenv().keySet()).doesNotContain("BALSA_AT", "BALSA_TLS", "GIT_DIR", "JAVA_TOOL_OPTIONS");
-        assertThat(Path.of(System.getenv("GIT_CONFIG_GLOBAL")).toFile().length()).isZero();
+        assertThat(Path.of(System.getenv("GIT_CONFIG_GLOBAL")).toFile().length())
+                .isZero();
         assertThat(System.getProperties()).containsEntry("user.language", "en").containsEntry("user.country", "US");
     }
 

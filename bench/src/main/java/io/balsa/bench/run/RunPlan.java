@@ -60,7 +60,8 @@ record RunPlan(
     /** Profiles of earlier releases list the default rates without marks. Those suit puts, and must not fail a heavier workload. */
     boolean isOptional(final LoadSpec spec) {
         final BenchSetting rates = BenchSetting.OPEN_RATES;
-        final boolean areDefaults = settings.text(rates).equals(rates.defaultValue().replace("?", ""));
+        final boolean areDefaults =
+                settings.text(rates).equals(rates.defaultValue().replace("?", ""));
         return settings.isOptional(rates, spec.ratePerSecond())
                 || (areDefaults && spec.arrivals() != null && !settings.isDefault(BenchSetting.WORKLOAD));
     }

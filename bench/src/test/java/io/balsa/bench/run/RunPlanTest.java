@@ -19,9 +19,15 @@ class RunPlanTest {
     private static final KneeRecord FOUND = new KneeRecord(99, 10_000_000, 4_000, List.of());
 
     @ParameterizedTest
-    @CsvSource({"ycsb-e, '1000,5000,10000,25000,50000', true", "ycsb-e, 50000, false", "puts, '1000,5000,10000,25000,50000', false"})
-    void shouldNotDemandTheFormerDefaultRatesOfAHeavierWorkload(final String workload, final String rates, final boolean isOptional) throws ProfileException {
-        final BenchSettings settings = BenchSettings.of(Map.of("workload", workload, "open.rates", rates, "jmh.include", ""));
+    @CsvSource({
+        "ycsb-e, '1000,5000,10000,25000,50000', true",
+        "ycsb-e, 50000, false",
+        "puts, '1000,5000,10000,25000,50000', false"
+    })
+    void shouldNotDemandTheFormerDefaultRatesOfAHeavierWorkload(
+            final String workload, final String rates, final boolean isOptional) throws ProfileException {
+        final BenchSettings settings =
+                BenchSettings.of(Map.of("workload", workload, "open.rates", rates, "jmh.include", ""));
 
         final RunPlan plan = RunPlan.of(settings, new JmhSuite(settings));
 
@@ -57,10 +63,8 @@ class RunPlanTest {
 
     @ParameterizedTest
     @CsvSource({"0, 120", "200, 200"})
-    void shouldPlanTheWarmupUpToItsLimit(final String limit, final int expected)
-            throws ProfileException {
-        final BenchSettings settings =
-                BenchSettings.of(Map.of("warmup.limit.seconds", limit));
+    void shouldPlanTheWarmupUpToItsLimit(final String limit, final int expected) throws ProfileException {
+        final BenchSettings settings = BenchSettings.of(Map.of("warmup.limit.seconds", limit));
 
         final Warmup warmup = Warmup.of(settings, ProcessUse.NONE);
 
