@@ -74,6 +74,7 @@
             <type name="schemaId" primitiveType="uint16"/>
             <type name="version" primitiveType="uint16"/>
         </composite>
+        <type name="WaitTotals" primitiveType="int64" length="11" description="Nanoseconds for each WaitReason of a node, in its order"/>
         <type name="TimeCounts" primitiveType="int64" length="20"
               description="How often something took at most 10, 20, 50, 100 us, and so on up to 10 s; the last number counts longer times"/>
         <composite name="text" description="UTF-8 text with its length in bytes">
@@ -233,6 +234,8 @@
                description="1 if the node does not vote before it has caught up, 0 if not; older releases end the block before this field"/>
         <field name="impairment" id="56" type="int32"
                description="Number of the Impairment.Cause from 1 on, 0 for none; older releases end the block before this field"/>
+        <field name="waitsNs" id="57" type="WaitTotals"
+               description="How long the requests of all groups have waited; older releases end the block before this field"/>
         <data name="dataDirectory" id="27" type="text"/>
     </sbe:message>
 

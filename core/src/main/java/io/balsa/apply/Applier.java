@@ -24,6 +24,7 @@ final class Applier {
     private final RightsGuard rights;
     final ReadQueue reads;
     private @Nullable ApplyPool pool;
+    private volatile boolean wasHeldBack;
     private Runnable wakeCycle = () -> {};
     /** Null until the first query, unless the memory is reserved. */
     private volatile @Nullable QueryRunner queries;
@@ -82,6 +83,7 @@ final class Applier {
         if (isSettled && !progress.lacksRoom()) {
             entries.writeChanges();
         }
+        entries.commandEntries.endFlush();
         if (pool != null) {
             // The responses leave now, even if a slow query follows.
             reply.endStaging();
@@ -165,6 +167,17 @@ final class Applier {
         limit.allowLongBatches(isBehind && pool != null);
     }
 
+    /** Notes for the {@link Backlog} that a request has waited for long. Any thread may call this. */
+    void onHeldBack() {
+        wasHeldBack = true;
+    }
+
+    boolean takeHeldBack() {
+        final boolean was = wasHeldBack;
+        wasHeldBack = false;
+        return was;
+    }
+
     /** Called by a thread before and after its turn. */
     void use(final ApplyScratch scratch) {
         state.calls.use(scratch.calls);
@@ -211,7 +224,7 @@ final class Applier {
     QueryRunner queries() {
         QueryRunner runner = queries;
         if (runner == null) {
-            runner = new QueryRunner(reads, state, reply, memory, this::wake);
+            runner = new QueryRunner(reads, state, reply, memory, this::wake, this::onHeldBack);
             if (pool != null) {
                 runner.queueAnswersIn(pool.newProvenQueries(memory));
             }

@@ -5,7 +5,9 @@ import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
+import io.balsa.apply.share.WorkMeter;
 import io.balsa.client.EgressRing;
+import io.balsa.client.request.WaitReason;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.StateMachine;
@@ -44,6 +46,7 @@ public final class ApplyAgent implements Agent {
     private final Backlog backlog;
     final OwnedState owned;
     private @Nullable ApplyTurns turns;
+    private @Nullable WorkMeter meter;
     private int fullTicks;
     private long heldTicks;
 
@@ -117,6 +120,30 @@ public final class ApplyAgent implements Agent {
     public void onCommit(final long index) {
         progress.onCommit(index);
         rights.onCommit(index);
+        if (meter != null) {
+            meter.onProgress(index, 0);
+        }
+    }
+
+    /** Called when the duty cycle has the state again, after entries were applied. */
+    public void onTurnEnded() {
+        if (meter != null) {
+            meter.onProgress(0, appliedIndex());
+        }
+    }
+
+    /** Returns the meter for commands. The first call starts it, and needs the state. So a quiet group measures nothing. */
+    public WorkMeter meter() {
+        if (meter == null) {
+            meter = new WorkMeter(applier.limit::nowNs);
+            applier.entries.commandEntries.measureWith(meter);
+        }
+        return meter;
+    }
+
+    /** See {@link WorkMeter#roundNs}. */
+    public long roundNs(final long nowNs) {
+        return meter == null ? 0 : meter.roundNs(nowNs);
     }
 
     /** Enables or disables replies to commands and to session requests. A leader enables them, and so does a node whose clients wait. */
@@ -217,7 +244,7 @@ public final class ApplyAgent implements Agent {
     public boolean isDone() {
         final LateAnswers late = applier.lateAnswers();
         return progress.isAtHand()
-                && !isBackPressured()
+                && whyNoCommands() == null
                 && (late == null || !late.isOpen())
                 && hangingTicks() == 0
                 && !lacksRoom()
@@ -241,11 +268,15 @@ public final class ApplyAgent implements Agent {
         return Math.max(heldTicks, turns == null ? 0 : turns.behindTicks());
     }
 
-    /** Returns whether new commands must wait for the apply thread, for a split, or for a {@link SnapshotBrake}. */
-    public boolean isBackPressured() {
-        return (turns != null && (progress.isLent() || turns.isFarBehind()))
-                || progress.has(OpenWork.SPLIT)
-                || applier.entries.isHeld();
+    /** Returns why the state can take no new commands, or null. */
+    public @Nullable WaitReason whyNoCommands() {
+        if (progress.has(OpenWork.SPLIT)) {
+            return WaitReason.SPLIT;
+        }
+        if (applier.entries.isHeld()) {
+            return WaitReason.SNAPSHOT;
+        }
+        return turns != null && (progress.isLent() || turns.isFarBehind()) ? WaitReason.SERVICE : null;
     }
 
     /** Returns whether a query may be queued. If the loop's memory for queries is used up, only a replica that can answer gets more. */

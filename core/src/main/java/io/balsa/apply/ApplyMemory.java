@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import io.balsa.apply.call.CallEffects;
 import io.balsa.apply.call.CallScratch;
+import io.balsa.client.request.WaitTimes;
 import io.balsa.codec.SessionOpenPayload;
 import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.StateMemory;
@@ -22,6 +23,9 @@ public final class ApplyMemory {
     /** A pool lends at most this part of the heap, or of the direct memory. */
     private static final int MEMORY_SHARE = 16;
 
+    /** The requests that one client keeps by default. */
+    private static final int LINE_BYTES = 4 << 20;
+
     final ApplyLimits limits;
     final int batchLimit;
     final int maxResponseLength;
@@ -34,17 +38,20 @@ public final class ApplyMemory {
 
     final ApplyScratch applyScratch;
 
+    private final BufferPool lines = new BufferPool(heapPoolBytes(LINE_BYTES));
+    private final WaitTimes waits;
     private final ReplyPages replyPages;
     private final UnsafeBuffer shortEntry = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     private LongPredicate isOpen = connectionId -> true;
 
     /** Creates the scratch and empty pools. The memory for stored replies has no limit. */
     public ApplyMemory(final ApplyLimits limits) {
-        this(limits, ReplyPages.UNLIMITED);
+        this(limits, ReplyPages.UNLIMITED, new WaitTimes());
     }
 
-    /** @param replyPages shared by all loops */
-    public ApplyMemory(final ApplyLimits limits, final ReplyPages replyPages) {
+    /** All loops share the pages and the times. */
+    public ApplyMemory(final ApplyLimits limits, final ReplyPages replyPages, final WaitTimes waits) {
+        this.waits = waits;
         this.replyPages = replyPages;
         this.limits = limits;
         batchLimit = limits.batchLimit();
@@ -81,6 +88,16 @@ public final class ApplyMemory {
     /** Returns a buffer in which the loop builds an entry that is no longer than the opening of a session. */
     public UnsafeBuffer shortEntry() {
         return shortEntry;
+    }
+
+    /** Returns the memory for the requests that wait for their client's turn. */
+    public BufferPool lines() {
+        return lines;
+    }
+
+    /** Returns how long the requests of all loops have waited. */
+    public WaitTimes waits() {
+        return waits;
     }
 
     /** Returns the memory for stored replies. */

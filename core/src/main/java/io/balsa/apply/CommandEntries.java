@@ -3,11 +3,13 @@ package io.balsa.apply;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.share.WorkMeter;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.log.LogCursor;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the entries that contain commands, each command exactly once, and answers the clients.
@@ -21,6 +23,7 @@ final class CommandEntries {
     private final PendingReply reply;
     private final int maxResponseLength;
     private final Splits splits;
+    private @Nullable WorkMeter meter;
     private boolean wasMarked;
 
     /** @param maxResponseLength maximum length of a response in bytes; used only as long as the log contains no limit */
@@ -54,6 +57,9 @@ final class CommandEntries {
 
         switch (sessions.admit(sessionId, sequence, commandEntry.ackedSequence())) {
             case APPLY -> {
+                if (meter != null) {
+                    meter.onCommand(sessions.allowanceOf(sessionId));
+                }
                 final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + scratch.header.blockLength();
                 scratch.command.wrap(cursor, headLength, sessionId, progress);
                 wasMarked = scratch.command.isMarked();
@@ -72,6 +78,28 @@ final class CommandEntries {
             case WINDOW_EXCEEDED -> reply.command(sessionId, sequence, ResponseStatus.WINDOW_EXCEEDED, 0);
         }
         return false;
+    }
+
+    void measureWith(final WorkMeter newMeter) {
+        meter = newMeter;
+    }
+
+    void endRun() {
+        if (meter != null) {
+            meter.endRun();
+        }
+    }
+
+    void beginFlush() {
+        if (meter != null) {
+            meter.beginFlush();
+        }
+    }
+
+    void endFlush() {
+        if (meter != null) {
+            meter.endFlush();
+        }
     }
 
     /** Returns whether the last applied command was {@linkplain EntryCommand#isMarked marked}. */

@@ -28,7 +28,7 @@ final class EntryBatches {
     private final StateMachine stateMachine;
     private final boolean tracksSessions;
     private final PendingReply reply;
-    private final CommandEntries commandEntries;
+    final CommandEntries commandEntries;
     private final SessionEntries sessionEntries;
 
     private LogCursor cursor;
@@ -190,6 +190,7 @@ final class EntryBatches {
                 break;
             }
         }
+        commandEntries.beginFlush();
         if (hasChanged) {
             hasChanged = false;
             endBatch();
@@ -215,6 +216,7 @@ final class EntryBatches {
             if (cursor.type() == EntryType.COMMAND) {
                 hasChanged |= commandEntries.apply(cursor, scratch);
             } else {
+                commandEntries.endRun();
                 applyOther(scratch);
             }
             if (!isInEntry) {

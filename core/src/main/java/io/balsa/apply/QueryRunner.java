@@ -5,7 +5,10 @@ import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
+import io.balsa.apply.share.Lines;
 import io.balsa.client.ResponseStatus;
+import io.balsa.client.request.WaitReason;
+import io.balsa.client.request.WaitTimes;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionStateMachine;
 import java.nio.ByteOrder;
@@ -20,9 +23,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Executes the queries of a {@link ReadQueue}, and passes its requests for events to an {@link EventSender}.
  *
+ * <p>Slow queries move to a {@linkplain Lines line} for each connection, so that no client waits for the whole queue of another.
+ *
  * <p>Threading: the apply thread. Any thread may read {@link #count} and {@link #late}.
  */
 final class QueryRunner {
+    /** Queries are slow after this many slow batches in a row. A pause of the process can hit any single one. */
+    private static final int SLOW_BATCHES = 3;
+
     private final ReadQueue reads;
     private final MachineCalls calls;
     private final PendingReply reply;
@@ -39,6 +47,11 @@ final class QueryRunner {
 
     /** Null until a client asks for events. */
     private @Nullable EventSender events;
+
+    private final Runnable onLongWait;
+    private final WaitTimes.Timer timer;
+    private @Nullable Lines lines;
+    private int slowBatches;
 
     private @Nullable ReadQueue proven;
     private boolean isProvenFirst;
@@ -57,7 +70,10 @@ final class QueryRunner {
             final ReplicatedState state,
             final PendingReply reply,
             final ApplyMemory memory,
-            final Runnable wakeCycle) {
+            final Runnable wakeCycle,
+            final Runnable onLongWait) {
+        this.onLongWait = onLongWait;
+        timer = memory.waits().newTimer();
         this.reads = reads;
         this.state = state;
         progress = state.progress;
@@ -82,6 +98,7 @@ final class QueryRunner {
     boolean isIdle() {
         final LateAnswers answers = late;
         return !isAnswering
+                && !hasLines()
                 && reads.isEmpty()
                 && (proven == null || proven.isEmpty())
                 && (answers == null || answers.isIdle());
@@ -104,7 +121,7 @@ final class QueryRunner {
 
     /** Discards the proven queries and the late answers, and returns their memory. */
     void close() {
-        CloseHelper.closeAll(proven == null ? null : proven::clear, late);
+        CloseHelper.closeAll(proven == null ? null : proven::clear, lines == null ? null : lines::clear, late);
     }
 
     /** Makes {@link #answer} put its queries into a queue, for the next {@link #run}. */
@@ -125,7 +142,7 @@ final class QueryRunner {
         return hasDueEvents()
                 || (answers != null && answers.canStartWaiting())
                 || ((answers == null || answers.hasRoom())
-                        && (reads.next(appliedIndex) || (proven != null && proven.next(appliedIndex))));
+                        && (hasLines() || reads.next(appliedIndex) || (proven != null && proven.next(appliedIndex))));
     }
 
     boolean isReady() {
@@ -167,7 +184,7 @@ final class QueryRunner {
      */
     int run(final long appliedIndex, final WorkLimit limit) {
         isAnswering = false;
-        final int started = startWaiting(limit);
+        final int started = startWaiting(limit) + runLines(appliedIndex, limit);
         if (proven == null) {
             return started + run(reads, appliedIndex, limit);
         }
@@ -192,12 +209,23 @@ final class QueryRunner {
     }
 
     private int run(final ReadQueue queue, final long appliedIndex, final WorkLimit limit) {
+        int movedCount = 0;
         limit.begin();
-        while (limit.isOpen() && isReady() && queue.next(appliedIndex)) {
+        while (limit.isOpen() && movedCount < memory.batchLimit && isReady() && queue.next(appliedIndex)) {
             if (queue.isRefused()) {
                 refuse();
             } else if (queue.isEventRequest()) {
                 askForEvents();
+            } else if (tryLineUp(
+                    limit,
+                    queue.connectionId(),
+                    queue.correlationId(),
+                    queue.buffer(),
+                    queue.offset(),
+                    queue.length())) {
+                queue.remove();
+                movedCount++;
+                continue;
             } else if (memory.isOpen(queue.connectionId())) {
                 execute(
                         appliedIndex,
@@ -210,7 +238,65 @@ final class QueryRunner {
             queue.remove();
             limit.onDone();
         }
-        return limit.end();
+        return movedCount + endBatch(limit);
+    }
+
+    private int endBatch(final WorkLimit limit) {
+        final boolean isSlow = limit.isBatchSlow();
+        final int done = limit.end();
+        if (done > 0) {
+            slowBatches = isSlow ? Math.min(SLOW_BATCHES, slowBatches + 1) : 0;
+        }
+        return done;
+    }
+
+    private boolean hasLines() {
+        return lines != null && lines.size() > 0;
+    }
+
+    /** Returns false if the query must run at once. If its line is full, the client is told to send it again. */
+    private boolean tryLineUp(
+            final WorkLimit limit,
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (slowBatches < SLOW_BATCHES && !hasLines()) {
+            return false;
+        }
+        if (lines == null) {
+            lines = new Lines(memory.lines(), onLongWait);
+        }
+        if (lines.tryAdd(connectionId, correlationId, buffer, offset, length, limit.nowNs()) != null) {
+            return true;
+        }
+        final boolean hasLine = lines.find(connectionId) != null;
+        if (hasLine) {
+            reply.request(connectionId, correlationId, ResponseStatus.WINDOW_EXCEEDED, 0);
+        }
+        return hasLine;
+    }
+
+    private int runLines(final long appliedIndex, final WorkLimit limit) {
+        if (lines == null || !hasLines()) {
+            return 0;
+        }
+        limit.begin();
+        long nowNs = limit.nowNs();
+        for (Lines.Line line = lines.next(); limit.isOpen() && line != null && isReady(); line = lines.next()) {
+            final long startNs = nowNs;
+            if (memory.isOpen(line.key())) {
+                execute(appliedIndex, line.key(), line.number(), line.buffer(), line.offset(), line.length());
+                nowNs = limit.nowNs();
+                lines.remove(nowNs - startNs, nowNs);
+            } else {
+                lines.discard(line);
+            }
+            limit.onDone();
+        }
+        timer.set(hasLines() ? WaitReason.QUERIES : null, nowNs);
+        return endBatch(limit);
     }
 
     private void askForEvents() {
@@ -263,7 +349,11 @@ final class QueryRunner {
             isAnswering = true;
             limit.begin();
         }
+        if (isReady() && tryLineUp(limit, connectionId, correlationId, buffer, offset, length)) {
+            return true;
+        }
         if (!limit.isOpen() || !isReady()) {
+            slowBatches += limit.isBatchSlow() && slowBatches < SLOW_BATCHES ? 1 : 0;
             return false;
         }
         execute(appliedIndex, connectionId, correlationId, buffer, offset, length);

@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.share.Allowance;
 import io.balsa.statemachine.StateHash;
 import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +48,14 @@ final class Session {
     /** Memory of the stored replies in bytes. */
     private long replyBytes;
 
+    /** Not replicated, and null until a leader needs it. */
+    private @Nullable Allowance allowance;
+
     /** Starts a session. The object may be reused after {@link #clear}. */
     void open(final long sessionId, final int sessionWindow) {
         id = sessionId;
         window = sessionWindow;
+        allowance = null;
         owner = null;
         ackedSequence = 0;
         newestSequence = 0;
@@ -78,6 +83,13 @@ final class Session {
 
     void owner(final @Nullable String name) {
         owner = name;
+    }
+
+    Allowance allowance() {
+        if (allowance == null) {
+            allowance = new Allowance();
+        }
+        return allowance;
     }
 
     int window() {

@@ -1,5 +1,6 @@
 package io.balsa.apply;
 
+import io.balsa.apply.share.Allowance;
 import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionSummary;
@@ -246,7 +247,7 @@ public final class SessionTable {
     }
 
     /** Returns whether a session is open. */
-    boolean isOpen(final long sessionId) {
+    public boolean isOpen(final long sessionId) {
         return find(sessionId) != null;
     }
 
@@ -254,6 +255,16 @@ public final class SessionTable {
     boolean isNew(final long sessionId, final long sequence) {
         final Session session = find(sessionId);
         return session != null && sequence > session.lastSequence();
+    }
+
+    /** Returns the highest sequence number that an open session has applied or acknowledged. */
+    public long lastSequenceOf(final long sessionId) {
+        return Objects.requireNonNull(find(sessionId)).lastSequence();
+    }
+
+    /** Returns the allowance of an open session. */
+    public Allowance allowanceOf(final long sessionId) {
+        return Objects.requireNonNull(find(sessionId)).allowance();
     }
 
     /** Sets the owner of a session, if it is open. */

@@ -68,8 +68,7 @@ final class WorkLimit {
     int end() {
         final int done = count;
         if (count > 0 && !isSlow()) {
-            final boolean wasSlow = usedNs >= maxNs && count <= FEW;
-            slowNs = wasSlow
+            slowNs = isBatchSlow()
                     ? slowNs + Math.min(usedNs, LIMITS_PER_BATCH * maxNs)
                     : Math.max(0, slowNs - count * Math.min(slowNs, maxNs / FEW));
         }
@@ -86,6 +85,11 @@ final class WorkLimit {
     private boolean hasTime() {
         usedNs = clock.nanoTime() - startNs;
         return (isLong ? usedNs / LIMITS_PER_LONG_BATCH : usedNs) < maxNs;
+    }
+
+    /** Returns whether a few items have used up the time of this batch. */
+    boolean isBatchSlow() {
+        return usedNs >= maxNs && count <= FEW;
     }
 
     /** Returns whether batches have repeatedly been slow. Once true, it stays true. */

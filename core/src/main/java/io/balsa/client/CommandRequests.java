@@ -3,6 +3,7 @@ package io.balsa.client;
 import io.balsa.client.request.OutstandingRequests;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.client.request.RequestWindow;
+import io.balsa.client.request.WaitReason;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
@@ -78,7 +79,7 @@ final class CommandRequests {
         this.nowNs = nowNs;
         requests =
                 new OutstandingRequests(config.maxOutstanding(), config.retainedBytes(), 1, leader.wiring.isShared());
-        window = RequestWindow.forCommands(config.maxOutstanding(), config.requestTimeoutNs());
+        window = new RequestWindow(config.maxOutstanding());
     }
 
     /** Returns the number of unanswered commands. */
@@ -129,7 +130,7 @@ final class CommandRequests {
             throw new CommandTooLargeException(length, leader.maxCommandBytes());
         }
         final int frameLength = CommandFrame.HEAD_LENGTH + length;
-        final int at = requests.claim(frameLength, window.accepts(size()) ? mostAccepted : 0);
+        final int at = requests.claim(frameLength, mostAccepted);
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
@@ -157,6 +158,18 @@ final class CommandRequests {
         return isDeferred && requests.sentCount() > 0 ? 0 : Math.min(mostSent(), window.size());
     }
 
+    /** Returns why accepted commands wait in the client, or null if none does. */
+    @Nullable
+    WaitReason whyUnsent() {
+        if (!isConnected()) {
+            return size() == 0 ? null : WaitReason.LEADER;
+        }
+        if (requests.sentCount() == size()) {
+            return null;
+        }
+        return isDeferred ? WaitReason.DEFERRED : window.whyUnsent(requests.sentCount());
+    }
+
     private long ackedSequence() {
         return requests.oldest() - 1 - sessionBase;
     }
@@ -168,7 +181,9 @@ final class CommandRequests {
 
     /** Called when the leader has shown that it is working on earlier requests. */
     void onProgress() {
-        requests.postponeDeadlines(leader.nowNs() + config.requestTimeoutNs());
+        if (!config.isTimeoutSet()) {
+            requests.postponeDeadlines(leader.nowNs() + config.requestTimeoutNs());
+        }
     }
 
     /** Called when the leader had no room for the commands that were sent. */
@@ -209,12 +224,9 @@ final class CommandRequests {
         nowNs = currentNs;
         if (unsentBytes() > 0) {
             isDeferred = false;
-            final boolean areFirst = requests.sentCount() == 0;
             // Each frame gets the newest acknowledgement. So the nodes can free the replies that have arrived since it
             // was encoded, and no longer apply a command that the client has abandoned since then.
-            if (requests.pump(leader.line, sendLimit(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence()) > 0) {
-                window.onSent(requests.nextToSend() - 1, areFirst, nowNs);
-            }
+            requests.pump(leader.line, sendLimit(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence());
         }
     }
 
@@ -311,9 +323,7 @@ final class CommandRequests {
         }
         final int bodyOffset = offset + header.blockLength();
         final int bodyLength = length - header.blockLength();
-        if (status == ResponseStatus.NOT_LEADER
-                && bodyLength == 1
-                && buffer.getByte(bodyOffset) == ClientFrame.DEFERRED) {
+        if (status == ResponseStatus.NOT_LEADER && ClientFrame.isDeferral(buffer, bodyOffset, bodyLength)) {
             onDeferred(sequence);
             return true;
         }
@@ -331,7 +341,7 @@ final class CommandRequests {
                 giveUp(sequence, status);
             }
             default -> {
-                window.onAnswer(sequence, bodyLength, leader.nowNs());
+                window.onAnswer(bodyLength);
                 if (sequence == requests.oldest()) {
                     onProgress();
                 }
@@ -341,7 +351,7 @@ final class CommandRequests {
         return true;
     }
 
-    /** Called when the leader has no room for the reply to a command until the client has acknowledged earlier replies. */
+    /** Called when the leader has no room for a command or for its reply, until the earlier commands are answered. */
     private void onDeferred(final long sequence) {
         if (!isDeferred) {
             isDeferred = true;

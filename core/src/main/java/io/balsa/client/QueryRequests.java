@@ -3,6 +3,8 @@ package io.balsa.client;
 import io.balsa.client.request.OutstandingRequests;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.client.request.RequestWindow;
+import io.balsa.client.request.WaitReason;
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.link.MemberAddress;
@@ -28,6 +30,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private static final System.Logger LOGGER = Logs.named(QueryRequests.class.getName());
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
+    private static final int BACKLOG_TIMEOUTS = 2;
+
     private final ClientConfig config;
     private final ReplyHandler handler;
     private final LeaderConnection leader;
@@ -41,6 +45,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private boolean isProblemLogged;
 
     private long nowNs;
+    /** The last time at which the client had no query, or its oldest one was answered. */
+    private long oldestSinceNs;
     /** Number of queries that the chosen node has not answered yet. */
     private int owed;
     /** Time when the client started to wait for the next answer from the chosen node. */
@@ -85,7 +91,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         reader = readers.isEmpty() ? null : new ReaderConnection(config, readers, wiring, this, nowNs);
         requests = new OutstandingRequests(
                 config.maxOutstanding(), config.retainedBytes(), firstSequence, wiring.isShared());
-        window = RequestWindow.forQueries(config.maxOutstanding(), config.requestTimeoutNs());
+        window = new RequestWindow(config.maxOutstanding());
     }
 
     /** Returns the number of unanswered queries. */
@@ -113,7 +119,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         final boolean isPlain = mode == ReadMode.LINEARIZABLE || way.isFirstRelease();
         final int frameLength =
                 (isPlain ? RequestEncoder.QUERY_HEAD_LENGTH : RequestEncoder.RELAXED_QUERY_HEAD_LENGTH) + length;
-        final int at = requests.claim(frameLength, window.accepts(size()) ? config.maxOutstanding() : 0);
+        final int at = requests.claim(frameLength, config.maxOutstanding());
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
@@ -123,6 +129,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         } else {
             encoder.relaxedQuery(requests.buffer(), at, requests.next(), mode.maxAgeNs(), buffer, offset, length);
         }
+        oldestSinceNs = size() == 0 ? deadlineNs - config.requestTimeoutNs() : oldestSinceNs;
         return requests.commit(frameLength, deadlineNs);
     }
 
@@ -135,6 +142,15 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     int unsentBytes() {
         return requests.unsentBytes();
+    }
+
+    /** Returns why accepted queries wait in the client, or null if none does. */
+    @Nullable
+    WaitReason whyUnsent() {
+        if (requests.sentCount() == size()) {
+            return null;
+        }
+        return way() == null ? WaitReason.LEADER : window.whyUnsent(requests.sentCount());
     }
 
     /** Checks the timeouts and handles the answers of the chosen node. */
@@ -169,11 +185,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         }
         final int mostSent = window.size();
         do {
-            final boolean areFirst = requests.sentCount() == 0;
             final int count = requests.pump(way.line, mostSent);
-            if (count > 0) {
-                window.onSent(requests.nextToSend() - 1, areFirst, nowNs);
-            }
             if (way == reader) {
                 owedSinceNs = owed == 0 ? nowNs : owedSinceNs;
                 owed += count;
@@ -230,14 +242,20 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         owedSinceNs = nowNs;
     }
 
+    /** Unlike a command, a single query can hang while the node works on. So the notice counts only for a while, and not for a passed query. */
     @Override
     public void onBacklog(final long currentNs) {
-        window.onBacklog(currentNs);
-        onProgress(currentNs);
+        if (size() > 0
+                && requests.next() - requests.oldest() == size()
+                && currentNs - oldestSinceNs < BACKLOG_TIMEOUTS * config.requestTimeoutNs()) {
+            onProgress(currentNs);
+        }
     }
 
     private void onProgress(final long currentNs) {
-        requests.postponeDeadlines(currentNs + config.requestTimeoutNs());
+        if (!config.isTimeoutSet()) {
+            requests.postponeDeadlines(currentNs + config.requestTimeoutNs());
+        }
     }
 
     @Override
@@ -370,6 +388,12 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         }
         final int bodyOffset = offset + header.blockLength();
         final int bodyLength = length - header.blockLength();
+        if (status == ResponseStatus.NOT_LEADER && ClientFrame.isDeferral(buffer, bodyOffset, bodyLength)) {
+            owed -= from == reader && requests.isSentOn(from.line, sequence) ? 1 : 0;
+            requests.onDeferred(sequence);
+            window.shrinkTo(requests.sentCount());
+            return true;
+        }
         switch (status) {
             case NOT_LEADER, SHUTTING_DOWN, LEADER_LOST -> {
                 if (from == leader) {
@@ -386,8 +410,9 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
                 if (from == reader) {
                     isProblemLogged = false;
                 }
-                window.onAnswer(sequence, bodyLength, from.nowNs());
+                window.onAnswer(bodyLength);
                 if (sequence == requests.oldest()) {
+                    oldestSinceNs = from.nowNs();
                     onProgress(from.nowNs());
                 }
                 tell(sequence, status, buffer, bodyOffset, bodyLength);

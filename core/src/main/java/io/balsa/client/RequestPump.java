@@ -4,6 +4,7 @@ import io.balsa.client.request.RejectionText;
 import io.balsa.client.request.Request;
 import io.balsa.client.request.RequestQueue;
 import io.balsa.monitoring.Logs;
+import io.balsa.monitoring.Metric;
 import java.lang.System.Logger.Level;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayDeque;
@@ -165,6 +166,10 @@ final class RequestPump implements Runnable, ReplyHandler {
     /** Returns a future that completes when the client has ended and has failed its requests. */
     CompletableFuture<Boolean> ended() {
         return ended;
+    }
+
+    List<Metric> metrics() {
+        return client.metrics();
     }
 
     boolean hasEnded() {

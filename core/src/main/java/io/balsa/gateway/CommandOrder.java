@@ -85,7 +85,15 @@ public final class CommandOrder {
         stream.isDeferring = true;
     }
 
-    /** Records that a command was appended. */
+    /** Records that a taken command was deferred after all. Its connection may have ended, and another one may have its slot. */
+    public void onReturned(final long connectionId, final long sessionId) {
+        final Stream stream = streams[ConnectionTable.slotOf(connectionId)];
+        if (stream != null && stream.connectionId == connectionId && stream.sessionId == sessionId) {
+            stream.isDeferring = true;
+        }
+    }
+
+    /** Records that a command was appended, or waits in the leader for its turn. */
     public void onTaken(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
         stream.last = Math.max(stream.last, sequence);

@@ -60,6 +60,11 @@ public final class BufferPool {
         return lentBytes.getAcquire() >= limitBytes;
     }
 
+    /** Returns how much may still be lent; negative above the limit. */
+    public long freeBytes() {
+        return limitBytes - lentBytes();
+    }
+
     /** Returns the total length of the lent buffers. */
     public long lentBytes() {
         return lentBytes.getAcquire();

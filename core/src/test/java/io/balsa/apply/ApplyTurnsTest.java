@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
+import io.balsa.client.request.WaitReason;
 import io.balsa.codec.EntryType;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
@@ -91,13 +92,13 @@ class ApplyTurnsTest {
         while (log.lastIndex() < 4 * BATCH - 1) {
             agent.onCommit(log.append(EntryType.NO_OP));
         }
-        assertThat(agent.isBackPressured()).isFalse();
+        assertThat(agent.whyNoCommands()).isNull();
         agent.onCommit(log.append(EntryType.NO_OP));
-        assertThat(agent.isBackPressured()).isTrue();
+        assertThat(agent.whyNoCommands()).isEqualTo(WaitReason.SERVICE);
 
         settle();
 
-        assertThat(agent.isBackPressured()).isFalse();
+        assertThat(agent.whyNoCommands()).isNull();
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * request, a node on an earlier connection may still have executed it. So this class records "in doubt" separately for the current
  * connection and for earlier connections.
  *
- * <p>A request that waits behind others is not late. So each answer to the oldest request {@linkplain #postponeDeadlines postpones} the
+ * <p>With the default timeout, each answer to the oldest request {@linkplain #postponeDeadlines postpones} the
  * deadlines of the rest. Other answers do not, because the oldest request may never get one.
  *
  * <p>Threading: one owner. Ownership: this object owns its memory.
@@ -142,11 +142,6 @@ public final class OutstandingRequests {
     /** Returns the number of bytes still to be sent on the current connection. */
     public int unsentBytes() {
         return nextToSend < next ? (int) (tailPosition - slots[slot(nextToSend) + POSITION]) : 0;
-    }
-
-    /** Returns the sequence before which all requests are sent or answered. */
-    public long nextToSend() {
-        return nextToSend;
     }
 
     /** Returns the length of a request's frame in bytes. */

@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
+import io.balsa.pool.RecordQueue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.balsa.node.host;
 
 import io.balsa.pool.BufferPool;
+import io.balsa.pool.RecordQueue;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 

@@ -5,6 +5,7 @@ import io.balsa.network.FrameHandler;
 import io.balsa.network.PeerMessage;
 import io.balsa.node.replica.peers.PeerRouter;
 import io.balsa.pool.BufferPool;
+import io.balsa.pool.RecordQueue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;

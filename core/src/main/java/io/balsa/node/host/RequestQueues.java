@@ -4,10 +4,13 @@ import io.balsa.client.ClientPort;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.IngressRing;
 import io.balsa.client.IngressRouter;
+import io.balsa.client.request.WaitReason;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.requests.CommandGate;
 import io.balsa.pool.BufferPool;
+import io.balsa.pool.RecordQueue;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.PriorityQueue;
@@ -31,11 +34,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the loop.
  */
 final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler> {
-    /**
-     * While other groups are in use, a group takes at most this much, and one request more, per turn and per sync. The commands of the others
-     * wait for the same sync, so a flood must not make it long.
-     */
-    private static final int SHARE_BYTES = 64 << 10;
     /** All queues together may take this many times the limit of one. */
     private static final long QUEUES_PER_POOL = 16;
     /** The queues of all loops take at most this part of the heap. */
@@ -176,7 +174,8 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
             slot.unsyncedBytes = 0;
         }
         final int waitingBytes = queue.bytes();
-        final int leftBytes = isAlone ? 0 : Math.max(0, waitingBytes - SHARE_BYTES + slot.unsyncedBytes);
+        final int leftBytes =
+                isAlone ? 0 : Math.max(0, waitingBytes - CommandGate.SYNC_SHARE_BYTES + slot.unsyncedBytes);
         int count = 0;
         while (count < batch
                 && queue.bytes() > leftBytes
@@ -184,6 +183,9 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
                         handler, queue.firstType(), queue.buffer(), queue.firstOffset(), queue.firstLength())) {
             queue.removeFirst();
             count++;
+        }
+        if (!queue.isEmpty() && queue.bytes() <= leftBytes) {
+            slot.replica().gate().waitFor(WaitReason.GROUPS);
         }
         if (raft.lastIndex() > lastIndex) {
             slot.unsyncedFromIndex = slot.unsyncedBytes == 0 ? lastIndex + 1 : slot.unsyncedFromIndex;

@@ -3,6 +3,7 @@ package io.balsa.node.host;
 import io.balsa.node.replica.Replica;
 import io.balsa.node.replica.turn.Schedule;
 import io.balsa.pool.BufferPool;
+import io.balsa.pool.RecordQueue;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.jspecify.annotations.Nullable;

@@ -102,6 +102,7 @@ public final class SoleGroup {
                     new StatusReplies(config, replica, services, status, storage.sync(), this::clientCounters));
             host.addresses().connect(peers, port);
             final ApplyAgent apply = replica.applier();
+            apply.memory().useChannels(port::isOpen);
             port.guardSessions(new SessionOwners(config, environment.clock(), apply, replica.log()));
             state.useUsers(port::userOf, List.of());
             if (!config.adminUsers().isEmpty()) {

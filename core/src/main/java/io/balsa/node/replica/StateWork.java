@@ -100,6 +100,7 @@ final class StateWork implements Part {
         final OwnedState state = apply.tryState();
         if (state != null) {
             appliedIndex = apply.appliedIndex();
+            apply.onTurnEnded();
             stageTimes.reach(CommandStage.APPLIED, appliedIndex);
             markOthers(state);
             tidy(state.rights().machine());

@@ -5,9 +5,11 @@ import io.balsa.apply.OwnedState;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.ReplyRoom;
 import io.balsa.apply.WitnessMachine;
+import io.balsa.apply.share.Lines.Line;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.ResponseStatus;
+import io.balsa.client.request.WaitReason;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
@@ -38,12 +40,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles client requests: appends commands to the log at the index that {@link Raft#propose} gives them, and queues queries.
  *
- * <p>A request that must wait stays in the ingress ring, together with all later requests. A request that this node cannot handle is
- * rejected, and removed from the ring.
+ * <p>The {@link CommandGate} keeps the commands that wait for their turn. Any other request that must wait stays in the ingress ring, together
+ * with all later requests. A request that this node cannot handle is rejected, and removed from the ring.
  *
  * <p>Threading: the consensus duty cycle.
  */
-public final class ClientRequests implements IngressHandler {
+public final class ClientRequests implements IngressHandler, CommandGate.Exit {
     private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);
     private static final byte[] NO_CREDENTIALS = {};
     private static final UnsafeBuffer OLD_VERSION = new UnsafeBuffer(
@@ -72,7 +74,7 @@ public final class ClientRequests implements IngressHandler {
     private final EgressRing egress;
     private final ApplyAgent apply;
     private final LeaderClock clock;
-    private final MajorityPace pace;
+    private final CommandGate gate;
     private final CommandOrder order;
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
@@ -105,7 +107,7 @@ public final class ClientRequests implements IngressHandler {
             final EgressRing egress,
             final ApplyAgent apply,
             final LeaderClock clock,
-            final MajorityPace pace) {
+            final CommandGate gate) {
         nodeId = config.nodeId();
         whyNoReads = config.isOn(NodeSetting.WITNESS) ? NO_STATE : null;
         this.raft = raft;
@@ -119,12 +121,12 @@ public final class ClientRequests implements IngressHandler {
         this.egress = egress;
         this.apply = apply;
         this.clock = clock;
-        this.pace = pace;
+        this.gate = gate;
         order = new CommandOrder(apply.memory()::isOpen);
     }
 
-    /** Called at the start of a duty cycle. Returns the number of entries that were appended because timers have expired. */
-    public int startCycle() {
+    /** Called at the start of a duty cycle. Appends the time if a timer has expired, and waiting commands. Returns the amount of work. */
+    public int startCycle(final long nowNs) {
         final OwnedState state = stateFull ? apply.tryState() : null;
         if (state != null) {
             stateFull = state.isDiskFull();
@@ -135,7 +137,11 @@ public final class ClientRequests implements IngressHandler {
             // write. This makes the leader hand over its leadership, even if no client writes.
             hasRoom(clock.entryBytes());
         }
-        return count;
+        return count + gate.release(this, nowNs);
+    }
+
+    public CommandGate gate() {
+        return gate;
     }
 
     /** Rejects all further requests, because the node will be closed. */
@@ -152,15 +158,26 @@ public final class ClientRequests implements IngressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        final OwnedState state = apply.tryState();
-        // A new leader may not have applied the client's login yet.
-        if (state != null && raft.isLeader() && state.isCurrent(raft.term())) {
-            final Denial denial = state.rights().screen(sessionId, buffer, offset, length);
-            if (denial != null) {
-                return deny(state, connectionId, sessionId, sequence, buffer, offset, denial);
-            }
+        if (gate.hasLine(connectionId, sessionId)) {
+            return takeInOrder(null, connectionId, sessionId, sequence, buffer, offset, length);
         }
-        return take(state, connectionId, sessionId, sequence, buffer, offset, length);
+        final OwnedState state = apply.tryState();
+        final Denial denial = state == null ? null : screen(state, sessionId, buffer, offset, length);
+        return (state != null && denial != null)
+                ? deny(state, connectionId, sessionId, sequence, buffer, offset, denial)
+                : take(state, connectionId, sessionId, sequence, buffer, offset, length);
+    }
+
+    private @Nullable Denial screen(
+            final OwnedState state,
+            final long sessionId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        // A new leader may not have applied the client's login yet.
+        return raft.isLeader() && state.isCurrent(raft.term())
+                ? state.rights().screen(sessionId, buffer, offset, length)
+                : null;
     }
 
     /**
@@ -212,10 +229,9 @@ public final class ClientRequests implements IngressHandler {
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
         if (state == null) {
-            return false;
+            return gate.waitFor(WaitReason.SERVICE);
         }
-        final boolean isRejected =
-                !state.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()));
+        final boolean isRejected = !canTake(state, buffer, offset, length);
         if (isRejected != isLastRejected() && state.rights().machine() == null) {
             rejected = isRejected ? copyOf(buffer, offset, length) : null;
         }
@@ -224,25 +240,80 @@ public final class ClientRequests implements IngressHandler {
             agenda.mark(Topic.HEALTH);
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
+        return takeInOrder(state, connectionId, sessionId, sequence, buffer, offset, length);
+    }
+
+    private boolean canTake(final OwnedState state, final DirectBuffer buffer, final int offset, final int length) {
+        return state.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()));
+    }
+
+    /** @param state null if earlier commands of the connection wait in their line */
+    private boolean takeInOrder(
+            final @Nullable OwnedState state,
+            final long connectionId,
+            final long sessionId,
+            final long sequence,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
         final long ackedSequence = buffer.getLong(offset + ACKED_SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
         if (!order.mayFollow(connectionId, sessionId, sequence, ackedSequence, raft.term())) {
             return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.NOT_LEADER);
         }
-        if (mustDefer(state, connectionId, sessionId, sequence)) {
+        final long knownSequence = order.ackedSequence(connectionId, sessionId);
+        if (order.followsDeferred(connectionId, sessionId, sequence)
+                || (state != null && ReplyRoom.isExceeded(state.sessions(), sessionId, sequence, knownSequence))) {
             return defer(connectionId, sessionId, sequence);
         }
-        final long unappliedCount = log.lastIndex() - apply.appliedIndex();
-        if (apply.backlog().isFull(unappliedCount) || ReplyRoom.mustWait(state.sessions(), unappliedCount)) {
-            apply.backlog().onHeldBack();
-            return false;
+        if (state != null) {
+            final WaitReason reason = gate.whyWait(state, sessionId, sequence, knownSequence);
+            if (reason == null) {
+                if (!appendCommand(state, buffer, offset, length)) {
+                    return false;
+                }
+                order.onTaken(connectionId, sessionId, sequence);
+                return true;
+            }
+            gate.waitFor(reason);
         }
-        if (pace.isExceeded() || !clock.beforeCommand() || !appendCommand(state, buffer, offset, length)) {
-            return false;
+        // Only open sessions get lines, which bounds their number.
+        final Line line = state == null || state.sessions().isOpen(sessionId)
+                ? gate.tryHold(connectionId, sessionId, sequence, buffer, offset, length)
+                : null;
+        if (line != null) {
+            line.ackedSequence = Math.max(line.ackedSequence, ackedSequence);
+            line.knownSequence = knownSequence;
+            order.onTaken(connectionId, sessionId, sequence);
+            return true;
         }
-        pace.onCommand();
-        order.onTaken(connectionId, sessionId, sequence);
-        unapplied.add(log.lastIndex(), length);
-        return true;
+        apply.backlog().onHeldBack();
+        return state == null && !gate.isMovingQuickly() && defer(connectionId, sessionId, sequence);
+    }
+
+    @Override
+    public boolean isUnwanted(final @Nullable OwnedState state, final Line line) {
+        if (closing || !raft.isLeader() || !apply.memory().isOpen(line.connectionId)) {
+            return true;
+        }
+        return state != null
+                && (isRefused(line.length() + clock.entryBytes())
+                        || screen(state, line.key(), line.buffer(), line.offset(), line.length()) != null
+                        || !canTake(state, line.buffer(), line.offset(), line.length())
+                        || ReplyRoom.isExceeded(state.sessions(), line.key(), line.number(), line.knownSequence));
+    }
+
+    @Override
+    public boolean tryAppend(final OwnedState state, final Line line) {
+        // With the newest acknowledgement, the members need not keep a reply for each command of the line.
+        line.buffer().putLong(line.offset() + ACKED_SEQUENCE_OFFSET, line.ackedSequence, ByteOrder.LITTLE_ENDIAN);
+        return appendCommand(state, line.buffer(), line.offset(), line.length());
+    }
+
+    @Override
+    public boolean tryReturn(final Line line) {
+        order.onReturned(line.connectionId, line.key());
+        return egress.offerCommandRefusal(
+                line.connectionId, line.key(), line.number(), ResponseStatus.WINDOW_EXCEEDED.code());
     }
 
     private static UnsafeBuffer copyOf(final DirectBuffer buffer, final int offset, final int length) {
@@ -251,23 +322,21 @@ public final class ClientRequests implements IngressHandler {
         return copy;
     }
 
-    private boolean mustDefer(
-            final OwnedState state, final long connectionId, final long sessionId, final long sequence) {
-        if (order.followsDeferred(connectionId, sessionId, sequence)) {
-            return true;
-        }
-        final long ackedSequence = order.ackedSequence(connectionId, sessionId);
-        return pace.isExceededBy(sequence - ackedSequence)
-                || ReplyRoom.isExceeded(state.sessions(), sessionId, sequence, ackedSequence);
-    }
-
     private boolean appendCommand(
             final OwnedState state, final DirectBuffer buffer, final int offset, final int length) {
+        if (!clock.beforeCommand()) {
+            return gate.waitFor(WaitReason.LOG);
+        }
         state.rights().mark(buffer, offset, length);
         final DirectBuffer concealed = state.rights().conceal(buffer, offset, length);
-        return concealed == null
+        final boolean isAppended = concealed == null
                 ? append(EntryType.COMMAND, buffer, offset, length)
                 : append(EntryType.COMMAND, concealed, 0, length);
+        if (isAppended) {
+            gate.onAppended();
+            unapplied.add(log.lastIndex(), length);
+        }
+        return isAppended;
     }
 
     private boolean defer(final long connectionId, final long sessionId, final long sequence) {
@@ -349,8 +418,9 @@ public final class ClientRequests implements IngressHandler {
         agenda.mark(Topic.APPLY);
         // If the read queue is full, the query stays in the ingress ring and gets a new read id at the next attempt.
         // The unused id does no harm.
-        return apply.takesQueries()
-                && reads.offer(raft.requestRead(), connectionId, correlationId, buffer, offset, length);
+        return (apply.takesQueries()
+                        && reads.offer(raft.requestRead(), connectionId, correlationId, buffer, offset, length))
+                || gate.waitFor(WaitReason.QUERIES);
     }
 
     @Override
@@ -366,11 +436,12 @@ public final class ClientRequests implements IngressHandler {
         }
         final OwnedState state = apply.tryState();
         if (state == null && !apply.isLoading()) {
-            return false;
+            return gate.waitFor(WaitReason.SERVICE);
         }
         agenda.mark(Topic.APPLY);
         if (state != null && proof.covers(state, maxAgeNs, buffer, offset, length)) {
-            return apply.takesQueries() && state.tryAnswer(connectionId, correlationId, buffer, offset, length);
+            return (apply.takesQueries() && state.tryAnswer(connectionId, correlationId, buffer, offset, length))
+                    || gate.waitFor(WaitReason.QUERIES);
         }
         if (maxAgeNs < 0) {
             return onQuery(connectionId, correlationId, buffer, offset, length);
@@ -464,7 +535,7 @@ public final class ClientRequests implements IngressHandler {
     private boolean append(final int type, final DirectBuffer buffer, final int offset, final int length) {
         final long index = raft.propose(1);
         if (index < 0) {
-            return false;
+            return gate.waitFor(WaitReason.LOG);
         }
         if (marksCommands && type == EntryType.COMMAND) {
             // The request ends here, so its bytes may change.
@@ -506,12 +577,18 @@ public final class ClientRequests implements IngressHandler {
         return stateFull || (diskFull && !log.canTake(missedBytes));
     }
 
-    /** Returns whether a request stays in the ring: the apply thread is busy, or the log knows only after a sync whether it has room. */
-    private boolean mustWait(final int payloadLength) {
-        return !closing
-                && raft.isLeader()
-                && (apply.isBackPressured()
-                        || log.isBusy(EntryFrame.alignedLength(payloadLength + clock.entryBytes())));
+    /** The state may be lent or may split, or the log may know only after a sync whether it has room. */
+    @Override
+    public boolean mustWait(final int payloadLength) {
+        if (closing || !raft.isLeader()) {
+            return false;
+        }
+        final WaitReason ofState = apply.whyNoCommands();
+        if (ofState != null && (ofState == WaitReason.SPLIT || apply.tryState() == null)) {
+            return !gate.waitFor(ofState);
+        }
+        return log.isBusy(EntryFrame.alignedLength(payloadLength + clock.entryBytes()))
+                && !gate.waitFor(WaitReason.LOG);
     }
 
     private boolean isRefused(final int payloadLength) {

@@ -1,6 +1,5 @@
-package io.balsa.node.host;
+package io.balsa.pool;
 
-import io.balsa.pool.BufferPool;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -10,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Threading: one thread at a time.
  */
-final class RecordQueue {
+public final class RecordQueue {
     /** Length and type. */
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
@@ -19,20 +18,23 @@ final class RecordQueue {
     private int head;
     private int tail;
 
-    RecordQueue(final BufferPool pool) {
+    /** Creates an empty queue. */
+    public RecordQueue(final BufferPool pool) {
         this.pool = pool;
     }
 
-    boolean isEmpty() {
+    /** Returns whether there is no record. */
+    public boolean isEmpty() {
         return head == tail;
     }
 
-    int bytes() {
+    /** Returns the length of all records, with their headers. */
+    public int bytes() {
         return tail - head;
     }
 
     /** Adds a record, and returns the offset in {@link #buffer} at which the caller must write it. */
-    int claim(final int type, final int length) {
+    public int claim(final int type, final int length) {
         final int recordBytes = recordBytes(length);
         if (tail + recordBytes > buffer.capacity()) {
             // Leave half as much room as is copied, so that each byte is copied only a few times.
@@ -49,29 +51,34 @@ final class RecordQueue {
         return tail - recordBytes + HEADER_BYTES;
     }
 
-    void add(final int type, final DirectBuffer source, final int offset, final int length) {
+    /** Adds a copy of a record. */
+    public void add(final int type, final DirectBuffer source, final int offset, final int length) {
         final int at = claim(type, length);
         buffer.putBytes(at, source, offset, length);
     }
 
     /** Returns the memory of the records, which is valid until the queue changes. */
-    UnsafeBuffer buffer() {
+    public UnsafeBuffer buffer() {
         return buffer;
     }
 
-    int firstType() {
+    /** Returns the type of the oldest record. */
+    public int firstType() {
         return buffer.getInt(head + Integer.BYTES);
     }
 
-    int firstOffset() {
+    /** Returns the offset of the oldest record in {@link #buffer}. */
+    public int firstOffset() {
         return head + HEADER_BYTES;
     }
 
-    int firstLength() {
+    /** Returns the length of the oldest record in bytes. */
+    public int firstLength() {
         return buffer.getInt(head);
     }
 
-    void removeFirst() {
+    /** Removes the oldest record. */
+    public void removeFirst() {
         head += recordBytes(firstLength());
         if (isEmpty()) {
             clear();
@@ -79,12 +86,13 @@ final class RecordQueue {
     }
 
     /** Moves the first record to the end of another queue. */
-    void moveFirstTo(final RecordQueue other) {
+    public void moveFirstTo(final RecordQueue other) {
         other.add(firstType(), buffer, firstOffset(), firstLength());
         removeFirst();
     }
 
-    void clear() {
+    /** Removes all records, and returns the buffer to the pool. */
+    public void clear() {
         pool.release(buffer);
         buffer = BufferPool.NONE;
         head = 0;
