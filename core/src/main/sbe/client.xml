@@ -39,9 +39,11 @@
   (Raft dissertation, section 6.3). The leader itself may also send NOT_LEADER, and a LeaderChange that names itself. It does
   so if it rejected a command or may have lost one, and then accepts no later command on this connection.
 
-  A NOT_LEADER with a body of the one byte 1 means that the leader has deferred the command, because the client has too many
-  unacknowledged replies. The leader defers all later commands, too, until one arrives that acknowledges all commands before it.
-  The client may send them again on the same connection. Clients of older releases ignore the body, and connect again.
+  A NOT_LEADER with a body of the one byte 1 means that the node has deferred the request. The client may send it again on the same
+  connection. The leader defers all later commands, too, until the client goes back to a sequence that it has already sent, or
+  acknowledges all commands before one. So the client must wait for the last deferral, and then begin with its first deferred command.
+  A client announces that it does so with a Ping whose nonce is the lowest int64 plus 2. Other clients get deferrals only for commands,
+  if there is no room for them or their replies. The oldest releases ignore the body, and connect again.
 
   A connection has one session at a time: that of the last command or SessionOpened. A session is served only by the newest
   connection that sent one of its commands. The node sends replies there and closes older connections.
@@ -74,6 +76,7 @@
             <type name="schemaId" primitiveType="uint16"/>
             <type name="version" primitiveType="uint16"/>
         </composite>
+        <type name="WaitTotals" primitiveType="int64" length="11" description="Nanoseconds for each WaitReason of a node, in its order"/>
         <type name="TimeCounts" primitiveType="int64" length="20"
               description="How often something took at most 10, 20, 50, 100 us, and so on up to 10 s; the last number counts longer times"/>
         <composite name="text" description="UTF-8 text with its length in bytes">
@@ -233,6 +236,8 @@
                description="1 if the node does not vote before it has caught up, 0 if not; older releases end the block before this field"/>
         <field name="impairment" id="56" type="int32"
                description="Number of the Impairment.Cause from 1 on, 0 for none; older releases end the block before this field"/>
+        <field name="waitsNs" id="57" type="WaitTotals"
+               description="How long the requests of all groups have waited; older releases end the block before this field"/>
         <data name="dataDirectory" id="27" type="text"/>
     </sbe:message>
 

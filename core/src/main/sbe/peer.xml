@@ -241,10 +241,12 @@
         <field name="parts" id="4" type="int64" description="Grows while the sender's host receives any snapshot"/>
     </sbe:message>
 
-    <sbe:message name="Pace" id="38" sinceVersion="11" blockLength="8"
-                 description="Repeated while a follower works through committed entries that have waited for long">
+    <sbe:message name="Pace" id="38" sinceVersion="11" blockLength="16"
+                 description="Repeated while a follower works through committed entries that have waited">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
-        <field name="commandsPerMinute" id="2" type="int32" description="Speed of the sender's state machine, at least 1"/>
+        <field name="commandsPerMinute" id="2" type="int32" description="Only older releases read it; the highest value limits nothing"/>
+        <field name="appliedIndex" id="3" type="int64"
+               description="The highest value once the sender has caught up; older releases end the block before this field"/>
     </sbe:message>
     <sbe:message name="TermHistory" id="39" sinceVersion="11" blockLength="24"
                  description="Where the last terms of the leader's log began. The list (TermStarts) extends the block, padded to 8 bytes">

@@ -82,6 +82,9 @@ final class Applier {
         if (isSettled && !progress.lacksRoom()) {
             entries.writeChanges();
         }
+        if (entries.shares != null && progress.appliedIndex() >= progress.commitIndex()) {
+            entries.shares.onIdle();
+        }
         if (pool != null) {
             // The responses leave now, even if a slow query follows.
             reply.endStaging();

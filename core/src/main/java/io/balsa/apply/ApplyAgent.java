@@ -5,7 +5,9 @@ import io.balsa.apply.call.RunningCall;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
+import io.balsa.apply.share.CommandShares;
 import io.balsa.client.EgressRing;
+import io.balsa.client.request.WaitReason;
 import io.balsa.log.LogCursor;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.StateMachine;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class ApplyAgent implements Agent {
     /** Number of ticks between two attempts to store the state on a full disk. */
     private static final int RETRY_TICKS = 20;
+    /** A group with this many unapplied entries is worth the memory of its {@link #shares}. */
+    private static final int BUSY_ENTRIES = 8;
 
     private final ApplyMemory memory;
     private final ReplicatedState state;
@@ -117,6 +121,29 @@ public final class ApplyAgent implements Agent {
     public void onCommit(final long index) {
         progress.onCommit(index);
         rights.onCommit(index);
+        final CommandShares shares = applier.entries.shares;
+        if (shares != null) {
+            shares.onCommit(index);
+        }
+    }
+
+    /** Returns the shares of a leader's term. A group of a host has none until it is busy. The state must be at hand. */
+    public @Nullable CommandShares shares(final long term, final long lastIndex) {
+        final EntryBatches entries = applier.entries;
+        if (entries.shares == null || entries.shares.term() != term) {
+            entries.shares = memory.limits.reservesMemory() || lastIndex - appliedIndex() >= BUSY_ENTRIES
+                    ? new CommandShares(
+                            term, lastIndex + 1, applier.limit::nowNs, id -> state.sessions.find(id) != null)
+                    : null;
+        }
+        return entries.shares;
+    }
+
+    /** Counts the command for which the {@link #shares} were last asked. */
+    public void onAppended(final long index, final long nowNs) {
+        if (applier.entries.shares != null) {
+            applier.entries.shares.onAppended(index, nowNs);
+        }
     }
 
     /** Enables or disables replies to commands and to session requests. A leader enables them, and so does a node whose clients wait. */
@@ -217,7 +244,7 @@ public final class ApplyAgent implements Agent {
     public boolean isDone() {
         final LateAnswers late = applier.lateAnswers();
         return progress.isAtHand()
-                && !isBackPressured()
+                && whyNoCommands() == null
                 && (late == null || !late.isOpen())
                 && hangingTicks() == 0
                 && !lacksRoom()
@@ -241,11 +268,15 @@ public final class ApplyAgent implements Agent {
         return Math.max(heldTicks, turns == null ? 0 : turns.behindTicks());
     }
 
-    /** Returns whether new commands must wait for the apply thread, for a split, or for a {@link SnapshotBrake}. */
-    public boolean isBackPressured() {
-        return (turns != null && (progress.isLent() || turns.isFarBehind()))
-                || progress.has(OpenWork.SPLIT)
-                || applier.entries.isHeld();
+    /** Returns why the state can take no new commands, or null. */
+    public @Nullable WaitReason whyNoCommands() {
+        if (progress.has(OpenWork.SPLIT)) {
+            return WaitReason.SPLIT;
+        }
+        if (applier.entries.isHeld()) {
+            return WaitReason.SNAPSHOT;
+        }
+        return progress.isLent() ? WaitReason.SERVICE : null;
     }
 
     /** Returns whether a query may be queued. If the loop's memory for queries is used up, only a replica that can answer gets more. */

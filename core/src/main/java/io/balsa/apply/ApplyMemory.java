@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import io.balsa.apply.call.CallEffects;
 import io.balsa.apply.call.CallScratch;
+import io.balsa.client.request.WaitTimes;
 import io.balsa.codec.SessionOpenPayload;
 import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.StateMemory;
@@ -34,17 +35,20 @@ public final class ApplyMemory {
 
     final ApplyScratch applyScratch;
 
+    private final WaitTimes waits;
     private final ReplyPages replyPages;
     private final UnsafeBuffer shortEntry = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     private LongPredicate isOpen = connectionId -> true;
+    private LongPredicate mayDefer = connectionId -> false;
 
     /** Creates the scratch and empty pools. The memory for stored replies has no limit. */
     public ApplyMemory(final ApplyLimits limits) {
-        this(limits, ReplyPages.UNLIMITED);
+        this(limits, ReplyPages.UNLIMITED, new WaitTimes());
     }
 
-    /** @param replyPages shared by all loops */
-    public ApplyMemory(final ApplyLimits limits, final ReplyPages replyPages) {
+    /** All loops share the pages and the times. */
+    public ApplyMemory(final ApplyLimits limits, final ReplyPages replyPages, final WaitTimes waits) {
+        this.waits = waits;
         this.replyPages = replyPages;
         this.limits = limits;
         batchLimit = limits.batchLimit();
@@ -73,6 +77,16 @@ public final class ApplyMemory {
         return isOpen.test(connectionId);
     }
 
+    /** Sets the thread-safe test for {@link #mayDefer}. Called before the loop runs. */
+    public void useDeferrals(final LongPredicate test) {
+        mayDefer = test;
+    }
+
+    /** See {@link io.balsa.client.ClientPort#mayDefer}. */
+    public boolean mayDefer(final long connectionId) {
+        return mayDefer.test(connectionId);
+    }
+
     /** Creates a queue for the queries of one group. */
     public ReadQueue newReadQueue(final int capacityBytes, final int maxQueryLength) {
         return new ReadQueue(capacityBytes, maxQueryLength, limits.reservesMemory() ? null : queries);
@@ -81,6 +95,11 @@ public final class ApplyMemory {
     /** Returns a buffer in which the loop builds an entry that is no longer than the opening of a session. */
     public UnsafeBuffer shortEntry() {
         return shortEntry;
+    }
+
+    /** Returns how long the requests of all loops have waited. */
+    public WaitTimes waits() {
+        return waits;
     }
 
     /** Returns the memory for stored replies. */

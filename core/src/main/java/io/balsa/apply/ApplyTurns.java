@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the duty cycle, except where a method says otherwise.
  */
 public final class ApplyTurns {
-    /** A leader admits no commands while this many batches are committed but not applied. */
-    private static final int MOST_BATCHES_BEHIND = 4;
-
     private record MembershipEntry(long index, byte[] payload) {}
 
     private final Applier applier;
@@ -238,11 +235,6 @@ public final class ApplyTurns {
 
     long lentTicks() {
         return lentTicks;
-    }
-
-    boolean isFarBehind() {
-        return !progress.lacksRoom()
-                && progress.commitIndex() - progress.appliedIndex() >= (long) MOST_BATCHES_BEHIND * memory.batchLimit;
     }
 
     /** If the state is lent, keeps it for one whole cycle after this turn. */

@@ -3,11 +3,13 @@ package io.balsa.apply;
 import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.progress.ApplyProgress;
+import io.balsa.apply.share.CommandShares;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.entry.CommandEntryDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.log.LogCursor;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the entries that contain commands, each command exactly once, and answers the clients.
@@ -42,7 +44,7 @@ final class CommandEntries {
      * Applies the command at the cursor, unless the session table rejects the command or finds that it is a duplicate.
      * Returns whether the state machine was called.
      */
-    boolean apply(final LogCursor cursor, final ApplyScratch scratch) {
+    boolean apply(final LogCursor cursor, final ApplyScratch scratch, final @Nullable CommandShares shares) {
         final CommandEntryDecoder commandEntry = scratch.commandEntry;
         final ResponseBuffer response = calls.response();
         final DirectBuffer buffer = cursor.buffer();
@@ -51,6 +53,9 @@ final class CommandEntries {
         commandEntry.wrapAndApplyHeader(buffer, offset, scratch.header);
         final long sessionId = commandEntry.sessionId();
         final long sequence = commandEntry.sequence();
+        if (shares != null) {
+            shares.onCommand(cursor.term(), cursor.index(), sessionId);
+        }
 
         switch (sessions.admit(sessionId, sequence, commandEntry.ackedSequence())) {
             case APPLY -> {

@@ -5,6 +5,7 @@ import io.balsa.apply.call.ServiceCall;
 import io.balsa.apply.disk.DiskState;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
+import io.balsa.apply.share.CommandShares;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.SplitVerdict;
 import io.balsa.log.LogCursor;
@@ -30,6 +31,10 @@ final class EntryBatches {
     private final PendingReply reply;
     private final CommandEntries commandEntries;
     private final SessionEntries sessionEntries;
+
+    /** Null until this replica has been a busy leader. The duty cycle sets it while it has the state. */
+    @Nullable
+    CommandShares shares;
 
     private LogCursor cursor;
     private MembershipHandler memberships;
@@ -190,6 +195,9 @@ final class EntryBatches {
                 break;
             }
         }
+        if (shares != null) {
+            shares.onEntriesApplied();
+        }
         if (hasChanged) {
             hasChanged = false;
             endBatch();
@@ -213,7 +221,7 @@ final class EntryBatches {
                 diskState.onEntry(cursor);
             }
             if (cursor.type() == EntryType.COMMAND) {
-                hasChanged |= commandEntries.apply(cursor, scratch);
+                hasChanged |= commandEntries.apply(cursor, scratch, shares);
             } else {
                 applyOther(scratch);
             }

@@ -5,6 +5,7 @@ import io.balsa.apply.call.MachineCalls;
 import io.balsa.apply.call.ResponseBuffer;
 import io.balsa.apply.progress.ApplyProgress;
 import io.balsa.apply.progress.OpenWork;
+import io.balsa.apply.share.QueryShares;
 import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.SessionStateMachine;
@@ -30,6 +31,7 @@ final class QueryRunner {
     private final ApplyProgress progress;
     private final SessionUsers users;
     private final ApplyMemory memory;
+    private final QueryShares shares;
     private final AtomicLong count = new AtomicLong();
     /** Whether {@link #answer} was called since the last {@link #run}. */
     private boolean isAnswering;
@@ -65,6 +67,7 @@ final class QueryRunner {
         users = state.users;
         this.reply = reply;
         this.memory = memory;
+        shares = new QueryShares(memory.waits());
         this.wakeCycle = wakeCycle;
     }
 
@@ -167,15 +170,17 @@ final class QueryRunner {
      */
     int run(final long appliedIndex, final WorkLimit limit) {
         isAnswering = false;
-        final int started = startWaiting(limit);
+        int done = startWaiting(limit);
         if (proven == null) {
-            return started + run(reads, appliedIndex, limit);
+            done += run(reads, appliedIndex, limit);
+        } else {
+            // The queues alternate. Otherwise, the first one could always take all room for late answers.
+            isProvenFirst = !isProvenFirst;
+            done += run(isProvenFirst ? proven : reads, appliedIndex, limit)
+                    + run(isProvenFirst ? reads : proven, appliedIndex, limit);
         }
-        // The queues alternate. Otherwise, the first one could always take all room for late answers.
-        isProvenFirst = !isProvenFirst;
-        return started
-                + run(isProvenFirst ? proven : reads, appliedIndex, limit)
-                + run(isProvenFirst ? reads : proven, appliedIndex, limit);
+        shares.endTurn();
+        return done;
     }
 
     private int startWaiting(final WorkLimit limit) {
@@ -200,6 +205,7 @@ final class QueryRunner {
                 askForEvents();
             } else if (memory.isOpen(queue.connectionId())) {
                 execute(
+                        limit,
                         appliedIndex,
                         queue.connectionId(),
                         queue.correlationId(),
@@ -209,6 +215,9 @@ final class QueryRunner {
             }
             queue.remove();
             limit.onDone();
+        }
+        if (queue.next(appliedIndex)) {
+            shares.onQueriesLeft(limit.slowBatchNs());
         }
         return limit.end();
     }
@@ -264,20 +273,28 @@ final class QueryRunner {
             limit.begin();
         }
         if (!limit.isOpen() || !isReady()) {
+            shares.onQueriesLeft(limit.slowBatchNs());
             return false;
         }
-        execute(appliedIndex, connectionId, correlationId, buffer, offset, length);
+        execute(limit, appliedIndex, connectionId, correlationId, buffer, offset, length);
         limit.onDone();
         return true;
     }
 
     private void execute(
+            final WorkLimit limit,
             final long appliedIndex,
             final long connectionId,
             final long correlationId,
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        final boolean isTimed = shares.isEnding();
+        if (isTimed && shares.isUsedUp(connectionId) && memory.mayDefer(connectionId)) {
+            reply.request(connectionId, correlationId, ResponseStatus.WINDOW_EXCEEDED, 0);
+            return;
+        }
+        final long startNs = isTimed ? limit.nowNs() : 0;
         final ResponseBuffer response = calls.response();
         response.open(memory.maxResponseLength);
         runningConnectionId = connectionId;
@@ -290,6 +307,9 @@ final class QueryRunner {
                 connectionId, users.ofConnection(connectionId), buffer, offset, length, response, appliedIndex);
         response.deferTo(null);
         response.seal();
+        if (isTimed) {
+            shares.onAnswered(connectionId, limit.nowNs() - startNs);
+        }
         count.setRelease(count.getPlain() + 1);
         if (!isDeferred) {
             reply.request(connectionId, correlationId, status, response.sendLength());

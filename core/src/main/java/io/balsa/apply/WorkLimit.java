@@ -88,6 +88,11 @@ final class WorkLimit {
         return (isLong ? usedNs / LIMITS_PER_LONG_BATCH : usedNs) < maxNs;
     }
 
+    /** Returns the time of this batch if its items were slow on average, and otherwise 0. */
+    long slowBatchNs() {
+        return usedNs / Math.max(FEW, count) >= maxNs / FEW ? usedNs : 0;
+    }
+
     /** Returns whether batches have repeatedly been slow. Once true, it stays true. */
     boolean isSlow() {
         return slowNs / MOST_LIMITS > maxNs;

@@ -3,7 +3,9 @@ package io.balsa.client;
 import io.balsa.client.request.CallbackRequest;
 import io.balsa.client.request.FutureRequest;
 import io.balsa.client.request.RequestPool;
+import io.balsa.monitoring.Metric;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.agrona.DirectBuffer;
@@ -231,6 +233,14 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
+     * Returns the times during which requests have waited in this client, with one counter for each reason. The clients of a
+     * {@link GroupClient} share their counters.
+     */
+    public List<Metric> metrics() {
+        return pump.metrics();
+    }
+
+    /**
      * Returns the status of one node.
      *
      * @param address client address of the node, {@code host:port}
@@ -333,8 +343,9 @@ public final class BalsaClient implements AutoCloseable {
             } else if (!target.submit(request)) {
                 request.fail(
                         ResponseStatus.NOT_LEADER,
-                        new NoLeaderException("request not sent in time: the queue is full, " + "maxOutstanding="
-                                + config.maxOutstanding()));
+                        new NoLeaderException(
+                                "request not sent in time, so it was not applied: the queue is full, maxOutstanding="
+                                        + config.maxOutstanding()));
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -33,6 +33,7 @@ public final class ClientConfig {
 
     private final long clusterId;
     private final long requestTimeoutNs;
+    private final boolean isTimeoutSet;
     private final long connectTimeoutNs;
     private final long pingIntervalNs;
     private final long silenceTimeoutNs;
@@ -60,6 +61,7 @@ public final class ClientConfig {
                 builder.tls != null && builder.tls.mode() != TlsMode.OFF && !builder.tls.equals(builder.nodeTls);
         clusterId = builder.clusterId;
         requestTimeoutNs = nanos("requestTimeout", builder.requestTimeout);
+        isTimeoutSet = builder.isTimeoutSet;
         connectTimeoutNs = nanos("connectTimeout", builder.connectTimeout);
         pingIntervalNs = nanos("pingInterval", builder.pingInterval);
         silenceTimeoutNs = nanos("silenceTimeout", builder.silenceTimeout);
@@ -85,6 +87,7 @@ public final class ClientConfig {
         hasOwnCertificate = other.hasOwnCertificate;
         clusterId = other.clusterId;
         requestTimeoutNs = other.requestTimeoutNs;
+        isTimeoutSet = other.isTimeoutSet;
         connectTimeoutNs = other.connectTimeoutNs;
         pingIntervalNs = other.pingIntervalNs;
         silenceTimeoutNs = other.silenceTimeoutNs;
@@ -193,6 +196,19 @@ public final class ClientConfig {
         return requestTimeoutNs;
     }
 
+    /** Returns whether the program has set the request timeout, so that nothing extends it. */
+    boolean isTimeoutSet() {
+        return isTimeoutSet;
+    }
+
+    /**
+     * Returns how much of a set timeout a deferred request must have left to be sent. Under overload, the service would otherwise work only
+     * on requests that are about to fail.
+     */
+    long leastLeftNs() {
+        return Math.min(requestTimeoutNs / 2, Duration.ofMillis(500).toNanos());
+    }
+
     long connectTimeoutNs() {
         return connectTimeoutNs;
     }
@@ -272,6 +288,7 @@ public final class ClientConfig {
         private long clusterId;
         private int groupId = ClientFrame.NO_GROUP;
         private Duration requestTimeout = Duration.ofSeconds(10);
+        private boolean isTimeoutSet;
         private Duration connectTimeout = Duration.ofMillis(500);
         private Duration pingInterval = Duration.ofMillis(250);
         private Duration silenceTimeout = Duration.ofSeconds(1);
@@ -356,13 +373,25 @@ public final class ClientConfig {
         }
 
         /**
-         * Sets the timeout of a request, including the time spent waiting for a new leader. Default: 10 s.
+         * Limits the time of a whole call: the wait for a leader, for room in the client, and for the answer. Nothing extends this limit.
          *
-         * <p>A request does not time out while it waits behind earlier requests that the cluster is still answering. Each such answer starts
-         * its timeout again. So a caller that sends faster than the service works only waits.
+         * <p>Without this setting, a request fails after 10 s in which the requests before it have made no progress. So a caller that sends
+         * faster than the service works only waits.
          */
         public Builder requestTimeout(final Duration timeout) {
             requestTimeout = timeout;
+            isTimeoutSet = true;
+            return this;
+        }
+
+        /**
+         * Sets the length of the default timeout, which starts again while earlier requests make progress.
+         *
+         * @hidden only the etcd port uses it, because its callers have their own deadlines
+         */
+        public Builder defaultTimeout(final Duration timeout) {
+            requestTimeout = timeout;
+            isTimeoutSet = false;
             return this;
         }
 
@@ -395,8 +424,8 @@ public final class ClientConfig {
 
         /**
          * Sets how many commands, and how many queries, may be unanswered at a time, from 1 to 2^20. As many again may wait in the queue of a
-         * {@link BalsaClient}. Default: 4096, and 1024 in the queue. The client sends fewer at a time while answers are slow or
-         * long.
+         * {@link BalsaClient}. Default: 4096, and 1024 in the queue. The client sends fewer at a time while answers are long, or
+         * when a node tells it to.
          */
         public Builder maxOutstanding(final int requests) {
             maxOutstanding = requests;

@@ -1,6 +1,7 @@
 package io.balsa.client;
 
 import io.balsa.client.connection.AddressCache;
+import io.balsa.client.request.WaitTimes;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -10,5 +11,6 @@ final class ClientScratch {
     /** A view of the request that is being offered. */
     final UnsafeBuffer request = new UnsafeBuffer(new byte[0]);
 
+    final WaitTimes waits = new WaitTimes();
     final AddressCache addresses = new AddressCache();
 }

@@ -3,6 +3,7 @@ package io.balsa.client;
 import io.balsa.client.request.OutstandingRequests;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.client.request.RequestWindow;
+import io.balsa.client.request.WaitReason;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
@@ -48,7 +49,7 @@ final class CommandRequests {
 
     /** Limit for accepted commands. The {@link #window} decides how many of them are sent. */
     private int mostAccepted;
-    /** Whether the leader has deferred a command. It then rejects all commands until the client sends its oldest one. */
+    /** Whether more deferrals are on their way. A command that is sent before the last of them could overtake others. */
     private boolean isDeferred;
     /**
      * Sequence of the last command before the current session. The client subtracts this value from each sequence that
@@ -78,7 +79,7 @@ final class CommandRequests {
         this.nowNs = nowNs;
         requests =
                 new OutstandingRequests(config.maxOutstanding(), config.retainedBytes(), 1, leader.wiring.isShared());
-        window = RequestWindow.forCommands(config.maxOutstanding(), config.requestTimeoutNs());
+        window = new RequestWindow(config.maxOutstanding());
     }
 
     /** Returns the number of unanswered commands. */
@@ -129,7 +130,7 @@ final class CommandRequests {
             throw new CommandTooLargeException(length, leader.maxCommandBytes());
         }
         final int frameLength = CommandFrame.HEAD_LENGTH + length;
-        final int at = requests.claim(frameLength, window.accepts(size()) ? mostAccepted : 0);
+        final int at = requests.claim(frameLength, mostAccepted);
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
@@ -157,6 +158,18 @@ final class CommandRequests {
         return isDeferred && requests.sentCount() > 0 ? 0 : Math.min(mostSent(), window.size());
     }
 
+    /** Returns why accepted commands wait in the client, or null if none does. */
+    @Nullable
+    WaitReason whyUnsent() {
+        if (!isConnected()) {
+            return size() == 0 ? null : WaitReason.LEADER;
+        }
+        if (requests.sentCount() == size()) {
+            return null;
+        }
+        return isDeferred ? WaitReason.DEFERRED : window.whyUnsent(requests.sentCount());
+    }
+
     private long ackedSequence() {
         return requests.oldest() - 1 - sessionBase;
     }
@@ -168,7 +181,9 @@ final class CommandRequests {
 
     /** Called when the leader has shown that it is working on earlier requests. */
     void onProgress() {
-        requests.postponeDeadlines(leader.nowNs() + config.requestTimeoutNs());
+        if (!config.isTimeoutSet()) {
+            requests.postponeDeadlines(leader.nowNs() + config.requestTimeoutNs());
+        }
     }
 
     /** Called when the leader had no room for the commands that were sent. */
@@ -195,6 +210,13 @@ final class CommandRequests {
         while (requests.size() > 0 && nowNs - requests.oldestDeadlineNs() >= 0) {
             giveUp(requests.oldest(), ResponseStatus.NOT_LEADER);
         }
+        while (config.isTimeoutSet() && leader.isUp() && window.holdsBack(size())) {
+            final long late = requests.unsentDueBefore(nowNs + config.leastLeftNs());
+            if (late == 0) {
+                break;
+            }
+            giveUp(late, ResponseStatus.NOT_LEADER);
+        }
         if (sessionId == NO_SESSION && leader.isUp() && nowNs - askAtNs >= 0) {
             // A leader that cannot commit never answers the first request for a session, but rejects later requests. So
             // the client repeats the request with the same correlation id, and accepts the first answer that arrives.
@@ -209,12 +231,9 @@ final class CommandRequests {
         nowNs = currentNs;
         if (unsentBytes() > 0) {
             isDeferred = false;
-            final boolean areFirst = requests.sentCount() == 0;
             // Each frame gets the newest acknowledgement. So the nodes can free the replies that have arrived since it
             // was encoded, and no longer apply a command that the client has abandoned since then.
-            if (requests.pump(leader.line, sendLimit(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence()) > 0) {
-                window.onSent(requests.nextToSend() - 1, areFirst, nowNs);
-            }
+            requests.pump(leader.line, sendLimit(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence());
         }
     }
 
@@ -311,9 +330,7 @@ final class CommandRequests {
         }
         final int bodyOffset = offset + header.blockLength();
         final int bodyLength = length - header.blockLength();
-        if (status == ResponseStatus.NOT_LEADER
-                && bodyLength == 1
-                && buffer.getByte(bodyOffset) == ClientFrame.DEFERRED) {
+        if (status == ResponseStatus.NOT_LEADER && ClientFrame.isDeferral(buffer, bodyOffset, bodyLength)) {
             onDeferred(sequence);
             return true;
         }
@@ -331,7 +348,7 @@ final class CommandRequests {
                 giveUp(sequence, status);
             }
             default -> {
-                window.onAnswer(sequence, bodyLength, leader.nowNs());
+                window.onAnswer(bodyLength);
                 if (sequence == requests.oldest()) {
                     onProgress();
                 }
@@ -341,13 +358,11 @@ final class CommandRequests {
         return true;
     }
 
-    /** Called when the leader has no room for the reply to a command until the client has acknowledged earlier replies. */
+    /** Called when the leader has no room for a command or for its reply. */
     private void onDeferred(final long sequence) {
-        if (!isDeferred) {
-            isDeferred = true;
-            onOverloaded();
-        }
         requests.onDeferred(sequence);
+        isDeferred = requests.isSentAfter(sequence);
+        window.shrinkTo(requests.sentCount());
     }
 
     /**

@@ -1,10 +1,14 @@
 package io.balsa.client;
 
+import io.balsa.client.request.WaitReason;
+import io.balsa.client.request.WaitTimes;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.codec.sbe.client.SessionOpenedDecoder;
+import io.balsa.monitoring.Metric;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -23,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * exactly once (Raft dissertation, section 6.3). Unanswered queries are simply repeated. Commands that are outstanding at the same time are
  * applied in the order of their sequence numbers.
  *
- * <p>The client sends only as many of the accepted requests as the cluster answers in about half a second. While that holds requests
- * back, it also accepts fewer.
+ * <p>The client sends all accepted requests at once, unless answers are long or a node tells it to send less.
  *
  * <p>Each request has a deadline, see {@link ClientConfig.Builder#requestTimeout}. A request fails if its deadline passes, or if the cluster has evicted the session. If
  * the command was certainly not applied, the handler gets a status that means "not applied". Otherwise the handler gets
@@ -56,6 +59,10 @@ public final class PipelinedClient implements AutoCloseable {
     private final @Nullable EventRequests events;
     private final ReplyDecoder reply = new ReplyDecoder();
 
+    private final WaitTimes.Timer timer;
+    /** Why an offer has failed since the last poll. */
+    private @Nullable WaitReason refusal;
+
     private long nowNs;
     private boolean polling;
     private boolean closed;
@@ -84,6 +91,7 @@ public final class PipelinedClient implements AutoCloseable {
         this.clock = clock;
         outcomes = new Outcomes(handler);
         this.wiring = wiring;
+        timer = wiring.scratch().waits.newTimer();
         nowNs = clock.nanoTime();
         leader = new LeaderConnection(config, wiring, new Events(), nowNs);
         commands = new CommandRequests(config, outcomes, leader, nowNs);
@@ -166,6 +174,7 @@ public final class PipelinedClient implements AutoCloseable {
         enter();
         try {
             work();
+            noteWait();
             return outcomes.count;
         } finally {
             leave();
@@ -183,6 +192,7 @@ public final class PipelinedClient implements AutoCloseable {
         try {
             nowNs = clock.nanoTime();
             flush();
+            noteWait();
             await(timeoutNs);
             work();
             return outcomes.count;
@@ -212,6 +222,11 @@ public final class PipelinedClient implements AutoCloseable {
      */
     public String readProblem() {
         return queries.problem();
+    }
+
+    /** See {@link BalsaClient#metrics}. Any thread may call this. */
+    public List<Metric> metrics() {
+        return wiring.scratch().waits.metrics("balsa_client_wait_", WaitReason.OF_CLIENT);
     }
 
     /** Returns the id of the current node, which is the leader while {@link #isConnected}. Returns 0 before the first connection. */
@@ -264,11 +279,12 @@ public final class PipelinedClient implements AutoCloseable {
     /** Sends the offered requests. Returns the time at which the next poll is due if no message arrives, at most {@code latestNs}. */
     long send(final long latestNs) {
         flush();
+        noteWait();
         return nowNs + untilDueNs(latestNs - nowNs);
     }
 
     /**
-     * Returns the time at which a request with this deadline times out. That is later if the request waits behind others that get answers.
+     * Returns the time at which a request with this deadline times out. Only the default timeout can end later.
      *
      * @param mode null for a command
      */
@@ -343,6 +359,9 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     private long added(final long sequence, final int unsentBytes) {
+        if (sequence < 0) {
+            refusal = sequence == WINDOW_FULL ? WaitReason.OUTSTANDING : WaitReason.LEADER;
+        }
         if (unsentBytes >= FLUSH_THRESHOLD_BYTES) {
             try {
                 nowNs = clock.nanoTime();
@@ -353,6 +372,13 @@ public final class PipelinedClient implements AutoCloseable {
             }
         }
         return sequence;
+    }
+
+    private void noteWait() {
+        final WaitReason ofCommands = commands.whyUnsent();
+        final WaitReason unsent = ofCommands != null ? ofCommands : queries.whyUnsent();
+        timer.set(unsent != null ? unsent : refusal, nowNs);
+        refusal = null;
     }
 
     private void enter() {

@@ -3,6 +3,8 @@ package io.balsa.client;
 import io.balsa.client.request.OutstandingRequests;
 import io.balsa.client.request.RequestEncoder;
 import io.balsa.client.request.RequestWindow;
+import io.balsa.client.request.WaitReason;
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.link.MemberAddress;
@@ -28,6 +30,11 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private static final System.Logger LOGGER = Logs.named(QueryRequests.class.getName());
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
+    /** Notices of a backlog extend the default timeout of a query for this many times its length. */
+    private static final int BACKLOG_TIMEOUTS = 2;
+    /** Long polls may fill a window that a node has cut. So it doubles after each such time without a deferral. */
+    private static final long WIDEN_NS = 200_000_000L;
+
     private final ClientConfig config;
     private final ReplyHandler handler;
     private final LeaderConnection leader;
@@ -41,6 +48,10 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private boolean isProblemLogged;
 
     private long nowNs;
+    /** The last time at which the client had no query, or its oldest one was answered. */
+    private long oldestSinceNs;
+
+    private long resizedNs;
     /** Number of queries that the chosen node has not answered yet. */
     private int owed;
     /** Time when the client started to wait for the next answer from the chosen node. */
@@ -85,7 +96,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         reader = readers.isEmpty() ? null : new ReaderConnection(config, readers, wiring, this, nowNs);
         requests = new OutstandingRequests(
                 config.maxOutstanding(), config.retainedBytes(), firstSequence, wiring.isShared());
-        window = RequestWindow.forQueries(config.maxOutstanding(), config.requestTimeoutNs());
+        window = new RequestWindow(config.maxOutstanding());
     }
 
     /** Returns the number of unanswered queries. */
@@ -113,7 +124,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         final boolean isPlain = mode == ReadMode.LINEARIZABLE || way.isFirstRelease();
         final int frameLength =
                 (isPlain ? RequestEncoder.QUERY_HEAD_LENGTH : RequestEncoder.RELAXED_QUERY_HEAD_LENGTH) + length;
-        final int at = requests.claim(frameLength, window.accepts(size()) ? config.maxOutstanding() : 0);
+        // Answered queries behind a long poll count only with their bytes.
+        final int at = requests.claim(frameLength, size() < config.maxOutstanding() ? Integer.MAX_VALUE : 0);
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
@@ -123,6 +135,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         } else {
             encoder.relaxedQuery(requests.buffer(), at, requests.next(), mode.maxAgeNs(), buffer, offset, length);
         }
+        oldestSinceNs = size() == 0 ? deadlineNs - config.requestTimeoutNs() : oldestSinceNs;
         return requests.commit(frameLength, deadlineNs);
     }
 
@@ -135,6 +148,15 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     int unsentBytes() {
         return requests.unsentBytes();
+    }
+
+    /** Returns why accepted queries wait in the client, or null if none does. */
+    @Nullable
+    WaitReason whyUnsent() {
+        if (requests.sentCount() == size()) {
+            return null;
+        }
+        return way() == null ? WaitReason.LEADER : window.whyUnsent(requests.sentCount());
     }
 
     /** Checks the timeouts and handles the answers of the chosen node. */
@@ -151,8 +173,19 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         }
         while (requests.size() > 0 && nowNs - requests.oldestDeadlineNs() >= 0) {
             final long sequence = requests.oldest();
-            final boolean hadNoNode = !isHeldBack && !requests.isInDoubt(sequence);
+            final boolean hadNoNode = !isHeldBack && way() == null && !requests.isInDoubt(sequence);
             tell(sequence, hadNoNode ? ResponseStatus.NOT_LEADER : ResponseStatus.OUTCOME_UNKNOWN, NOTHING, 0, 0);
+        }
+        while (config.isTimeoutSet() && way() != null && window.holdsBack(size())) {
+            final long late = requests.unsentDueBefore(nowNs + config.leastLeftNs());
+            if (late == 0) {
+                break;
+            }
+            tell(late, ResponseStatus.OUTCOME_UNKNOWN, NOTHING, 0, 0);
+        }
+        if (window.holdsBack(size()) && Math.abs(nowNs - resizedNs) >= WIDEN_NS) {
+            resizedNs = nowNs;
+            window.widen();
         }
     }
 
@@ -169,11 +202,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         }
         final int mostSent = window.size();
         do {
-            final boolean areFirst = requests.sentCount() == 0;
             final int count = requests.pump(way.line, mostSent);
-            if (count > 0) {
-                window.onSent(requests.nextToSend() - 1, areFirst, nowNs);
-            }
             if (way == reader) {
                 owedSinceNs = owed == 0 ? nowNs : owedSinceNs;
                 owed += count;
@@ -230,14 +259,20 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         owedSinceNs = nowNs;
     }
 
+    /** Unlike a command, a single query can hang while the node works on. So the notice counts only for a while, and not for a passed query. */
     @Override
     public void onBacklog(final long currentNs) {
-        window.onBacklog(currentNs);
-        onProgress(currentNs);
+        if (size() > 0
+                && requests.next() - requests.oldest() == size()
+                && currentNs - oldestSinceNs < BACKLOG_TIMEOUTS * config.requestTimeoutNs()) {
+            onProgress(currentNs);
+        }
     }
 
     private void onProgress(final long currentNs) {
-        requests.postponeDeadlines(currentNs + config.requestTimeoutNs());
+        if (!config.isTimeoutSet()) {
+            requests.postponeDeadlines(currentNs + config.requestTimeoutNs());
+        }
     }
 
     @Override
@@ -370,6 +405,13 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         }
         final int bodyOffset = offset + header.blockLength();
         final int bodyLength = length - header.blockLength();
+        if (status == ResponseStatus.NOT_LEADER && ClientFrame.isDeferral(buffer, bodyOffset, bodyLength)) {
+            owed -= from == reader && requests.isSentOn(from.line, sequence) ? 1 : 0;
+            requests.onDeferred(sequence);
+            window.shrinkTo(requests.sentCount());
+            resizedNs = from.nowNs();
+            return true;
+        }
         switch (status) {
             case NOT_LEADER, SHUTTING_DOWN, LEADER_LOST -> {
                 if (from == leader) {
@@ -386,8 +428,9 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
                 if (from == reader) {
                     isProblemLogged = false;
                 }
-                window.onAnswer(sequence, bodyLength, from.nowNs());
+                window.onAnswer(bodyLength);
                 if (sequence == requests.oldest()) {
+                    oldestSinceNs = from.nowNs();
                     onProgress(from.nowNs());
                 }
                 tell(sequence, status, buffer, bodyOffset, bodyLength);

@@ -1,5 +1,6 @@
 package io.balsa.client;
 
+import io.balsa.client.request.WaitReason;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -87,6 +88,13 @@ final class QueryRoutes implements AutoCloseable {
      */
     String problem() {
         return current == null ? "" : current.problem();
+    }
+
+    /** See {@link QueryRequests#whyUnsent}. */
+    @Nullable
+    WaitReason whyUnsent() {
+        final WaitReason reason = current == null ? null : current.whyUnsent();
+        return reason != null || local == null ? reason : local.whyUnsent();
     }
 
     void poll(final long nowNs) {

@@ -4,6 +4,7 @@ import io.balsa.client.request.RejectionText;
 import io.balsa.client.request.Request;
 import io.balsa.client.request.RequestQueue;
 import io.balsa.monitoring.Logs;
+import io.balsa.monitoring.Metric;
 import java.lang.System.Logger.Level;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayDeque;
@@ -165,6 +166,10 @@ final class RequestPump implements Runnable, ReplyHandler {
     /** Returns a future that completes when the client has ended and has failed its requests. */
     CompletableFuture<Boolean> ended() {
         return ended;
+    }
+
+    List<Metric> metrics() {
+        return client.metrics();
     }
 
     boolean hasEnded() {
@@ -378,7 +383,7 @@ final class RequestPump implements Runnable, ReplyHandler {
                 hasLostSession = true;
                 returned.add(request);
             }
-            case NOT_LEADER -> request.fail(status, new NoLeaderException(client.whyNotSent()));
+            case NOT_LEADER -> request.fail(status, notSent(request));
             case TOO_LARGE ->
                 request.fail(status, new CommandTooLargeException(request.length(), client.maxCommandBytes()));
             case OUTCOME_UNKNOWN ->
@@ -439,6 +444,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         }
         queries.remove(sequence);
         request.release();
+    }
+
+    private NoLeaderException notSent(final Request request) {
+        return new NoLeaderException(client.whyNotSent() + (request.isQuery() ? "" : ". The command was not applied"));
     }
 
     private LeaderDiskFullException diskFull() {
@@ -532,7 +541,7 @@ final class RequestPump implements Runnable, ReplyHandler {
     /** Returns whether the request can leave the queue, because the client accepted it or it failed. */
     private boolean offer(final Request request) {
         if (clock.nanoTime() - deadlineNs(request) >= 0) {
-            request.fail(ResponseStatus.NOT_LEADER, new NoLeaderException(client.whyNotSent()));
+            request.fail(ResponseStatus.NOT_LEADER, notSent(request));
             return true;
         }
         if (!request.isQuery() && client.isDiskFull()) {

@@ -8,6 +8,7 @@ import io.balsa.client.connection.Welcome;
 import io.balsa.client.connection.WrongPort;
 import io.balsa.client.hosts.HostDesk;
 import io.balsa.client.request.RequestEncoder;
+import io.balsa.client.request.WaitReason;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.ClientRefusedDecoder;
 import io.balsa.codec.sbe.client.ClientWelcomeDecoder;
@@ -31,7 +32,9 @@ import java.nio.channels.Selector;
 import java.nio.channels.spi.SelectorProvider;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -86,6 +89,7 @@ public final class StatusProbe implements AutoCloseable {
 
     private String memberList = "";
     private @Nullable StatusReport report;
+    private Map<String, Long> waitsNs = Map.of();
     private int impairmentCode = -1;
     /** Body of the last reply. */
     private byte @Nullable [] body;
@@ -241,6 +245,24 @@ public final class StatusProbe implements AutoCloseable {
         return impairmentCode < 0
                 ? ""
                 : impairmentCode < causes.length ? causes[impairmentCode].text() : "cannot serve";
+    }
+
+    /**
+     * Returns for how long requests had waited in the node at its last status, by the name of the reason.
+     *
+     * @hidden only the command line and the benchmarks use it
+     */
+    public Map<String, Long> waitsNs() {
+        return waitsNs;
+    }
+
+    private static Map<String, Long> waitsOf(final StatusReplyDecoder reply, final int blockLength) {
+        final Map<String, Long> found = new LinkedHashMap<>();
+        if (holds(
+                blockLength, StatusReplyDecoder.waitsNsEncodingOffset(), StatusReplyDecoder.waitsNsEncodingLength())) {
+            WaitReason.OF_NODE.forEach(reason -> found.put(reason.label(), reply.waitsNs(reason.ordinal())));
+        }
+        return found;
     }
 
     long foundClusterId() {
@@ -432,6 +454,7 @@ public final class StatusProbe implements AutoCloseable {
                         holds(header.blockLength(), StatusReplyDecoder.impairmentEncodingOffset(), Integer.BYTES)
                                 ? reply.impairment() - 1
                                 : -1;
+                waitsNs = waitsOf(reply, header.blockLength());
                 connection.checkCertificate(received.clusterId(), received.nodeId());
                 report = received;
             }

@@ -2,6 +2,7 @@ package io.balsa.codec;
 
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
+import org.agrona.DirectBuffer;
 
 /**
  * Sizes of the messages of the client protocol, which {@code client.xml} describes.
@@ -16,10 +17,12 @@ import io.balsa.codec.sbe.client.StatusReplyEncoder;
 public final class ClientFrame {
     /** Nonce of a Pong that says that the state machine is working through requests that have waited for long. */
     public static final long BACKLOG_NONCE = Long.MIN_VALUE + 1;
+    /** Nonce of a Ping that says that the client sends less when any request is {@link #DEFERRED}. */
+    public static final long DEFERRALS_NONCE = Long.MIN_VALUE + 2;
 
     /**
-     * The body of a CommandReply with the status NOT_LEADER, if the leader has only deferred the command. A client of an earlier release
-     * ignores the body, and sends the command again on a new connection.
+     * The body of an answer with the status NOT_LEADER, if the node has only deferred the request. A client of an earlier release
+     * ignores the body, and sends the request again on a new connection.
      */
     public static final byte DEFERRED = 1;
 
@@ -31,9 +34,11 @@ public final class ClientFrame {
     public static final int MAX_TEXT_LENGTH = 4096;
     /** Maximum length of a client's credentials in an administration request, in bytes. */
     public static final int MAX_CREDENTIALS_LENGTH = 1024;
-    /** Upper limit in bytes for the length of any message except commands, queries and replies. */
-    public static final int MAX_CONTROL_LENGTH =
-            HEAD_LENGTH + StatusReplyEncoder.BLOCK_LENGTH + Short.BYTES + MAX_TEXT_LENGTH;
+    /** Upper limit in bytes for any message except commands, queries and replies. Released clients and their settings rely on it. */
+    public static final int MAX_CONTROL_LENGTH = 4712;
+    /** Longest text in a status, in bytes. */
+    public static final int MAX_STATUS_TEXT_LENGTH =
+            MAX_CONTROL_LENGTH - HEAD_LENGTH - StatusReplyEncoder.BLOCK_LENGTH - Short.BYTES;
 
     /** The version of the protocol that has groups, channels and growing messages. */
     public static final int GROUPS_VERSION = 1;
@@ -51,6 +56,11 @@ public final class ClientFrame {
     public static final String POSSIBLY_ON = "?";
 
     private ClientFrame() {}
+
+    /** Returns whether a body is {@link #DEFERRED}. */
+    public static boolean isDeferral(final DirectBuffer buffer, final int offset, final int length) {
+        return length == 1 && buffer.getByte(offset) == DEFERRED;
+    }
 
     /** Returns an upper limit for the length of any message, in bytes. */
     public static int largestLength(final int maxCommandBytes, final int maxResponseBytes) {

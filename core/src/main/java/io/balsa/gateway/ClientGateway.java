@@ -157,6 +157,11 @@ public final class ClientGateway implements ClientPort {
     }
 
     @Override
+    public boolean mayDefer(final long connectionId) {
+        return connections.mayDefer(connectionId);
+    }
+
+    @Override
     public void useDesk(final HostDesk desk) {
         hostRequests.use(desk);
     }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * already sent. Without these answers, the client would not know whether the commands were appended. It would resend them. If the node then
  * rejected them for lack of room, their result would stay unknown.
  *
- * <p>If a leader has no room for a command or for its reply, it <em>defers</em> all later commands of that connection. The client waits for its
- * answers, and then sends the deferred commands again. It may use the same connection: the oldest command of a client never follows a gap.
+ * <p>If a leader has no room for a command or for its reply, it <em>defers</em> all later commands of that connection. The client waits for the
+ * last deferral, and then begins again with its first deferred command. So a sequence that does not rise follows no gap, nor does the oldest command.
  *
  * <p>Threading: one owner. Allocates memory when a connection slot is used for the first time.
  */
@@ -72,24 +72,24 @@ public final class CommandOrder {
         return streamOf(connectionId, sessionId).acked;
     }
 
-    /** Returns whether a command would overtake a deferred one. Call this after {@link #mayFollow}. */
+    /** Returns whether a command would overtake a deferred one. An acknowledgement counts once {@link #mayFollow} has seen it. */
     public boolean followsDeferred(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
-        return stream.isDeferring && sequence > stream.acked + 1;
+        return stream.deferred != 0 && sequence > Math.max(stream.deferred, stream.acked + 1);
     }
 
     /** Records that a command was deferred, or rejected for lack of room. */
     public void onDeferred(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
         stream.last = Math.max(stream.last, sequence);
-        stream.isDeferring = true;
+        stream.deferred = sequence;
     }
 
     /** Records that a command was appended. */
     public void onTaken(final long connectionId, final long sessionId, final long sequence) {
         final Stream stream = streamOf(connectionId, sessionId);
         stream.last = Math.max(stream.last, sequence);
-        stream.isDeferring = false;
+        stream.deferred = 0;
     }
 
     /**
@@ -161,7 +161,8 @@ public final class CommandOrder {
         /** The highest sequence acknowledged. */
         private long acked;
 
-        private boolean isDeferring;
+        /** The sequence of the previous command if that was deferred, otherwise 0. */
+        private long deferred;
         /** See {@link CommandOrder#startIndex}; 0 if not set in this term. */
         private long startIndex;
 
@@ -180,7 +181,7 @@ public final class CommandOrder {
             last = 0;
             gapEnd = 0;
             acked = 0;
-            isDeferring = false;
+            deferred = 0;
         }
     }
 }

@@ -107,7 +107,9 @@ final class ReplyRouter implements EgressHandler {
             final int offset,
             final int length) {
         final GatewayChannel channel = connections.find(connectionId);
-        if (channel != null) {
+        if (channel != null && status == ResponseStatus.WINDOW_EXCEEDED.code()) {
+            writer.deferredQuery(channel, correlationId);
+        } else if (channel != null) {
             writer.reply(channel, correlationId, status, buffer, offset, length);
         }
     }

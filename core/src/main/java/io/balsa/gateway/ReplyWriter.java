@@ -177,6 +177,12 @@ final class ReplyWriter {
         commandReply(channel, sessionId, sequence, ResponseStatus.NOT_LEADER.code(), DEFERRED, 0, DEFERRED.capacity());
     }
 
+    /** Tells the client to send a query again when it has another answer. */
+    void deferredQuery(final GatewayChannel channel, final long correlationId) {
+        counters.onBackPressure();
+        reply(channel, correlationId, ResponseStatus.NOT_LEADER.code(), DEFERRED, 0, DEFERRED.capacity());
+    }
+
     void reply(
             final GatewayChannel channel,
             final long correlationId,

@@ -17,6 +17,7 @@ import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.protocol.KvResponseLayout;
 import io.balsa.kv.protocol.KvResponses;
 import io.balsa.kv.protocol.KvUserSession;
+import io.balsa.monitoring.Metric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,14 @@ public final class KvClient implements AutoCloseable {
                 command -> client.get().command(command),
                 mode -> query -> client.get().query(query, mode),
                 ReadMode.LINEARIZABLE,
-                new KvConnection(() -> client.get().close(), () -> current.set(BalsaClient.open(config))));
+                new KvConnection(
+                        () -> client.get().close(), () -> current.set(BalsaClient.open(config)), () -> client.get()
+                                .metrics()));
+    }
+
+    /** Returns the times during which requests have waited in this client; see {@link BalsaClient#metrics}. */
+    public List<Metric> metrics() {
+        return connection.metrics();
     }
 
     /**

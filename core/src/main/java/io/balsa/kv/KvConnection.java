@@ -1,9 +1,11 @@
 package io.balsa.kv;
 
 import io.balsa.client.ReadMode;
+import io.balsa.monitoring.Metric;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -39,6 +41,7 @@ final class KvConnection implements AutoCloseable {
     private final Map<KvWatch, KvClient> watches = new WeakHashMap<>();
 
     private final Runnable reconnect;
+    private final Supplier<List<Metric>> metrics;
     private int runningCalls;
     /** Closing a derived client of this depth or more keeps the connection. The first client has depth 0. */
     private int keptDepth = Integer.MAX_VALUE;
@@ -48,13 +51,18 @@ final class KvConnection implements AutoCloseable {
     private boolean mustReconnect;
 
     KvConnection(final AutoCloseable connection) {
-        this(connection, () -> {});
+        this(connection, () -> {}, List::of);
     }
 
     /** @param reconnect makes the closed connection usable again; must not block */
-    KvConnection(final AutoCloseable connection, final Runnable reconnect) {
+    KvConnection(final AutoCloseable connection, final Runnable reconnect, final Supplier<List<Metric>> metrics) {
+        this.metrics = metrics;
         this.connection = connection;
         this.reconnect = reconnect;
+    }
+
+    List<Metric> metrics() {
+        return metrics.get();
     }
 
     /** Runs a call that needs the connection. */

@@ -65,7 +65,7 @@ public enum Feature {
     LEASE_LIMITS(11, Absent.IGNORED),
     /** Hosts exchange the list of the replicas that should exist. */
     INVENTORY(11, Absent.IGNORED),
-    /** A follower that is behind reports how fast it applies commands. An older one never slows its leader down. */
+    /** A follower that is behind reports its progress. An older one never slows its leader down. */
     PACE_REPORTS(11, Absent.IGNORED);
 
     private enum Absent {

@@ -87,20 +87,6 @@ class ApplyTurnsTest {
     }
 
     @Test
-    void shouldHoldCommandsBackWhileFarBehind() {
-        while (log.lastIndex() < 4 * BATCH - 1) {
-            agent.onCommit(log.append(EntryType.NO_OP));
-        }
-        assertThat(agent.isBackPressured()).isFalse();
-        agent.onCommit(log.append(EntryType.NO_OP));
-        assertThat(agent.isBackPressured()).isTrue();
-
-        settle();
-
-        assertThat(agent.isBackPressured()).isFalse();
-    }
-
-    @Test
     void shouldKeepTheStateForACycleWhenTheGatewayHasMissedIt() {
         turns.lend();
         assertThat(agent.tryKeepState()).isNull();

@@ -94,7 +94,7 @@ class RequestPumpTest {
                 .maxOutstanding(1)
                 .pingInterval(Duration.ofMillis(1))
                 .silenceTimeout(Duration.ofDays(1))
-                .requestTimeout(timeout)
+                .defaultTimeout(timeout)
                 .build();
         final RequestPump smallPump = new RequestPump(small, false, clock, SelectorProvider.provider());
         final BalsaClient smallClient = new BalsaClient(small, smallPump, clock);

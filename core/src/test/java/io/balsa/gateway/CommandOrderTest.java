@@ -13,6 +13,21 @@ class CommandOrderTest {
     private final CommandOrder order = new CommandOrder(connectionId -> true);
 
     @Test
+    void shouldDeferUntilTheClientGoesBack() {
+        final CommandOrder deferring = new CommandOrder(id -> true);
+        deferring.onTaken(1, 7, 4);
+        deferring.onDeferred(1, 7, 5);
+        assertThat(deferring.followsDeferred(1, 7, 6)).isTrue();
+        deferring.onDeferred(1, 7, 6);
+
+        assertThat(deferring.followsDeferred(1, 7, 5)).isFalse();
+        deferring.onDeferred(1, 7, 5);
+        assertThat(deferring.followsDeferred(1, 7, 6))
+                .as("behind a second deferral")
+                .isTrue();
+    }
+
+    @Test
     void shouldTakeNoCommandOfAClosedConnectionThatItHasForgotten() {
         final CommandOrder forgetful = new CommandOrder(connectionId -> connectionId != 2);
         for (long connectionId = 1; connectionId < 20; connectionId++) {

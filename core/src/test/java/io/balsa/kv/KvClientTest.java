@@ -45,7 +45,7 @@ class KvClientTest {
     @Test
     void shouldDisconnectWithASharedDerivedClientAfterItsOwnWereClosed() {
         final AtomicInteger open = new AtomicInteger(1);
-        final KvConnection connection = new KvConnection(open::decrementAndGet, open::incrementAndGet);
+        final KvConnection connection = new KvConnection(open::decrementAndGet, open::incrementAndGet, List::of);
 
         try (KvClient shared =
                 new KvClient(this::command, mode -> this::query, ReadMode.LOCAL, connection).reading(ReadMode.LEASE)) {

@@ -52,11 +52,13 @@ class SlowFollowersTest extends SteppedHosts {
 
     @Slow
     @Test
-    void shouldKeepItsSpeedWhileTheFastFollowerIsDown() {
+    void shouldFollowTheSlowFollowerWhileTheFastOneIsDown() {
         load(5, FAST, SLOW);
         kill(followerId(1));
 
-        assertThat(load(5, 0, SLOW)).isGreaterThan(FAST * 9 / 10);
+        load(2, 0, SLOW);
+
+        assertThat(load(5, 0, SLOW)).isBetween(SLOW * 7 / 10, SLOW);
     }
 
     @Slow

@@ -52,6 +52,7 @@ final class StrainedServer implements AutoCloseable {
     private static final int WORK_OFFSET = 4;
     private static final int NUMBER_OFFSET = 8;
 
+    final String address;
     final List<SessionEnd> sessionEnds = new ArrayList<>();
     /** Number of commands that were applied before an earlier one of their session, or twice. */
     int outOfOrder;
@@ -86,7 +87,8 @@ final class StrainedServer implements AutoCloseable {
                 return CopyingMachine.gaugeOf(new AtomicLong()::decrementAndGet);
             }
         };
-        clientConfig.members(self.clientAddress());
+        address = self.clientAddress();
+        clientConfig.members(address);
         if (front == Front.NODE) {
             final SteppedNode node = SteppedNode.launch(machine, config, new Service(), FatalErrorPolicy.log());
             work = node.node()::doWork;
@@ -116,6 +118,14 @@ final class StrainedServer implements AutoCloseable {
     /** Runs until all clients have the results of all their requests. */
     void finish() {
         runUntil(() -> clients.stream().allMatch(Client::isDone));
+    }
+
+    /** Serves another thread, while the clock stands still. */
+    void serveUntil(final BooleanSupplier condition) {
+        Spin.until(() -> {
+            work.run();
+            return condition.getAsBoolean();
+        });
     }
 
     void runUntil(final BooleanSupplier condition) {

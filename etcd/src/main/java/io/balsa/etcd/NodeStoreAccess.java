@@ -60,7 +60,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
         client = BalsaClient.open(ClientConfig.builder()
                 .node(node)
                 .readFrom(node.config().self().clientAddress())
-                .requestTimeout(TIMEOUT)
+                .defaultTimeout(TIMEOUT)
                 .maxOutstanding(MAX_OUTSTANDING)
                 .retainedBytes(RETAINED_BYTES)
                 .build());

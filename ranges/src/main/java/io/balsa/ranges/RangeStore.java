@@ -3,6 +3,7 @@ package io.balsa.ranges;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.IndeterminateOutcomeException;
+import io.balsa.monitoring.Metric;
 import io.balsa.ranges.backup.BackupReader;
 import io.balsa.ranges.backup.BackupWriter;
 import io.balsa.ranges.backup.RestoreMark;
@@ -187,6 +188,11 @@ public final class RangeStore implements AutoCloseable {
     public void close() {
         cleanUp(client);
         groups.close();
+    }
+
+    /** Returns the times during which requests have waited in this client; see {@link io.balsa.client.BalsaClient#metrics}. */
+    public List<Metric> metrics() {
+        return groups.metrics();
     }
 
     private void cleanUp(final StoreClient ended) {

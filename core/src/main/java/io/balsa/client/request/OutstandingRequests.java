@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * request, a node on an earlier connection may still have executed it. So this class records "in doubt" separately for the current
  * connection and for earlier connections.
  *
- * <p>A request that waits behind others is not late. So each answer to the oldest request {@linkplain #postponeDeadlines postpones} the
+ * <p>With the default timeout, each answer to the oldest request {@linkplain #postponeDeadlines postpones} the
  * deadlines of the rest. Other answers do not, because the oldest request may never get one.
  *
  * <p>Threading: one owner. Ownership: this object owns its memory.
@@ -142,11 +142,6 @@ public final class OutstandingRequests {
     /** Returns the number of bytes still to be sent on the current connection. */
     public int unsentBytes() {
         return nextToSend < next ? (int) (tailPosition - slots[slot(nextToSend) + POSITION]) : 0;
-    }
-
-    /** Returns the sequence before which all requests are sent or answered. */
-    public long nextToSend() {
-        return nextToSend;
     }
 
     /** Returns the length of a request's frame in bytes. */
@@ -299,6 +294,25 @@ public final class OutstandingRequests {
     /** Returns whether a request is unanswered and still to be sent. */
     public boolean isToBeSent(final long sequence) {
         return isUnanswered(sequence) && !has(slot(sequence), SENT);
+    }
+
+    /** Returns whether the next unanswered request after a sequence was sent. */
+    public boolean isSentAfter(final long sequence) {
+        long later = sequence + 1;
+        while (later < next && !isUnanswered(later)) {
+            later++;
+        }
+        return later < next && !isToBeSent(later);
+    }
+
+    /** Returns the next request to send if no node can have it and its deadline is before a time. Otherwise returns 0. */
+    public long unsentDueBefore(final long timeNs) {
+        while (nextToSend < next && !isToBeSent(nextToSend)) {
+            nextToSend++;
+        }
+        return nextToSend < next && !isInDoubt(nextToSend) && slots[slot(nextToSend) + DEADLINE] - timeNs < 0
+                ? nextToSend
+                : 0;
     }
 
     /** Returns whether the request was sent on the given connection, and that connection has not been lost since then. */

@@ -3,6 +3,8 @@ package io.balsa.node.host;
 import io.balsa.client.ClientPort;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.IngressRing;
+import io.balsa.client.request.WaitReason;
+import io.balsa.client.request.WaitTimes;
 import io.balsa.monitoring.TimeHistogram;
 import io.balsa.node.replica.Replica;
 import java.util.Objects;
@@ -30,6 +32,7 @@ final class ClientTraffic {
     private final TimeHistogram queueTimes;
     private final Replicas replicas;
     private final RoundPace rounds;
+    private final WaitTimes.Timer roundTimer;
     private final ToIntFunction<IngressHandler> batchSource = this::takeBatch;
     /** The requests that are waiting arrived at this time or later. */
     private long waitingSinceNs;
@@ -53,7 +56,9 @@ final class ClientTraffic {
             final int batch,
             final TimeHistogram queueTimes,
             final Replicas replicas,
-            final RoundPace rounds) {
+            final RoundPace rounds,
+            final WaitTimes.Timer roundTimer) {
+        this.roundTimer = roundTimer;
         this.replicas = replicas;
         this.rounds = rounds;
         this.queues = queues;
@@ -110,6 +115,7 @@ final class ClientTraffic {
 
     private int measure(final int taken) {
         hasBacklog = !ingress.isEmpty();
+        roundTimer.set(dueInNs() == Long.MAX_VALUE ? null : WaitReason.ROUND, cycleNs);
         if (taken > 0) {
             queueTimes.record(cycleNs - waitingSinceNs, taken);
             // With queues, a backlog in the ring only means that another thread has added to it.

@@ -8,6 +8,7 @@ import io.balsa.apply.call.RunningCall;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.StatusSource;
+import io.balsa.client.request.WaitTimes;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.log.directory.LoopStorage;
 import io.balsa.log.segment.LogSyncAgent;
@@ -85,7 +86,8 @@ public final class Host implements AutoCloseable {
         snapshotThread = new SnapshotThread(
                 snapshotPolicy(config), config.get(NodeSetting.SNAPSHOT_SEND_BYTES), environment.clock(), hasGroups);
         snapshotThread.stayWithin(environment.memory());
-        firstMemory = PartSettings.applyMemory(config, hasGroups, new ReplyPages(config.dataDirectory()));
+        firstMemory =
+                PartSettings.applyMemory(config, hasGroups, new ReplyPages(config.dataDirectory()), new WaitTimes());
         applyPool = applyThreads == 0
                 ? null
                 : new ApplyPool(firstMemory, applyThreads, config.getInt(NodeSetting.MAX_COMMAND_BYTES));
@@ -124,7 +126,9 @@ public final class Host implements AutoCloseable {
                 addresses,
                 networkCounters,
                 StageRecorder.of(config, environment.clock()),
-                loops.isEmpty() ? firstMemory : PartSettings.applyMemory(config, true, firstMemory.replyPages()),
+                loops.isEmpty()
+                        ? firstMemory
+                        : PartSettings.applyMemory(config, true, firstMemory.replyPages(), firstMemory.waits()),
                 applyPool,
                 hasGroups && config.get(NodeSetting.APPLY_THREAD) != 0 ? applyPool : null,
                 PartSettings.tickNs(config)

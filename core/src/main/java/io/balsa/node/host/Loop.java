@@ -62,7 +62,14 @@ public final class Loop {
     /** See {@link ClientTraffic} for the parameters. */
     ClientTraffic newTraffic(final @Nullable ClientPort port, final @Nullable RequestQueues queues) {
         return new ClientTraffic(
-                port, ingress, queues, config.getInt(NodeSetting.INGRESS_BATCH), queueTimes, replicas, rounds);
+                port,
+                ingress,
+                queues,
+                config.getInt(NodeSetting.INGRESS_BATCH),
+                queueTimes,
+                replicas,
+                rounds,
+                services.applyMemory().waits().newTimer());
     }
 
     RoundPace rounds() {

@@ -5,6 +5,7 @@ import io.balsa.apply.call.CallScratch;
 import io.balsa.apply.call.ServiceCall;
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.Impairment;
+import io.balsa.client.request.WaitReason;
 import io.balsa.consensus.Role;
 import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
@@ -77,6 +78,7 @@ public final class NodeMetrics {
 
     private List<Metric> complete(final NodeStatus process) {
         addClients(host.clientPort().counters());
+        all.addAll(host.loops().get(0).services().applyMemory().waits().metrics("balsa_wait_", WaitReason.OF_NODE));
         addPeers(host.networkCounters());
         addProcess(process);
         return new CopyOnWriteArrayList<>(all);

@@ -4,6 +4,7 @@ import io.balsa.client.ClientPort;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.IngressRing;
 import io.balsa.client.IngressRouter;
+import io.balsa.client.request.WaitReason;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -184,6 +185,9 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
                         handler, queue.firstType(), queue.buffer(), queue.firstOffset(), queue.firstLength())) {
             queue.removeFirst();
             count++;
+        }
+        if (!queue.isEmpty() && queue.bytes() <= leftBytes) {
+            slot.replica().gate().waitFor(WaitReason.GROUPS);
         }
         if (raft.lastIndex() > lastIndex) {
             slot.unsyncedFromIndex = slot.unsyncedBytes == 0 ? lastIndex + 1 : slot.unsyncedFromIndex;

@@ -103,6 +103,7 @@ public final class SoleGroup {
             host.addresses().connect(peers, port);
             final ApplyAgent apply = replica.applier();
             port.guardSessions(new SessionOwners(config, environment.clock(), apply, replica.log()));
+            apply.memory().useDeferrals(port::mayDefer);
             state.useUsers(port::userOf, List.of());
             if (!config.adminUsers().isEmpty()) {
                 NodeEvents.administratorsIgnored(config.nodeId());

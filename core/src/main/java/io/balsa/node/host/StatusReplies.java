@@ -4,6 +4,8 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.Impairment;
 import io.balsa.client.StatusSource;
+import io.balsa.client.request.WaitReason;
+import io.balsa.codec.ClientFrame;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.codec.sbe.client.SyncMode;
@@ -92,6 +94,9 @@ final class StatusReplies implements StatusSource {
                 .cpuNs(status.cpuNs())
                 .allocatedBytes(status.allocatedBytes())
                 .gcCount(status.gcCount());
+        for (int i = 0; i < StatusReplyEncoder.waitsNsLength(); i++) {
+            reply.waitsNs(i, apply.memory().waits().totalNs(WaitReason.OF_NODE.get(i)));
+        }
         replica.states().fill(reply);
         for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {
             reply.commitTimes(bucket, host.stageTimes().times().commitTimes().count(bucket));
@@ -105,6 +110,6 @@ final class StatusReplies implements StatusSource {
                 .zone(Zones.of(config))
                 .witness(config.isOn(NodeSetting.WITNESS) ? 1 : 0)
                 .syncMode(config.syncPolicy() == SyncPolicy.NEVER ? SyncMode.NEVER : SyncMode.EVERY_BATCH)
-                .putDataDirectory(dataDirectory, 0, dataDirectory.length);
+                .putDataDirectory(dataDirectory, 0, Math.min(dataDirectory.length, ClientFrame.MAX_STATUS_TEXT_LENGTH));
     }
 }

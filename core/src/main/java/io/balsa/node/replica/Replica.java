@@ -12,6 +12,7 @@ import io.balsa.node.replica.members.AdminRequests;
 import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.PeerReports;
 import io.balsa.node.replica.requests.ClientRequests;
+import io.balsa.node.replica.requests.CommandGate;
 import io.balsa.node.replica.turn.Agenda;
 import io.balsa.node.replica.turn.Schedule;
 import io.balsa.node.replica.turn.Topic;
@@ -143,9 +144,12 @@ public final class Replica {
     public int submit(final @Nullable ToIntFunction<IngressHandler> batch, final long nowNs) {
         core.catchUp();
         int work = state.takeBack();
-        if (batch != null || agenda.isMarked(Topic.TIMERS) || agenda.isMarked(Topic.HEALTH)) {
+        if (batch != null
+                || agenda.isMarked(Topic.GATE)
+                || agenda.isMarked(Topic.TIMERS)
+                || agenda.isMarked(Topic.HEALTH)) {
             final long lastIndex = raft.lastIndex();
-            work += requests.startCycle() + (batch == null ? 0 : batch.applyAsInt(requests));
+            work += requests.startCycle(nowNs) + (batch == null ? 0 : batch.applyAsInt(requests));
             stageTimes.begin(lastIndex + 1, raft.lastIndex(), nowNs);
         }
         if (agenda.hasNews()) {
@@ -291,6 +295,10 @@ public final class Replica {
 
     public ApplyAgent applier() {
         return state.agent();
+    }
+
+    public CommandGate gate() {
+        return requests.gate();
     }
 
     public SnapshotWork snapshots() {

@@ -34,9 +34,10 @@ import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.replica.peers.TermStamps;
 import io.balsa.node.replica.peers.Zones;
 import io.balsa.node.replica.requests.ClientRequests;
+import io.balsa.node.replica.requests.CommandGate;
 import io.balsa.node.replica.requests.CommandVersions;
+import io.balsa.node.replica.requests.FollowerLag;
 import io.balsa.node.replica.requests.LeaderClock;
-import io.balsa.node.replica.requests.MajorityPace;
 import io.balsa.node.replica.requests.StateProof;
 import io.balsa.node.replica.requests.StrandedReads;
 import io.balsa.node.replica.requests.WaitingReads;
@@ -228,12 +229,14 @@ public final class ReplicaBuilder {
                 config.getInt(NodeSetting.TICK_MS));
         final ChangeRequests changes =
                 new ChangeRequests(config.nodeId(), raft, handOver, adminRequests, host.replies());
-        final MajorityPace pace = new MajorityPace(raft, reports, apply.backlog(), PartSettings.tickNs(config));
-        agenda.add(Topic.PACE, pace);
+        final FollowerLag followers = new FollowerLag(raft, reports, features, apply, PartSettings.tickNs(config));
+        final CommandGate gate = new CommandGate(raft, apply, followers, agenda);
+        agenda.add(Topic.FOLLOWERS, followers);
+        agenda.add(Topic.GATE, gate);
         agenda.add(Topic.VERSIONS, versions);
         agenda.add(Topic.TIMERS, clock);
         agenda.add(Topic.ADMIN, changes);
-        return new ClientRequests(config, raft, log, features, reads, changes, host.replies(), apply, clock, pace);
+        return new ClientRequests(config, raft, log, features, reads, changes, host.replies(), apply, clock, gate);
     }
 
     private OutputRouter newOutput() {

@@ -4,6 +4,7 @@ import io.balsa.apply.ApplyLimits;
 import io.balsa.apply.ApplyMemory;
 import io.balsa.apply.ReplyPages;
 import io.balsa.apply.SessionTable;
+import io.balsa.client.request.WaitTimes;
 import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.network.Feature;
@@ -158,14 +159,16 @@ public final class PartSettings {
     }
 
     /** Creates the memory for applying entries and answering queries on one loop. */
-    public static ApplyMemory applyMemory(final NodeConfig config, final boolean hasGroups, final ReplyPages pages) {
+    public static ApplyMemory applyMemory(
+            final NodeConfig config, final boolean hasGroups, final ReplyPages pages, final WaitTimes waits) {
         final int batch = config.getInt(NodeSetting.APPLY_BATCH);
         final int responseBytes = config.getInt(NodeSetting.MAX_RESPONSE_BYTES);
         return new ApplyMemory(
                 hasGroups
                         ? ApplyLimits.pooled(batch, responseBytes, config.getInt(NodeSetting.READ_QUEUE_BYTES))
                         : ApplyLimits.reserved(batch, responseBytes),
-                pages);
+                pages,
+                waits);
     }
 
     /** Returns the length in bytes of the longest message that the node sends to a peer. */

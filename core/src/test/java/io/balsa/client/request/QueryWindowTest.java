@@ -57,9 +57,13 @@ class QueryWindowTest {
     @Test
     void shouldNotBlameTheLeaderForQueriesThatTimeOutInTheClient() {
         connect();
+        node.fixedAnswer = new UnsafeBuffer(new byte[ANSWER_BYTES]);
+        send(100);
+        driver.runUntil(() -> replies.queries.size() == 100);
+        replies.queries.clear();
         node.mute = true;
         send(MANY);
-        driver.runUntil(() -> node.queriesTaken > 0);
+        driver.runUntil(() -> node.queriesTaken > 100);
 
         driver.clock().advanceMillis(TIMEOUT.toMillis());
         driver.pollOnce();

@@ -3,7 +3,10 @@ package io.balsa.ranges.client;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.GroupClient;
+import io.balsa.monitoring.Metric;
+import io.balsa.ranges.protocol.Route;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +47,11 @@ public final class ConnectedGroups implements Groups, AutoCloseable {
     /** Returns whether the calling thread may wait for an answer. The threads that complete futures must not. */
     public boolean mayBlock() {
         return client.mayBlock() && !Thread.currentThread().equals(timerThread);
+    }
+
+    /** All groups share these counters, and the register is always there. */
+    public List<Metric> metrics() {
+        return client.group(Route.REGISTER_GROUP).metrics();
     }
 
     @Override

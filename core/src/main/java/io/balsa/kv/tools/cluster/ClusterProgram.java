@@ -35,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -199,16 +200,22 @@ public final class ClusterProgram {
         if (survey.isOfHosts()) {
             final HostTables tables = new HostTables(members(addresses).surveyHosts());
             (isJson ? List.of(tables.json()) : tables.status(terminalWidth())).forEach(out::println);
+            if (!isJson) {
+                ClusterSurvey.waitsOf(tables.survey()).forEach(out::println);
+            }
             if (isCheck) {
                 StatusCheck.checkHosts(tables.survey(), null);
             }
             return CommandLine.ExitCode.OK;
         }
         if (isJson) {
-            out.println(StatusTable.of(survey).json(survey.notesOnMissingAddresses()));
+            out.println(StatusTable.of(survey)
+                    .json(Stream.concat(survey.waits().stream(), survey.notesOnMissingAddresses().stream())
+                            .toList()));
         } else {
             StatusTable.of(survey).lines(terminalWidth()).forEach(out::println);
             survey.impairments().forEach(out::println);
+            survey.waits().forEach(out::println);
             survey.notesOnMissingAddresses().forEach(note -> out.println(System.lineSeparator() + note));
         }
         if (isCheck && groupId != null) {

@@ -5,13 +5,11 @@ import io.balsa.client.ReadMode;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.tools.StoreUser;
 import io.balsa.kv.tools.nodes.ClusterMembers;
-import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the store clients for the subcommands, with the rights of the user. */
 public final class StoreClients {
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private final Function<@Nullable String, ClusterMembers> clusters;
     private final StoreUser user;
@@ -30,7 +28,7 @@ public final class StoreClients {
      */
     KvClient connect(final @Nullable String addresses, final @Nullable Integer readerId, final ReadMode mode) {
         final ClusterMembers members = clusters.apply(addresses);
-        final ClientConfig.Builder config = members.clientConfig().requestTimeout(REQUEST_TIMEOUT);
+        final ClientConfig.Builder config = members.clientConfig();
         if (readerId != null) {
             config.readFrom(members.addressOf(readerId));
         }

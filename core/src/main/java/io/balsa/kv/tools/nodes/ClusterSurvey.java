@@ -1,6 +1,7 @@
 package io.balsa.kv.tools.nodes;
 
 import io.balsa.client.ClientException;
+import io.balsa.client.HostSurvey;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.codec.ClientFrame;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,7 @@ public final class ClusterSurvey {
     private final List<Node> nodes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> impairments = new ArrayList<>();
+    private final List<String> waits = new ArrayList<>();
     /** The report of the node with the newest state. Its list of members is the most recent. */
     private @Nullable StatusReport newest;
 
@@ -121,6 +124,25 @@ public final class ClusterSurvey {
         return impairments;
     }
 
+    /** Returns a message for each node in which requests have waited for a second or more. */
+    public List<String> waits() {
+        return waits;
+    }
+
+    /** Returns the {@link #waits} of hosts. The status of any running replica has those of its host. */
+    public static List<String> waitsOf(final HostSurvey hosts) {
+        final List<String> lines = new ArrayList<>();
+        hosts.hosts().values().forEach(host -> host.replicas().stream()
+                .filter(replica -> replica.problem().isEmpty())
+                .findFirst()
+                .ifPresent(replica -> {
+                    final ClusterSurvey survey = new ClusterSurvey(FOLDER_TIMEOUT, replica.groupId());
+                    survey.ask(host.hostId(), host.address(), 0);
+                    lines.addAll(survey.waits);
+                }));
+        return lines;
+    }
+
     /** Returns an error message for each node that does not answer. */
     List<String> problems() {
         return problems;
@@ -182,6 +204,15 @@ public final class ClusterSurvey {
             nodes.add(new Node(report.nodeId(), address, report));
             if (!probe.impairment().isEmpty()) {
                 impairments.add("node " + report.nodeId() + ": " + probe.impairment());
+            }
+            final String seconds = probe.waitsNs().entrySet().stream()
+                    .filter(wait -> Duration.ofNanos(wait.getValue()).toSeconds() > 0)
+                    .map(wait -> wait.getKey() + "="
+                            + Duration.ofNanos(wait.getValue()).toSeconds() + "s")
+                    .collect(Collectors.joining(", "));
+            if (!seconds.isEmpty()) {
+                waits.add((probe.hasGroups() ? "host " : "node ") + report.nodeId()
+                        + ": since its start, requests have waited for: " + seconds);
             }
             if (report.role() == NodeRole.LEADER) {
                 leaderAddress = address;

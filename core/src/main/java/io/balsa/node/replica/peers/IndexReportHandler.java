@@ -40,8 +40,8 @@ public interface IndexReportHandler {
     /** Receives the report that a peer cannot serve. The peer repeats it as long as that lasts. */
     default void onLagging(final int from) {}
 
-    /** Receives the speed of a follower whose state machine is behind. The follower repeats it as long as that lasts. */
-    default void onPace(final int from, final int commandsPerMinute) {}
+    /** Receives the applied index of a follower that is behind, and at last {@link PeerReports#CAUGHT_UP}. */
+    default void onProgress(final int from, final long appliedIndex) {}
 
     /** Receives the question how far this node has applied its log, or the answer of a peer. */
     default void onApplied(final int from, final boolean isQuestion, final CatchUp answer) {}

@@ -136,7 +136,7 @@ final class MessageCheck {
             case TermHistoryDecoder.TEMPLATE_ID -> TermHistoryDecoder.BLOCK_LENGTH;
             case WitnessNoticeDecoder.TEMPLATE_ID -> WitnessNoticeDecoder.BLOCK_LENGTH;
             case LeaseLimitDecoder.TEMPLATE_ID -> LeaseLimitDecoder.BLOCK_LENGTH;
-            case PaceDecoder.TEMPLATE_ID -> PaceDecoder.BLOCK_LENGTH;
+            case PaceDecoder.TEMPLATE_ID -> PaceDecoder.appliedIndexEncodingOffset();
             case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
             case ExceptionCountDecoder.TEMPLATE_ID -> ExceptionCountDecoder.BLOCK_LENGTH;
             case SnapshotRequestDecoder.TEMPLATE_ID -> SnapshotRequestDecoder.BLOCK_LENGTH;

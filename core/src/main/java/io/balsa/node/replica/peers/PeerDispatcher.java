@@ -270,7 +270,7 @@ public final class PeerDispatcher implements FrameHandler {
                 yield null;
             }
             case WitnessNoticeDecoder.TEMPLATE_ID -> onWitnessNotice(from);
-            case PaceDecoder.TEMPLATE_ID -> onPace(from, buffer, block);
+            case PaceDecoder.TEMPLATE_ID -> onPace(from, buffer, offset);
             case RestDecoder.TEMPLATE_ID -> onRest(from, buffer, block);
             case WakeDecoder.TEMPLATE_ID -> {
                 raft.rest().onWake(from);
@@ -297,13 +297,17 @@ public final class PeerDispatcher implements FrameHandler {
         return null;
     }
 
-    private @Nullable String onPace(final int from, final DirectBuffer buffer, final int block) {
-        final int commandsPerMinute =
-                codecs.paceIn.wrap(buffer, block, PaceDecoder.BLOCK_LENGTH, 0).commandsPerMinute();
-        if (commandsPerMinute < 1) {
+    private @Nullable String onPace(final int from, final DirectBuffer buffer, final int offset) {
+        if (PeerMessage.blockLength(buffer, offset) < PaceDecoder.BLOCK_LENGTH) {
+            return null;
+        }
+        final long index = codecs.paceIn
+                .wrap(buffer, offset + PeerMessage.BLOCK_OFFSET, PaceDecoder.BLOCK_LENGTH, 0)
+                .appliedIndex();
+        if (index < 0) {
             return "number out of range";
         }
-        indexReports.onPace(from, commandsPerMinute);
+        indexReports.onProgress(from, index);
         return null;
     }
 

@@ -363,13 +363,14 @@ public class PeerPublisher {
         sender.send(transport, peerId);
     }
 
-    /** See {@link IndexReportHandler#onPace}. Sends nothing to a peer of an older release. */
-    void sendPace(final int peerId, final int commandsPerMinute) {
+    /** See {@link IndexReportHandler#onProgress}. Sends nothing to a peer of an older release. */
+    void sendProgress(final int peerId, final long appliedIndex) {
         codecs.paceOut
                 .wrap(
                         sender.begin(groupId, PaceEncoder.TEMPLATE_ID, PaceEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
-                .commandsPerMinute(commandsPerMinute);
+                .commandsPerMinute(Integer.MAX_VALUE)
+                .appliedIndex(appliedIndex);
         sender.send(transport, peerId);
     }
 

@@ -36,11 +36,14 @@ import org.jspecify.annotations.Nullable;
  * not store the zone and the command version on disk, because the sender may restart with other settings or another build.
  *
  * <p>A node also reports while it cannot serve, see {@link io.balsa.node.replica.leadership.Fitness}. A follower that is behind
- * reports its speed, see {@link io.balsa.node.replica.requests.MajorityPace}.
+ * reports its applied index, see {@link io.balsa.node.replica.requests.FollowerLag}.
  *
  * <p>Threading: the consensus duty cycle.
  */
 public final class PeerReports implements IndexReportHandler, Part {
+    /** In place of the applied index of a follower that is not behind. */
+    public static final long CAUGHT_UP = Long.MAX_VALUE;
+
     /** Value of {@code toldIndex} while a connected peer has not been sent a report. */
     private static final long UNTOLD = -1;
     /** Command version of a connected peer that has not reported one yet. */
@@ -60,8 +63,8 @@ public final class PeerReports implements IndexReportHandler, Part {
         private int commandVersion = UNHEARD;
         private long toldIndex = UNTOLD;
         private long laggingUntilTick;
-        private int pace;
-        private long paceTick;
+        private long appliedIndex = CAUGHT_UP;
+        private int appliedTick;
         private CatchUp catchUp = CatchUp.NONE;
 
         Peer(final PeerIndexes.HeldIndex held, final boolean hasConnected) {
@@ -314,25 +317,27 @@ public final class PeerReports implements IndexReportHandler, Part {
         }
     }
 
-    /** Tells the leader how many commands this node applies in a minute. */
-    public void tellPace(final int commandsPerMinute) {
-        if (peers != null && raft.leaderId() != 0) {
-            peers.sendPace(raft.leaderId(), commandsPerMinute);
+    /** Tells the leader this node's applied index, or {@link #CAUGHT_UP}. */
+    public void tellProgress(final long appliedIndex) {
+        if (peers != null && raft.leaderId() != 0 && !raft.isLeader()) {
+            peers.sendProgress(raft.leaderId(), appliedIndex);
         }
     }
 
-    /** Returns the commands per minute that a peer has reported within some ticks, or 0. */
-    public int paceOf(final int peerId, final int withinTicks) {
+    /** Returns the applied index that a peer has reported within some ticks, or {@link #CAUGHT_UP}. */
+    public long progressOf(final int peerId, final int withinTicks) {
         final Peer peer = find(peerId);
-        return peer != null && schedule.elapsedTicks() - peer.paceTick <= withinTicks ? peer.pace : 0;
+        return peer != null && Integer.toUnsignedLong((int) schedule.elapsedTicks() - peer.appliedTick) <= withinTicks
+                ? peer.appliedIndex
+                : CAUGHT_UP;
     }
 
     @Override
-    public void onPace(final int from, final int commandsPerMinute) {
+    public void onProgress(final int from, final long appliedIndex) {
         final Peer peer = find(from);
         if (peer != null) {
-            peer.pace = commandsPerMinute;
-            peer.paceTick = schedule.elapsedTicks();
+            peer.appliedIndex = appliedIndex;
+            peer.appliedTick = (int) schedule.elapsedTicks();
         }
     }
 

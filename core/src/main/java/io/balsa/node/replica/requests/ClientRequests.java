@@ -8,6 +8,7 @@ import io.balsa.apply.WitnessMachine;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.ResponseStatus;
+import io.balsa.client.request.WaitReason;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles client requests: appends commands to the log at the index that {@link Raft#propose} gives them, and queues queries.
  *
- * <p>A request that must wait stays in the ingress ring, together with all later requests. A request that this node cannot handle is
+ * <p>A request that must wait stays in the ingress ring, together with all later requests, until the {@link CommandGate} defers it. A request that this node cannot handle is
  * rejected, and removed from the ring.
  *
  * <p>Threading: the consensus duty cycle.
@@ -72,7 +73,7 @@ public final class ClientRequests implements IngressHandler {
     private final EgressRing egress;
     private final ApplyAgent apply;
     private final LeaderClock clock;
-    private final MajorityPace pace;
+    private final CommandGate gate;
     private final CommandOrder order;
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
@@ -105,7 +106,7 @@ public final class ClientRequests implements IngressHandler {
             final EgressRing egress,
             final ApplyAgent apply,
             final LeaderClock clock,
-            final MajorityPace pace) {
+            final CommandGate gate) {
         nodeId = config.nodeId();
         whyNoReads = config.isOn(NodeSetting.WITNESS) ? NO_STATE : null;
         this.raft = raft;
@@ -119,12 +120,13 @@ public final class ClientRequests implements IngressHandler {
         this.egress = egress;
         this.apply = apply;
         this.clock = clock;
-        this.pace = pace;
+        this.gate = gate;
         order = new CommandOrder(apply.memory()::isOpen);
     }
 
     /** Called at the start of a duty cycle. Returns the number of entries that were appended because timers have expired. */
-    public int startCycle() {
+    public int startCycle(final long nowNs) {
+        gate.beginTurn(nowNs);
         final OwnedState state = stateFull ? apply.tryState() : null;
         if (state != null) {
             stateFull = state.isDiskFull();
@@ -136,6 +138,10 @@ public final class ClientRequests implements IngressHandler {
             hasRoom(clock.entryBytes());
         }
         return count;
+    }
+
+    public CommandGate gate() {
+        return gate;
     }
 
     /** Rejects all further requests, because the node will be closed. */
@@ -205,14 +211,19 @@ public final class ClientRequests implements IngressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        final long ackedSequence = buffer.getLong(offset + ACKED_SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        // The oldest command of a client is never a surplus.
+        final boolean isDeferrable = sequence > ackedSequence + 1 && gate.defers(connectionId);
         if (mustWait(length)) {
-            return false;
+            return isDeferrable
+                    && order.followsDeferred(connectionId, sessionId, sequence)
+                    && defer(connectionId, sessionId, sequence);
         }
         if (isRefused(length + clock.entryBytes())) {
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
         if (state == null) {
-            return false;
+            return gate.waitFor(WaitReason.SERVICE);
         }
         final boolean isRejected =
                 !state.canTake(buffer, offset, length, unapplied.sum(apply.appliedIndex(), log.lastIndex()));
@@ -224,22 +235,21 @@ public final class ClientRequests implements IngressHandler {
             agenda.mark(Topic.HEALTH);
             return refuseCommand(connectionId, sessionId, sequence, refusal());
         }
-        final long ackedSequence = buffer.getLong(offset + ACKED_SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
         if (!order.mayFollow(connectionId, sessionId, sequence, ackedSequence, raft.term())) {
             return refuseCommand(connectionId, sessionId, sequence, ResponseStatus.NOT_LEADER);
         }
-        if (mustDefer(state, connectionId, sessionId, sequence)) {
-            return defer(connectionId, sessionId, sequence);
+        final WaitReason ofClient = whyDefer(state, connectionId, sessionId, sequence);
+        final WaitReason reason = ofClient != null ? ofClient : gate.whyWait(state, sessionId);
+        if (reason != null) {
+            gate.waitFor(reason);
+            // The room for future replies belongs to no session, and returns with the next batch.
+            return (ofClient != null || (isDeferrable && reason != WaitReason.REPLIES))
+                    && defer(connectionId, sessionId, sequence);
         }
-        final long unappliedCount = log.lastIndex() - apply.appliedIndex();
-        if (apply.backlog().isFull(unappliedCount) || ReplyRoom.mustWait(state.sessions(), unappliedCount)) {
-            apply.backlog().onHeldBack();
-            return false;
+        if (!clock.beforeCommand() || !appendCommand(state, buffer, offset, length)) {
+            return gate.waitFor(WaitReason.LOG);
         }
-        if (pace.isExceeded() || !clock.beforeCommand() || !appendCommand(state, buffer, offset, length)) {
-            return false;
-        }
-        pace.onCommand();
+        gate.onAppended();
         order.onTaken(connectionId, sessionId, sequence);
         unapplied.add(log.lastIndex(), length);
         return true;
@@ -251,14 +261,14 @@ public final class ClientRequests implements IngressHandler {
         return copy;
     }
 
-    private boolean mustDefer(
+    /** Returns a reason that only the client can end, or null. */
+    private @Nullable WaitReason whyDefer(
             final OwnedState state, final long connectionId, final long sessionId, final long sequence) {
         if (order.followsDeferred(connectionId, sessionId, sequence)) {
-            return true;
+            return WaitReason.SHARE;
         }
         final long ackedSequence = order.ackedSequence(connectionId, sessionId);
-        return pace.isExceededBy(sequence - ackedSequence)
-                || ReplyRoom.isExceeded(state.sessions(), sessionId, sequence, ackedSequence);
+        return ReplyRoom.isExceeded(state.sessions(), sessionId, sequence, ackedSequence) ? WaitReason.REPLIES : null;
     }
 
     private boolean appendCommand(
@@ -349,8 +359,9 @@ public final class ClientRequests implements IngressHandler {
         agenda.mark(Topic.APPLY);
         // If the read queue is full, the query stays in the ingress ring and gets a new read id at the next attempt.
         // The unused id does no harm.
-        return apply.takesQueries()
-                && reads.offer(raft.requestRead(), connectionId, correlationId, buffer, offset, length);
+        return (apply.takesQueries()
+                        && reads.offer(raft.requestRead(), connectionId, correlationId, buffer, offset, length))
+                || gate.waitFor(WaitReason.QUERIES);
     }
 
     @Override
@@ -366,7 +377,7 @@ public final class ClientRequests implements IngressHandler {
         }
         final OwnedState state = apply.tryState();
         if (state == null && !apply.isLoading()) {
-            return false;
+            return gate.waitFor(WaitReason.SERVICE);
         }
         agenda.mark(Topic.APPLY);
         if (state != null && proof.covers(state, maxAgeNs, buffer, offset, length)) {
@@ -464,7 +475,7 @@ public final class ClientRequests implements IngressHandler {
     private boolean append(final int type, final DirectBuffer buffer, final int offset, final int length) {
         final long index = raft.propose(1);
         if (index < 0) {
-            return false;
+            return gate.waitFor(WaitReason.LOG);
         }
         if (marksCommands && type == EntryType.COMMAND) {
             // The request ends here, so its bytes may change.
@@ -508,10 +519,14 @@ public final class ClientRequests implements IngressHandler {
 
     /** Returns whether a request stays in the ring: the apply thread is busy, or the log knows only after a sync whether it has room. */
     private boolean mustWait(final int payloadLength) {
-        return !closing
-                && raft.isLeader()
-                && (apply.isBackPressured()
-                        || log.isBusy(EntryFrame.alignedLength(payloadLength + clock.entryBytes())));
+        if (closing || !raft.isLeader()) {
+            return false;
+        }
+        WaitReason reason = apply.whyNoCommands();
+        if (reason == null && log.isBusy(EntryFrame.alignedLength(payloadLength + clock.entryBytes()))) {
+            reason = WaitReason.LOG;
+        }
+        return reason != null && !gate.waitFor(reason);
     }
 
     private boolean isRefused(final int payloadLength) {

@@ -15,7 +15,8 @@ public enum Topic {
     SNAPSHOTS,
     ADMIN,
     APPLY,
-    PACE,
+    FOLLOWERS,
+    GATE,
     TIMERS,
     /** Last, because listeners must be notified after all other inputs of the core, and before its messages leave. */
     LEASE

@@ -1,0 +1,39 @@
+package io.balsa.apply.share;
+
+/** Measures how long entries take to reach a stage, such as their commit. It follows one entry at a time. Threading: one owner. */
+public final class Delay {
+    private static final long NONE = Long.MAX_VALUE;
+
+    private long index = NONE;
+    private long startNs;
+    private long lastNs;
+
+    /** Follows an entry, unless an earlier one is still on its way. */
+    public void follow(final long newIndex, final long nowNs) {
+        if (index == NONE) {
+            index = newIndex;
+            startNs = nowNs;
+        }
+    }
+
+    /** Returns whether the followed entry is at or before an index. */
+    public boolean endsBy(final long reachedIndex) {
+        return reachedIndex >= index;
+    }
+
+    /** Called when the followed entry has reached the stage. */
+    public void end(final long nowNs) {
+        index = NONE;
+        lastNs = Math.max(0, nowNs - startNs);
+    }
+
+    /** Forgets all entries. */
+    public void reset() {
+        end(startNs);
+    }
+
+    /** Returns the time of the last entry, or that of the current one if it is already longer. */
+    public long lengthNs(final long nowNs) {
+        return index == NONE ? lastNs : Math.max(lastNs, nowNs - startNs);
+    }
+}

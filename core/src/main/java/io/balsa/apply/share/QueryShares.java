@@ -1,0 +1,53 @@
+package io.balsa.apply.share;
+
+import io.balsa.client.request.WaitReason;
+import io.balsa.client.request.WaitTimes;
+import org.agrona.collections.Long2LongCounterMap;
+
+/**
+ * Keeps the queue of slow queries short. When they have kept others waiting for {@link #QUEUE_NS}, each connection gets a last slice of time.
+ * Its further queries are deferred, until the queue is empty.
+ *
+ * <p>Threading: the owner of the state.
+ */
+public final class QueryShares {
+    private static final long QUEUE_NS = 100_000_000;
+    private static final long SLICE_NS = 2_000_000;
+
+    private final Long2LongCounterMap spentNs = new Long2LongCounterMap(0);
+    private final WaitTimes waits;
+    private long queuedNs;
+    private boolean areQueriesLeft;
+
+    public QueryShares(final WaitTimes waits) {
+        this.waits = waits;
+    }
+
+    /** @param slowNs the time of the batch that has left queries waiting; 0 if its queries were quick */
+    public void onQueriesLeft(final long slowNs) {
+        areQueriesLeft = true;
+        queuedNs += slowNs;
+        waits.add(WaitReason.QUERIES, slowNs);
+    }
+
+    public void endTurn() {
+        if (!areQueriesLeft) {
+            queuedNs = 0;
+            spentNs.clear();
+        }
+        areQueriesLeft = false;
+    }
+
+    /** Returns whether the last slices have begun, so that each query must be timed. */
+    public boolean isEnding() {
+        return queuedNs >= QUEUE_NS;
+    }
+
+    public boolean isUsedUp(final long connectionId) {
+        return spentNs.get(connectionId) >= SLICE_NS;
+    }
+
+    public void onAnswered(final long connectionId, final long queryNs) {
+        spentNs.getAndAdd(connectionId, queryNs);
+    }
+}
