@@ -7,7 +7,9 @@ import io.balsa.tools.ClusterException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
@@ -59,6 +61,15 @@ public final class ClusterWatch implements AutoCloseable {
             }
         }
         return reports;
+    }
+
+    /** Returns how long requests had waited in all nodes at the last query, by reason, less the times of an earlier result. */
+    public Map<String, Long> waitsNsSince(final Map<String, Long> earlier) {
+        final Map<String, Long> waitsNs = new TreeMap<>();
+        probes.forEach(probe -> probe.waitsNs().forEach((reason, ns) -> waitsNs.merge(reason, ns, Long::sum)));
+        waitsNs.replaceAll((reason, ns) -> ns - earlier.getOrDefault(reason, 0L));
+        waitsNs.values().removeIf(ns -> ns <= 0);
+        return waitsNs;
     }
 
     /** Returns whether all nodes share one process. */

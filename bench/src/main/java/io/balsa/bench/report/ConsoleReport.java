@@ -24,6 +24,7 @@ public final class ConsoleReport {
                 StageTables.summary(run, stages),
                 tables.knee(),
                 tables.events(),
+                tables.waits(),
                 tables.failovers(),
                 tables.benchmarks()));
         shown.removeIf(table -> table.rows().isEmpty());

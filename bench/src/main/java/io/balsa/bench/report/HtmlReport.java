@@ -66,7 +66,10 @@ public final class HtmlReport {
         parts.put("stageLatencies", details(StageTables.latencies(run, stages)));
         parts.put("knee", section(tables.knee(), "the knee", unmeasured));
         // A run without events is a good result. So do not list an empty table of events as "not measured".
-        parts.put("events", tables.events().rows().isEmpty() ? "" : section(tables.events()));
+        parts.put(
+                "events",
+                (tables.events().rows().isEmpty() ? "" : section(tables.events()))
+                        + (tables.waits().rows().isEmpty() ? "" : section(tables.waits())));
         parts.put("failovers", section(tables.failovers(), "failovers", unmeasured));
         parts.put("benchmarks", section(tables.benchmarks(), "benchmarks", unmeasured));
         parts.put("flames", flames.isEmpty() ? "" : "<h3>Flame graphs</h3>\n" + FlameLinks.list(flames));

@@ -234,6 +234,17 @@ final class RunTables {
         return table;
     }
 
+    /** Why requests have waited in the nodes. */
+    Table waits() {
+        final Table table = new Table("Why requests waited", "<load", "<reason", "share of the time");
+        for (final LoadRecord load : run.loads()) {
+            load.waitsNs()
+                    .forEach((reason, ns) -> table.row(
+                            Validity.label(run, load.name()), reason, share(ns / 1e9 / load.measuredSeconds())));
+        }
+        return table;
+    }
+
     private static long count(final LoadRecord load, final ClusterEvent.Kind kind) {
         return load.events().stream()
                 .filter(event -> event.kind() == kind)

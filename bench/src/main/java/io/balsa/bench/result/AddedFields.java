@@ -60,6 +60,7 @@ final class AddedFields {
         putNull(load, "arrivalSeed");
         putNull(load, "outcomes");
         load.putIfAbsent("aboveCapacity", load.booleanNode(false));
+        load.withObjectProperty("waitsNs");
         if (!load.has("events")) {
             load.putArray("events");
         }

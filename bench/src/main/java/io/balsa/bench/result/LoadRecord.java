@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param aboveCapacity whether the only failure is a missed optional rate, which leaves the run valid
  * @param numbers the results; null if the load failed
  * @param events events on the nodes during the measured part, in order of time
+ * @param waitsNs time during which requests have waited in the nodes, by reason
  * @param hlog file of the raw latencies, relative to the run's directory
  */
 public record LoadRecord(
@@ -47,6 +48,7 @@ public record LoadRecord(
         boolean aboveCapacity,
         @Nullable Numbers numbers,
         List<ClusterEvent> events,
+        Map<String, Long> waitsNs,
         String hlog) {
     /** The kind of a load, which decides when commands are sent. */
     public enum Kind {

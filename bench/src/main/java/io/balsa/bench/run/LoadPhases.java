@@ -23,6 +23,7 @@ import io.balsa.tools.ClusterException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ public final class LoadPhases implements AutoCloseable {
     private final LoadMeter meter;
 
     /** What the nodes have reported during a load. */
-    private record Reported(ClusterUsage used, List<ClusterEvent> events) {}
+    private record Reported(ClusterUsage used, List<ClusterEvent> events, Map<String, Long> waitsNs) {}
 
     /**
      * Opens a session with a cluster.
@@ -138,6 +139,7 @@ public final class LoadPhases implements AutoCloseable {
                 used,
                 load.use(),
                 load.seen().events(),
+                load.seen().waitsNs(),
                 hlog,
                 stagesOf(spec, load.window(), used.leaderId()));
     }
@@ -146,6 +148,7 @@ public final class LoadPhases implements AutoCloseable {
     private Reported observe(final LoadMeter.Sending load) throws InterruptedException {
         final LoadWindow window = load.window();
         final List<StatusReport> before = watch.ask();
+        final Map<String, Long> waitedNs = watch.waitsNsSince(Map.of());
         final ClusterEvents events = new ClusterEvents(window.measureFromNs(), watch.isOneProcess());
         events.onLook(System.nanoTime(), before);
         final long lookNs = Math.max(MIN_LOOK_NS, intervalNs());
@@ -158,7 +161,7 @@ public final class LoadPhases implements AutoCloseable {
         load.await(window.endNs());
         final List<StatusReport> after = watch.ask();
         events.onLook(System.nanoTime(), after);
-        return new Reported(usage(after).since(usage(before)), events.events());
+        return new Reported(usage(after).since(usage(before)), events.events(), watch.waitsNsSince(waitedNs));
     }
 
     private ClusterUsage usage(final List<StatusReport> reports) {

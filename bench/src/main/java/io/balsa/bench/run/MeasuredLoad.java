@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param used resources that the cluster used in the measured part
  * @param processes processor time of the nodes and the load generators in the measured part
  * @param events events on the nodes
+ * @param waitsNs time during which requests have waited in the nodes, by reason
  * @param stages time of the commands in each stage; null if the leader sampled too few of them
  */
 public record MeasuredLoad(
@@ -36,6 +37,7 @@ public record MeasuredLoad(
         ClusterUsage used,
         ProcessUse processes,
         List<ClusterEvent> events,
+        Map<String, Long> waitsNs,
         String hlog,
         @Nullable StageRecord stages) {
     private static final double NS_PER_US = 1e3;
@@ -71,6 +73,7 @@ public record MeasuredLoad(
                 isAboveCapacity(),
                 failure == null ? numbers(here ? nearest.limit().sharedDiskNs() : null) : null,
                 events,
+                waitsNs,
                 hlog);
     }
 

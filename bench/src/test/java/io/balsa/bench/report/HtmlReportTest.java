@@ -146,6 +146,11 @@ class HtmlReportTest {
         assertThat(page).contains("Events while loads were measured");
     }
 
+    @Test
+    void shouldNameTheReasonsOfWaits() {
+        assertThat(page).containsSubsequence("Why requests waited", "open-50000", ">service<");
+    }
+
     @Thorough
     @Test
     void shouldNotSayThatEventsWereNotMeasuredWhenThereWereNone(@TempDir final Path others)

@@ -97,6 +97,7 @@ public final class SampleRun {
                 false,
                 null,
                 List.of(),
+                Map.of("service", SECOND),
                 "hlog/open-50000.hlog"));
         return new RunRecord(
                 RunRecord.SCHEMA_VERSION,
@@ -194,6 +195,7 @@ public final class SampleRun {
                         0,
                         Map.of()),
                 events(),
+                Map.of(),
                 file);
     }
 

@@ -55,7 +55,7 @@ class WarmLoadsTest {
         warm.measure(OPEN, load -> {
             assertThat(slices.get(OPEN.name())).isGreaterThan(6);
             final ProcessUse used = new ProcessUse(100, measurements++ < cold ? 59 : 1);
-            return new MeasuredLoad(OPEN, 0, SENT, Optional.empty(), null, used, List.of(), "", null);
+            return new MeasuredLoad(OPEN, 0, SENT, Optional.empty(), null, used, List.of(), Map.of(), "", null);
         });
 
         assertThat(measurements).isEqualTo(expected);
@@ -94,7 +94,7 @@ class WarmLoadsTest {
                     final SentLoad sent =
                             measurements++ == 0 ? sent(achieved, failure, "missed") : sent(rate, null, null);
                     return new MeasuredLoad(
-                            load, 0, sent, Optional.empty(), null, ProcessUse.NONE, List.of(), "", null);
+                            load, 0, sent, Optional.empty(), null, ProcessUse.NONE, List.of(), Map.of(), "", null);
                 });
 
         assertThat(measurements).isEqualTo(tries);
