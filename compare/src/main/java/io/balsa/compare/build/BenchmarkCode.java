@@ -55,7 +55,7 @@ public final class BenchmarkCode {
                 for (final String file : code(now, "." + benchmark)) {
                     if (!GENERATED.matcher(file).matches()
                             && then.homes.containsKey(file)
-                            && !Arrays.equals(then.read(file), now.read(file))) {
+                            && !ClassFiles.hasSameCode(then.read(file), now.read(file))) {
                         edited.add(benchmark);
                     }
                 }

@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /** The classes and resources of a build, as checksums by name. A name can have several versions, in different jars. */
 final class BuildContent {
@@ -137,6 +138,15 @@ final class BuildContent {
             }
         });
         return files;
+    }
+
+    /** Returns whether these bytes are the only version of a file in this build. */
+    boolean hasOnly(final String name, final byte[] bytes) {
+        final CRC32 sum = new CRC32();
+        sum.update(bytes);
+        return Stream.concat(packaged.of(name).stream(), compiled.of(name).stream())
+                .collect(Collectors.toSet())
+                .equals(Set.of(sum.getValue()));
     }
 
     static boolean isClass(final String name) {

@@ -41,6 +41,9 @@ public final class ChangedCode {
     /** The class files that differ, apart from those that JMH has generated, and those that both arms share on purpose. */
     final NavigableSet<String> classes = new TreeSet<>();
 
+    /** The class files that differ only in their line numbers. They are not among the changed ones. */
+    final Set<String> moved = new TreeSet<>();
+
     /** The other files that differ. */
     final Set<String> resources = new TreeSet<>();
 
@@ -86,6 +89,7 @@ public final class ChangedCode {
         if (!code.classes.isEmpty()) {
             try (ClassFiles old = new ClassFiles(BenchmarkModule.of(armA.jar()));
                     ClassFiles young = new ClassFiles(BenchmarkModule.of(armB.jar()))) {
+                code.findMoved(old, young);
                 code.findLibraries(young);
                 code.findConstants(old, young);
             }
@@ -100,6 +104,17 @@ public final class ChangedCode {
                 .filter(file -> then.compiled.has(file) && now.compiled.has(file))
                 .forEach(classes::add);
         classes.removeIf(file -> !BuildContent.isClass(file) || BenchmarkCode.isGenerated(file) || then.lent.has(file));
+    }
+
+    private void findMoved(final ClassFiles old, final ClassFiles young) throws IOException {
+        for (final String file : classes) {
+            final byte[] before = old.read(file);
+            final byte[] after = young.read(file);
+            if (then.hasOnly(file, before) && now.hasOnly(file, after) && ClassFiles.hasSameCode(before, after)) {
+                moved.add(file);
+            }
+        }
+        classes.removeAll(moved);
     }
 
     private void findResources() throws IOException {
@@ -212,6 +227,7 @@ public final class ChangedCode {
         final String nested = file.replaceFirst("\\.class$", "\\$");
         return resources.contains(file)
                 || classes.contains(file)
+                || moved.stream().anyMatch(one -> one.equals(file) || one.startsWith(nested))
                 || then.lent.has(file)
                 || Objects.requireNonNullElse(classes.ceiling(nested), "").startsWith(nested);
     }

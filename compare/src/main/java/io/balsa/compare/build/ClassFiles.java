@@ -2,6 +2,7 @@ package io.balsa.compare.build;
 
 import io.balsa.compare.fork.BenchmarkModule;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,49 @@ final class ClassFiles implements AutoCloseable {
             }
         }
         return constants;
+    }
+
+    /** Returns whether two files are equal, apart from the line numbers of a class. */
+    static boolean hasSameCode(final byte[] one, final byte[] other) {
+        try {
+            return Arrays.equals(one, other) || Arrays.equals(withoutLines(one), withoutLines(other));
+        } catch (final IOException | IndexOutOfBoundsException | IllegalArgumentException e) {
+            return false; // One of them is no class.
+        }
+    }
+
+    /** Returns the bytes of a class without its attributes {@code LineNumberTable}; see sections 4.1, 4.7.3 and 4.7.12. */
+    private static byte[] withoutLines(final byte[] bytes) throws IOException {
+        final DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+        final List<Object> pool = pool(in, "");
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        in.skipNBytes(3 * Short.BYTES); // flags, class and superclass
+        in.skipNBytes((long) Short.BYTES * in.readUnsignedShort()); // interfaces
+        out.write(bytes, 0, bytes.length - in.available());
+        for (int kind = 0; kind < 2; kind++) { // fields, then methods
+            for (int members = in.readUnsignedShort(); members > 0; members--) {
+                out.write(in.readNBytes(3 * Short.BYTES)); // flags, name and type
+                copyAttributes(in, pool, out);
+            }
+        }
+        in.transferTo(out);
+        return out.toByteArray();
+    }
+
+    private static void copyAttributes(
+            final DataInputStream in, final List<Object> pool, final ByteArrayOutputStream out) throws IOException {
+        for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
+            final Object name = pool.get(in.readUnsignedShort());
+            final DataInputStream content = new DataInputStream(new ByteArrayInputStream(in.readNBytes(in.readInt())));
+            if (name.equals("Code")) {
+                out.write(content.readNBytes(2 * Short.BYTES)); // sizes of the frame
+                out.write(content.readNBytes(content.readInt()));
+                out.write(content.readNBytes(4 * Short.BYTES * content.readUnsignedShort())); // handlers
+                copyAttributes(content, pool, out);
+            } else if (!name.equals("LineNumberTable")) {
+                content.transferTo(out);
+            }
+        }
     }
 
     /** Reads the constant pool, by index. An entry is a text, or else a buffer. */

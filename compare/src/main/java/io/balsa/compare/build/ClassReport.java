@@ -107,7 +107,7 @@ public final class ClassReport implements ClassLog.Listener {
 
     /** Returns whether the change consists of classes, and the logs of a benchmark's forks show that it has loaded none of them. */
     public boolean isUntouched(final String benchmark) {
-        return !changes.classes.isEmpty()
+        return !(changes.classes.isEmpty() && changes.moved.isEmpty())
                 && changes.resources.isEmpty()
                 && !changes.edits.mayIncludeData()
                 && changes.armA.javaHome().equals(changes.armB.javaHome())

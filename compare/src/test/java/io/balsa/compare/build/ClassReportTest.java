@@ -53,6 +53,26 @@ class ClassReportTest {
         assertThat(folder.resolve("classes.tsv")).content().contains("a.Used\tB\t", "a.Other\tnot measured");
     }
 
+    @Slow
+    @Test
+    void shouldNotCountMovedLinesAsAnEdit() throws IOException {
+        final List<Arm> arms = new ArrayList<>();
+        for (final String text : List.of("1;", "2;\n\n")) {
+            final String name = "arm" + arms.size();
+            final Path source = Files.writeString(
+                    folder.resolve("L.java"),
+                    "class L { int a() { return " + text
+                            + " } class In { long b = 7;\n int c() { try { return a(); } finally { b++; } } } }");
+            run("javac", "-proc:none", "-d", folder.resolve(name), source);
+            arms.add(new Arm(name, name, "unknown", folder.resolve(name), List.of(), false));
+        }
+
+        final ChangedCode changes = ChangedCode.between(arms.get(0), arms.get(1), edits);
+
+        assertThat(changes.classes).containsExactly("L.class");
+        assertThat(changes.moved).containsExactly("L$In.class");
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "its own, 1, 2, false",
