@@ -79,7 +79,7 @@ public final class CommitTree implements AutoCloseable {
     /** Creates a repository that borrows all objects. Unlike {@code git clone}, this keeps remote branches, and works for shallow clones. */
     private static void copy(final Git source, final String commit, final Path path)
             throws IOException, InterruptedException {
-        final Git git = new Git(Files.createDirectories(path));
+        final Git git = new Git(Files.createDirectories(path)).withAccessOf(source);
         final Path shared = Path.of(answer(source, "rev-parse", "--path-format=absolute", "--git-common-dir"));
         git.carryOut(FAILED, "init", "--object-format=" + answer(source, "rev-parse", "--show-object-format"));
         Files.writeString(path.resolve(".git/objects/info/alternates"), shared.resolve("objects") + "\n");

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs git in one repository.
@@ -23,6 +26,7 @@ public final class Git {
             List.of("safe.directory=*", "core.hooksPath=/dev/null", "log.showSignature=false");
 
     private final Path directory;
+    private final Map<String, String> variables = new HashMap<>();
 
     /**
      * Selects a repository.
@@ -31,6 +35,34 @@ public final class Git {
      */
     public Git(final Path directory) {
         this.directory = directory.toAbsolutePath().normalize();
+    }
+
+    /**
+     * Returns this repository with the settings by which another one reaches its servers. A partial clone, LFS and submodules download during
+     * a checkout. The settings may contain a token, so they are neither written to a file nor put on a command line.
+     */
+    public Git withAccessOf(final Git other) {
+        final Git git = new Git(directory);
+        final List<String[]> settings = Stream.of(other.ask(
+                                "config",
+                                "-z",
+                                "--local",
+                                "--includes",
+                                "--get-regexp",
+                                "^((http|credential|url)\\.|core\\.(sshcommand|askpass)$|lfs\\.(url|.*\\.access)$)")
+                        .orElse("")
+                        .split("\0", -1))
+                .filter(setting -> !setting.isEmpty())
+                .map(setting -> setting.split("\n", 2))
+                .toList();
+        // The user's own variables of this kind have the first numbers.
+        int count = Integer.parseInt("0" + System.getenv().getOrDefault("GIT_CONFIG_COUNT", ""));
+        for (final String[] setting : settings) {
+            git.variables.put("GIT_CONFIG_KEY_" + count, setting[0]);
+            git.variables.put("GIT_CONFIG_VALUE_" + count++, setting.length > 1 ? setting[1] : "true");
+        }
+        git.variables.put("GIT_CONFIG_COUNT", Integer.toString(count));
+        return git;
     }
 
     /** Returns the output of a command; empty if git is not installed, if there is no repository, or if the command fails. */
@@ -71,6 +103,7 @@ public final class Git {
             builder.redirectError(ProcessBuilder.Redirect.DISCARD);
         }
         builder.environment().keySet().removeAll(RepositoryVariables.NAMES);
+        builder.environment().putAll(variables);
         return builder.start();
     }
 

@@ -106,6 +106,23 @@ class CommitTreeTest {
         }
     }
 
+    /** The remote is a local folder, which only a setting of the user's checkout leads to. */
+    @Test
+    void shouldDownloadWithTheSettingsOfAPartialCloneButNotStoreThem() throws Exception {
+        final String origin = repository.path().toUri().toString();
+        final String absent = folder.resolve("absent").toUri().toString();
+        repository.git().carryOut("no filter", "config", "uploadpack.allowFilter", "true");
+        new Git(folder).carryOut("no clone", "clone", "--filter=blob:none", "--no-checkout", origin, "partial");
+        final Git partial = new Git(folder.resolve("partial"));
+        partial.carryOut("not set", "remote", "set-url", "origin", absent);
+        partial.carryOut("not set", "config", "url." + origin + ".insteadOf", absent);
+
+        try (CommitTree tree = CommitTree.checkOut(partial, commit, place)) {
+            assertThat(tree.path().resolve("second")).hasContent("second");
+            assertThat(tree.path().resolve(".git/config")).content().doesNotContain(origin);
+        }
+    }
+
     /** Checks out a commit, in a process that simulates a git hook. */
     static final class Hook {
         private Hook() {}
