@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -25,6 +24,9 @@ import java.util.function.UnaryOperator;
 public final class Sites {
     /** The files of a larger untracked folder are linked, because two copies could fill the disk. */
     private static final long MOST_COPIED_BYTES = 256 << 20;
+
+    /** A relative path may leave the repository by this many levels. */
+    private static final int LEVELS = 2;
 
     private final Path top;
     private final Path start;
@@ -123,9 +125,8 @@ public final class Sites {
                         .findFirst()
                         .orElse(start.toString());
                 final Path folder = Files.createDirectories(root.resolve(name));
-                if (folder.toRealPath().startsWith(scratch)) {
-                    // Some projects start the jar of a module from their root, and their paths begin there.
-                    linkEntries(Files.createDirectories(root.resolve(start)), folder);
+                if (!trees.isEmpty()) {
+                    linkStart(Files.createDirectories(root.resolve(start)), folder.toRealPath());
                 }
                 modules.put(module, whole.replacing(top, root).with(BenchmarkModule.FOLDER, List.of(name)));
             }
@@ -134,14 +135,19 @@ public final class Sites {
     }
 
     private Path create(final Path parent, final List<BuiltTree> trees) throws IOException {
-        final Path root = parent.resolve(Objects.toString(top.getFileName(), "root"));
+        final Path root = parent.resolve(
+                top.getNameCount() == 0
+                        ? Path.of("root")
+                        : top.subpath(Math.max(0, top.getNameCount() - LEVELS), top.getNameCount()));
         for (final BuiltTree tree : trees) {
             FileTree.fill(tree.folder(), root);
         }
         for (final Path path : SourceFiles.untracked(top, root)) {
             add(path, root.resolve(top.relativize(path)));
         }
-        linkEntries(top.resolve("..").normalize(), parent);
+        for (int level = 1; above(root, level).startsWith(parent); level++) {
+            linkEntries(above(top, level), above(root, level));
+        }
         final Path origin = trees.get(0).origin();
         if (origin.toFile().getCanonicalFile().toPath().startsWith(workplace) && Files.notExists(origin)) {
             OperatingSystem.CURRENT.delete(origin); // The link of an earlier run.
@@ -168,6 +174,36 @@ public final class Sites {
         } else {
             FileTree.fill(path, copy);
         }
+    }
+
+    /**
+     * Some projects start the jar of a module from their root, and their paths begin there. So a path that the module's folder lacks leads to
+     * the same file as from the folder in which the user has started.
+     */
+    private void linkStart(final Path started, final Path folder) throws IOException {
+        if (!started.equals(folder) && folder.startsWith(scratch)) {
+            for (int level = 0; level <= LEVELS && !above(started, level).equals(scratch); level++) {
+                merge(above(started, level), above(folder, level));
+            }
+        }
+    }
+
+    /** Enters no link, so nothing is added to a folder of the user. A folder that has only files is data, which a benchmark may list. */
+    private static void merge(final Path from, final Path to) throws IOException {
+        for (final Path entry : FileTree.list(from)) {
+            final Path own = to.resolve(entry.getFileName());
+            if (!FileTree.isFolder(own)) {
+                link(own, entry);
+            } else if (Files.isDirectory(entry)
+                    && !own.startsWith(entry)
+                    && FileTree.list(own).stream().anyMatch(FileTree::isFolder)) {
+                merge(entry, own);
+            }
+        }
+    }
+
+    private static Path above(final Path folder, final int levels) {
+        return folder.resolve("../".repeat(levels)).normalize();
     }
 
     private static void linkEntries(final Path from, final Path to) throws IOException {

@@ -128,6 +128,19 @@ class SitesTest {
     }
 
     @Test
+    void shouldAlsoFindThePathsThatBeginWhereTheUserHasStarted() throws Exception {
+        final List<String> files = List.of("../datasets/words", "src/main/words", "jmh/words");
+        for (final String file : files) {
+            write(file, file);
+        }
+
+        final Path here = workingFolder(sites.ofNew(builder.here("now").arm("B", List.of())));
+
+        assertThat(files).allSatisfy(file -> assertThat(here.resolve(file)).hasContent(file));
+        assertThat(top.resolve("datasets")).doesNotExist();
+    }
+
+    @Test
     void shouldKeepALargeIgnoredResourceWhenABuildOverwritesIt() throws Exception {
         final Path resource = Files.write(top.resolve("jmh/src/main/resources/downloaded"), new byte[33 << 20]);
 
