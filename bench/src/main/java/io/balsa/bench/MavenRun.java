@@ -59,9 +59,9 @@ public final class MavenRun {
         }
     }
 
-    /** Returns the command line. Each property becomes an option, so the command refuses what it cannot use. */
+    /** Returns the command line. Each property becomes an option, so the command names what it cannot use. */
     static List<String> words(final List<String> verb, final Properties properties) {
-        final Map<String, String> given = PROPERTIES.read(properties);
+        final Map<String, String> given = PROPERTIES.read(properties, System.err::println);
         final List<String> words = new ArrayList<>(
                 verb.isEmpty() ? List.of(OF_RUN.containsAll(given.keySet()) ? "run" : "compare") : verb);
         words.addAll(MavenProperties.arguments(given));

@@ -27,7 +27,7 @@ class CompareCommandTest {
                 "compare --minutes 1|use --base, --baseline or --save",
                 "compare --base main --minutes 0|a positive number of minutes",
                 "compare --save ../up|not a valid name",
-                "compare --save old --resume|takes no --resume",
+                "compare --benchmarks Ring --resume|takes no --resume",
                 "compare --base main appendd|no such benchmark",
                 "compare main --exclude .|all benchmarks are excluded",
                 "compare main . append --load|takes no benchmarks",

@@ -63,21 +63,22 @@ final class CompareOptions extends SharedOptions {
                 "--build needs --jar with a relative path and takes no --build-arg, and --jar needs --build");
     }
 
-    /** Refuses the options that a verb cannot follow. */
+    /** Names the options that a verb has no use for, and refuses those that ask for other work. */
     void checkFor(final String verb) {
         if (verb.equals("flame")) {
-            refuse(OF_VERDICT, "flame gives no verdict, so it takes no %s");
-            refuse(OF_FORK, "flame takes no %s; --seconds sets the length of its forks");
-            refuse(List.of("--minutes", "--resume", "--flames"), "flame takes no %s");
+            ignore(OF_VERDICT, "flame gives no verdict");
+            ignore(OF_FORK, "--seconds sets the length of these forks");
+            ignore(List.of("--minutes", "--resume", "--flames"), "flame runs no comparison");
         } else {
-            refuse(List.of("--event", "--seconds"), "only flame takes %s");
+            ignore(List.of("--event", "--seconds"), "this command is not flame");
         }
         if (verb.equals("bisect")) {
-            refuse(List.of("--resume", "--list", "--save", "--baseline", "--flames"), "bisect takes no %s");
+            refuse(List.of("--resume", "--list", "--save", "--baseline"), "bisect takes no %s");
+            ignore(List.of("--flames"), "bisect draws no graphs");
         }
     }
 
-    void refuseAll(final String message) {
-        refuse(spec.options().stream().map(OptionSpec::longestName).toList(), message);
+    void ignoreAll(final String reason) {
+        ignore(spec.options().stream().map(OptionSpec::longestName).toList(), reason);
     }
 }

@@ -126,7 +126,7 @@ public final class CompareVerb implements Callable<Integer> {
                     words.size() == 2,
                     "result files cannot be filtered; they are compared as a whole: unexpected="
                             + String.join(" ", words.subList(2, words.size())));
-            options.refuseAll("result files are only shown, so they take no %s");
+            options.ignoreAll("result files are only shown");
             System.out.print(ScoreComparison.read(Path.of(words.get(0)), Path.of(words.get(1)))
                     .render());
             return Standing.PASS;
@@ -194,7 +194,7 @@ public final class CompareVerb implements Callable<Integer> {
             options.checkAlone();
         }
         if (builds.stream().allMatch(this::isJar)) {
-            options.refuse(List.of("--build-arg"), "jars are not built, so they take no %s");
+            options.ignore(List.of("--build-arg"), "jars are not built");
         }
     }
 
@@ -212,12 +212,7 @@ public final class CompareVerb implements Callable<Integer> {
                 .anyMatch(Files::exists)) {
             return Recipe.ofGradle(options.buildArguments);
         }
-        return Files.exists(root.resolve("pom.xml"))
-                ? Recipe.ofMaven(
-                        Stream.concat(Stream.of(OperatingSystem.CURRENT.maven()), options.buildArguments.stream())
-                                .toList(),
-                        Main.version())
-                : null;
+        return Files.exists(root.resolve("pom.xml")) ? Recipe.ofOwnMaven(options.buildArguments, Main.version()) : null;
     }
 
     /** Returns the words that name builds, the new build last. The other words name benchmarks. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,13 +55,13 @@ public final class MavenProperties {
     /**
      * Returns the values that the properties set, by flag. An empty property sets nothing.
      *
-     * @throws IllegalArgumentException if a property has the prefix of Versus, but is no option
+     * @param notes receives a line for each property that has the prefix of Versus, but is no option. It may be misspelt, or belong to the POM
      */
-    public Map<String, String> read(final Properties given) {
+    public Map<String, String> read(final Properties given, final Consumer<String> notes) {
         for (final String name : given.stringPropertyNames()) {
             if (name.startsWith(PREFIX) && !has(name) && !NO_OPTIONS.contains(name)) {
-                throw new IllegalArgumentException(
-                        "no such option: found=-D" + name + ", expected=one of " + String.join(", ", flags.keySet()));
+                notes.accept("not used, unless the POM passes it on: found=-D" + name + ", expected=one of "
+                        + String.join(", ", flags.keySet()));
             }
         }
         final Map<String, String> values = new LinkedHashMap<>();

@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
 
 /**
  * The options of a comparison. Every command line that compares builds extends this class, and {@link MavenProperties} derives Maven's
- * properties from it. A command follows each option, or {@linkplain #refuse refuses} it.
+ * properties from it. A command names each option that it {@linkplain #ignore does not use}. It {@linkplain #refuse refuses} only those that
+ * ask for other work.
  */
 public class SharedOptions {
     /** The options that only say how a difference is judged. */
@@ -28,9 +29,6 @@ public class SharedOptions {
 
     /** The options that set the length of a fork. */
     public static final List<String> OF_FORK = List.of("--warmup-iterations", "--iterations", "--iteration-ms");
-
-    private static final List<String> OF_TWO_BUILDS =
-            List.of("--base", "--baseline", "--resume", "--flames", "--new-benchmarks", "--old-jdk", "--old-jvm-arg");
 
     /** The command that has these options. */
     @Spec(Spec.Target.MIXEE)
@@ -102,14 +100,15 @@ public class SharedOptions {
     @Option(
             names = "--warmup-iterations",
             paramLabel = "N",
-            description = "Minimum number of unmeasured iterations in each fork. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Minimum number of unmeasured iterations in each fork. Default: ${DEFAULT-VALUE}, and the warm-up that the project declares.")
     public int warmupIterations = ForkEffort.USUAL_WARMUP;
 
     @Option(
             names = "--iterations",
             paramLabel = "N",
             description =
-                    "Measured iterations in each fork. Default: ${DEFAULT-VALUE}, and up to 30 after a long warm-up.")
+                    "Measured iterations in each fork. Default: ${DEFAULT-VALUE}, and up to 50 if that narrows the interval sooner.")
     public int iterations = ForkEffort.USUAL_ITERATIONS;
 
     @Option(
@@ -202,6 +201,11 @@ public class SharedOptions {
         return settings;
     }
 
+    /** Returns whether the user or the POM has set the warm-up, which then replaces a declared one. */
+    final boolean setsWarmup() {
+        return spec.commandLine().getParseResult().hasMatchedOption("--warmup-iterations");
+    }
+
     /** Returns whether the user has given an option. A switch that is turned off does not count. */
     public final boolean isGiven(final String option) {
         final OptionSpec found = spec.commandLine().getParseResult().matchedOption(option);
@@ -218,15 +222,23 @@ public class SharedOptions {
         require(given.isEmpty(), message.replace("%s", given));
     }
 
-    /** Refuses the options that need an old build. Margins get only a note, because scripts save and compare with the same options. */
+    /** Names the given options that a command has no use for. Scripts often pass the same options to all their commands. */
+    public final void ignore(final List<String> options, final String reason) {
+        final String unused = given(options);
+        if (!unused.isEmpty()) {
+            spec.commandLine().getErr().println("not used, because " + reason + ": " + unused);
+        }
+    }
+
+    /** Checks the options for a run of one build. A caller that names an old build would take the exit code for a verdict. */
     public final void checkAlone() {
         refuse(
-                OF_TWO_BUILDS,
+                save == null ? List.of("--base", "--baseline", "--resume") : List.of("--base", "--baseline"),
                 "a run of one build takes no %s; to compare two builds, use compare with --base or --baseline");
-        final String unused = given(OF_VERDICT);
-        if (!unused.isEmpty()) {
-            spec.commandLine().getErr().println("not used, because one build gets no verdict: " + unused);
-        }
+        ignore(OF_VERDICT, "one build gets no verdict");
+        ignore(
+                List.of("--resume", "--flames", "--new-benchmarks", "--old-jdk", "--old-jvm-arg"),
+                "there is no old build");
     }
 
     private String given(final List<String> options) {

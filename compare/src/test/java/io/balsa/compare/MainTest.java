@@ -48,21 +48,35 @@ class MainTest {
         "bisect a b c, bisect needs --build",
         "--build make a b, --build needs --jar",
         "flame --event heat a b, heat",
-        "run --old-jvm-arg=-Xint, takes no --old-jvm-arg",
-        "--save a pom.xml --new-benchmarks, takes no --new-benchmarks",
         "a b --new-jdk none, --new-jdk: not a JDK",
-        "a b --flames --event wall, only flame takes --event",
-        "flame a b --iterations 3, takes no --iterations",
-        "flame a b --margin 3, takes no --margin",
-        "bisect a b --flames, takes no --flames",
-        "a.json b.json --exclude sum, take no --exclude",
-        "pom.xml pom.xml --build-arg=-Pfast, take no --build-arg",
         "--minuts 3 a b, --minuts"
     })
     void shouldNameTheMistakeWhenTheCommandLineIsWrong(final String line, final String expected) {
         assertThat(run(line.isEmpty() ? new String[0] : line.split(" "))).isEqualTo(64);
 
         assertThat(said.toString()).startsWith("versus: ").contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run --old-jvm-arg=-Xint, --old-jvm-arg",
+        "--save a pom.xml --new-benchmarks, --new-benchmarks",
+        "a b --flames --event wall, --event",
+        "flame a b --iterations 3, --iterations",
+        "flame a b --margin 3, --margin",
+        "bisect a b --flames, --flames",
+        "a.json b.json --exclude sum, --exclude",
+        "pom.xml pom.xml --build-arg=-Pfast, --build-arg",
+        "--save a pom.xml --flames, --flames",
+        "flame a b --minutes 1, --minutes"
+    })
+    void shouldOnlyNameAnOptionThatIsNotUsed(final String line, final String option) {
+        run(line.split(" "));
+
+        assertThat(said.toString().lines().filter(told -> told.contains(option)))
+                .singleElement()
+                .asString()
+                .startsWith("not used, because");
     }
 
     @Test

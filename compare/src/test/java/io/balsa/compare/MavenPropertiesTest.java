@@ -1,11 +1,12 @@
 package io.balsa.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MavenPropertiesTest {
     private final MavenProperties properties = new MavenProperties("--event", "--seconds", "--across-machines");
     private final Properties given = new Properties();
+    private final List<String> notes = new ArrayList<>();
 
     @Test
     void shouldHaveEachPropertyOfTheManual() throws IOException {
@@ -31,7 +33,7 @@ class MavenPropertiesTest {
         given.putAll(Map.of(
                 "versus.newJvmArgs", " -Xint  -Da=b", "margin", "2", "base", "", "versus.version", "1", "other", "1"));
 
-        assertThat(MavenProperties.arguments(properties.read(given)))
+        assertThat(MavenProperties.arguments(properties.read(given, notes::add)))
                 .containsExactly("--margin=2", "--new-jvm-arg=-Xint", "--new-jvm-arg=-Da=b");
         assertThat(properties.translate("--allocation-margin, --base, --help"))
                 .isEqualTo("-Dversus.allocationMargin, -Dbase, --help");
@@ -39,9 +41,10 @@ class MavenPropertiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"versus.newJDK", "versus.margin", "versus.iteration-ms", "versus.build"})
-    void shouldRefuseAnUnknownProperty(final String name) {
+    void shouldNameAnUnknownProperty(final String name) {
         given.setProperty(name, "1");
 
-        assertThatThrownBy(() -> properties.read(given)).hasMessageContainingAll("found=-D" + name, "versus.newJdk");
+        assertThat(properties.read(given, notes::add)).isEmpty();
+        assertThat(notes).singleElement().asString().contains("not used", "found=-D" + name, "versus.newJdk");
     }
 }

@@ -47,13 +47,45 @@ public final class Recipe {
      * @param version the version of this plugin
      */
     public static Recipe ofMaven(final List<String> maven, final String version) {
+        return ofMaven(maven, version, (project, scratch) -> maven.subList(0, 1));
+    }
+
+    /** Returns the recipe for a Maven project if Maven has not started this program. It uses the project's wrapper, and supplies the plugin. */
+    public static Recipe ofOwnMaven(final List<String> options, final String version) {
+        final String maven = OperatingSystem.CURRENT.maven();
+        return ofMaven(
+                Stream.concat(Stream.of(maven), options.stream()).toList(),
+                version,
+                (project, scratch) -> Stream.concat(
+                                Stream.of(wrapperOr(maven, project)), OwnPlugin.flags(scratch, version).stream())
+                        .toList());
+    }
+
+    /** Returns the wrapper of a build tool, such as {@code mvnw}, from the project or a folder above it in the repository. Else returns the tool. */
+    private static String wrapperOr(final String tool, final Path project) {
+        final String name = tool.replaceFirst("^\\w+", "$0w");
+        Path root = project;
+        while (Stream.of(name, ".git").map(root::resolve).noneMatch(Files::exists) && root.getParent() != null) {
+            root = root.getParent();
+        }
+        return Files.isExecutable(root.resolve(name)) ? root.resolve(name).toString() : tool;
+    }
+
+    /** Finds the first words of a command. */
+    @FunctionalInterface
+    private interface Launcher {
+        List<String> in(Path project, Path scratch) throws IOException;
+    }
+
+    private static Recipe ofMaven(final List<String> maven, final String version, final Launcher launcher) {
         final List<String> choices = maven.stream()
                 .skip(1)
                 .filter(word -> !word.matches("-o|-Dversus\\..*"))
                 .sorted()
                 .toList();
         return new Recipe(List.of("package", choices.toString()), (project, scratch, process) -> {
-            final List<String> command = new ArrayList<>(maven);
+            final List<String> command = new ArrayList<>(launcher.in(project, scratch));
+            command.addAll(maven.subList(1, maven.size()));
             if (maven.stream().noneMatch(word -> word.matches("-pl|-f|--(projects|file).*"))) {
                 MavenReactor.withLibraries(project).ifPresent(pom -> command.addAll(List.of("-f", pom.toString())));
             }
@@ -74,14 +106,7 @@ public final class Recipe {
             try (InputStream text = Objects.requireNonNull(Recipe.class.getResourceAsStream("versus.gradle"))) {
                 Files.copy(text, script);
             }
-            Path root = project;
-            while (Stream.of("gradlew", ".git").map(root::resolve).noneMatch(Files::exists)
-                    && root.getParent() != null) {
-                root = root.getParent();
-            }
-            final Path wrapper = root.resolve(OperatingSystem.CURRENT.gradle("gradlew"));
-            final List<String> command = new ArrayList<>(List.of(
-                    Files.isExecutable(wrapper) ? wrapper.toString() : OperatingSystem.CURRENT.gradle("gradle")));
+            final List<String> command = new ArrayList<>(List.of(wrapperOr(OperatingSystem.CURRENT.gradle(), project)));
             command.addAll(options);
             // A daemon would go on compiling itself beside the forks.
             command.addAll(List.of(

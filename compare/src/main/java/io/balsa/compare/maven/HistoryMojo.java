@@ -33,7 +33,8 @@ public final class HistoryMojo extends AbstractMojo {
         try {
             for (final String flag : ProjectMojo.typed(here).keySet()) {
                 if (!flag.matches("--benchmarks|--across-machines")) {
-                    throw new MojoFailureException(ProjectMojo.PROPERTIES.translate("history takes no " + flag));
+                    getLog().warn(ProjectMojo.PROPERTIES.translate(
+                            "not used, because history runs no benchmark: " + flag));
                 }
             }
             CommandLine.populateCommand(

@@ -117,9 +117,9 @@ public abstract class ProjectMojo extends AbstractMojo {
                 .run(arguments.toArray(String[]::new));
     }
 
-    /** Returns the options on Maven's command line that a goal must follow or refuse. Among several goals, each takes only its own. */
+    /** Returns the options on Maven's command line. Among several goals, each takes only its own. */
     static Map<String, String> typed(final MavenSession here) {
-        final Map<String, String> typed = PROPERTIES.read(here.getUserProperties());
+        final Map<String, String> typed = PROPERTIES.read(here.getUserProperties(), System.err::println);
         return here.getGoals().stream().filter(goal -> goal.contains("versus:")).count() > 1 ? Map.of() : typed;
     }
 

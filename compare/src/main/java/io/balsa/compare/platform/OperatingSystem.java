@@ -32,9 +32,9 @@ public enum OperatingSystem {
         return this == POSIX ? "mvn" : "mvn.cmd";
     }
 
-    /** Returns the file name of {@code gradle} or {@code gradlew}. */
-    public String gradle(final String name) {
-        return this == POSIX ? name : name + ".bat";
+    /** Returns the file name of Gradle's launcher. */
+    public String gradle() {
+        return this == POSIX ? "gradle" : "gradle.bat";
     }
 
     /** Returns the command that runs a line of the user in the system's shell. */
