@@ -85,8 +85,8 @@ final class CompareOptions extends SharedOptions {
                     known.without(ComparisonPlans.of(settings).benchmarks(), unwanted));
         }
         // A pattern may select more benchmarks than the profile has time for.
-        final double needed = Math.min(
-                MOST_MINUTES, Math.ceil(2 * ComparisonPlans.of(settings).fewestSeconds() / 60));
+        final double needed =
+                Math.min(MOST_MINUTES, Math.ceil(ComparisonPlans.of(settings).ampleSeconds() / 60));
         return minutes == null && namesBenchmarks() && needed > settings.seconds(BenchSetting.COMPARE_MINUTES)
                 ? settings.with(BenchSetting.COMPARE_MINUTES, Double.toString(needed))
                 : settings;

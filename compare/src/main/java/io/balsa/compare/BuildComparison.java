@@ -113,6 +113,10 @@ final class BuildComparison {
             throws IOException, InterruptedException {
         final Path drawn = with(then, now, remarks, pair -> {
             pair.remarks().forEach(System.out::println);
+            if (pair.benchmarks().isEmpty()) {
+                throw new IOException("nothing to draw: the older build has none of these benchmarks: build="
+                        + then.label() + "; --new-benchmarks runs them against the old library");
+            }
             final Path directory = StampedDirectory.create(
                             place.folder().resolve(FlameLinks.FOLDER), Instant.now(), "diff")
                     .toAbsolutePath();
@@ -177,6 +181,7 @@ final class BuildComparison {
                 .compare(ComparisonRecord.Kind.BRANCHES, words, pair.armA(), pair.armB(), pair.remarks());
         // The history would blame a commit for the difference between two JVMs, or two versions of a benchmark.
         if (found.record().problems().isEmpty()
+                && !found.record().verdicts().isEmpty()
                 && oldJvm.equals(newJvm)
                 && !options.sharesBenchmarks
                 && !(pair.armA().dirty() && pair.armB().dirty())) {
@@ -210,16 +215,19 @@ final class BuildComparison {
                     remarks);
             final List<ForkPlan> benchmarks = options.sharesBenchmarks
                     ? chosen
-                    : common(chosen, runner.benchmarks(armA), runner.benchmarks(armB), then.label(), remarks);
+                    : declared(
+                            common(chosen, runner.benchmarks(armA), runner.benchmarks(armB), remarks),
+                            runner.benchmarks(armA));
             for (final String one : wanted()) {
                 new BenchmarkChoice(runner.benchmarks(armA))
                         .missingIn(runner.benchmarks(armB), one)
-                        .forEach(name -> remarks.add("not compared, because only the older build has it: " + name));
+                        .forEach(name ->
+                                remarks.add(ComparisonRecord.NOT_COMPARED + "only the older build has it: " + name));
             }
             BenchmarkCode.refuseNamesakes(armB, benchmarks);
             final List<BenchmarkModule> measured = modules(runner, armB, benchmarks);
             final Edits edits = new Commits(root).edits(old, armB, options.allowsIdentical);
-            if (oldJvm.equals(newJvm)) {
+            if (oldJvm.equals(newJvm) && !benchmarks.isEmpty()) {
                 remarks.addAll(SameBytes.remarks(
                         armA,
                         modules(runner, armA, benchmarks),
@@ -266,11 +274,19 @@ final class BuildComparison {
         }
         final BenchmarkChoice choice = new BenchmarkChoice(all);
         final ForkEffort effort = new ForkEffort(options.warmupIterations, options.iterations, options.iterationMs);
-        return choice.exclude(
-                ForkPlan.distinct(wanted().stream()
-                        .flatMap(one -> choice.find(one, effort).stream())
-                        .toList()),
-                options.unwanted);
+        return declared(
+                choice.exclude(
+                        ForkPlan.distinct(wanted().stream()
+                                .flatMap(one -> choice.find(one, effort).stream())
+                                .toList()),
+                        options.unwanted),
+                all);
+    }
+
+    private List<ForkPlan> declared(final List<ForkPlan> plans, final List<JmhBenchmark> listed) {
+        return options.setsWarmup()
+                ? plans
+                : plans.stream().map(plan -> plan.declaredIn(listed)).toList();
     }
 
     /**
@@ -281,9 +297,7 @@ final class BuildComparison {
             final List<ForkPlan> chosen,
             final List<JmhBenchmark> earlier,
             final List<JmhBenchmark> today,
-            final String label,
-            final List<String> remarks)
-            throws IOException {
+            final List<String> remarks) {
         final List<ForkPlan> common = new ArrayList<>();
         final Set<String> added = new LinkedHashSet<>();
         for (final ForkPlan plan : chosen) {
@@ -302,15 +316,10 @@ final class BuildComparison {
                 common.add(plan);
             }
         }
-        if (common.isEmpty()) {
-            throw new IOException(
-                    "nothing to compare: the older build has none of these benchmarks with the same parameters: build="
-                            + label + ", missing=" + String.join(", ", added)
-                            + "; --new-benchmarks runs them against the old library");
-        }
+
         if (!added.isEmpty()) {
-            remarks.add("these benchmarks were not compared, because they are new or their parameters differ: "
-                    + String.join(", ", added));
+            remarks.add("these benchmarks were " + ComparisonRecord.NOT_COMPARED
+                    + "they are new or their parameters differ: " + String.join(", ", added));
         }
         return common;
     }
@@ -326,8 +335,7 @@ final class BuildComparison {
 
     ComparisonPlan plan(final List<ForkPlan> benchmarks) {
         final Question question = Question.ofPercent(options.margin);
-        // Twice the fewest pairs leave room for longer warm-ups.
-        final double neededSeconds = 2 * new ComparisonPlan(benchmarks, 0, question, Map.of()).fewestSeconds();
+        final double neededSeconds = new ComparisonPlan(benchmarks, 0, question, Map.of()).ampleSeconds();
         final double minutes = Objects.requireNonNullElse(
                 options.minutes, Math.max(USUAL_MINUTES, Math.ceil(neededSeconds / SECONDS_PER_MINUTE)));
         final Map<String, String> settings = new LinkedHashMap<>();

@@ -3,6 +3,7 @@ package io.balsa.compare;
 import io.balsa.compare.build.BenchmarkCode;
 import io.balsa.compare.build.BuildDigest;
 import io.balsa.compare.build.Edits;
+import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.Comparison;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonPlan;
@@ -91,6 +92,8 @@ public final class SideBySide {
                     "the time is short: a verdict on each benchmark needs about %.0f s%n",
                     plan.fewestSeconds());
         }
+        remarks.stream().filter(SameBytes::isOwn).forEach(System.out::println);
+        plan.cuts(2).forEach(System.out::println);
         final List<String> all = new ArrayList<>(remarks);
         all.addAll(BenchmarkCode.edits(armA, armB, plan.benchmarks()));
         return begun.finish(() -> begun.comparison().run(kind, armA, armB, all, begun.progress()));

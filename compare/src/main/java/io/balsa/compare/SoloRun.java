@@ -13,6 +13,7 @@ import io.balsa.compare.platform.Terminal;
 import io.balsa.compare.report.comparison.SoloReport;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.result.StampedDirectory;
+import io.balsa.compare.verdict.ForkLengths;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.JmhScore;
 import java.io.IOException;
@@ -64,12 +65,13 @@ public record SoloRun(List<ForkRecord> forks, Standing standing) {
                 .endingBy(plan.secondsAtMost());
         final List<ForkPlan> open = new ArrayList<>(plan.benchmarks());
 
+        plan.cuts(1).forEach(System.out::println);
         runner.limit(plan.secondsAtMost());
         for (int round = 0; round < rounds && !open.isEmpty() && !runner.isTimeOver(); round++) {
             progress.phase(
                     "fork " + (round + 1) + " of " + rounds + ", benchmarks: " + open.size(), plan.longestSecondsOf(1));
             for (final ForkPlan benchmark : List.copyOf(open)) {
-                final ForkPlan warmed = benchmark.warmedAfter(benchmark.among(forks));
+                final ForkPlan warmed = ForkLengths.warmed(plan.fitted(benchmark, 1), forks);
                 for (final ForkRecord fork :
                         runner.run(new ForkSchedule.Contest(warmed, List.of(arm)), round, forks.size())) {
                     ForkFile.append(directory.resolve(ForkFile.NAME), fork);

@@ -41,11 +41,7 @@ class BuildComparisonTest {
         final List<String> remarks = new ArrayList<>();
 
         assertThat(BuildComparison.common(
-                        chosen,
-                        earlier,
-                        List.of(benchmark("a.Log.append", Map.of("size", List.of("64")))),
-                        "main",
-                        remarks))
+                        chosen, earlier, List.of(benchmark("a.Log.append", Map.of("size", List.of("64")))), remarks))
                 .containsExactly(chosen.get(0));
         assertThat(remarks)
                 .singleElement()
@@ -55,6 +51,6 @@ class BuildComparisonTest {
     }
 
     private static JmhBenchmark benchmark(final String name, final Map<String, List<String>> parameters) {
-        return new JmhBenchmark(name, parameters, List.of(), null, List.of(), List.of("avgt"));
+        return new JmhBenchmark(name, parameters, List.of(), null, List.of(), List.of("avgt"), 0, 0);
     }
 }

@@ -90,11 +90,15 @@ record Layout(String name, String start, List<String> options, String plain, Str
         }
 
         void benchmarks(final String sources, final String annotation) throws IOException {
+            benchmarks(sources, annotation, "");
+        }
+
+        void benchmarks(final String sources, final String annotation, final String members) throws IOException {
             project.write(sources + "/bench/Bench.java", """
                 package bench; import org.openjdk.jmh.annotations.*; %s public class Bench {
                 @Benchmark public void slower() throws Exception { demo.Slower.work(); }
                 @Benchmark public void faster() throws Exception { demo.Faster.work(); }
-                @Benchmark public void same() throws Exception { demo.Same.work(); } }""".formatted(annotation));
+                @Benchmark public void same() throws Exception { demo.Same.work(); } %s }""".formatted(annotation, members));
         }
 
         /** Writes a library, and a module of benchmarks that depends on a version of it. Version 0 is an installed release. */
@@ -132,7 +136,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
 
     /** Returns the layouts that are known. */
     static List<Layout> all() {
-        return List.of(modules(), plugins(), scripts(), modes(), files(), others()).stream()
+        return List.of(modules(), plugins(), scripts(), modes(), files(), others(), shortTurns()).stream()
                 .flatMap(List::stream)
                 .toList();
     }
@@ -313,6 +317,49 @@ record Layout(String name, String start, List<String> options, String plain, Str
             one.script("build/classes", "");
             sources.write(one);
         });
+    }
+
+    /** Calls that are brief enough for short turns, with costs that such turns could hide. */
+    private static List<Layout> shortTurns() {
+        return List.of(
+                brief(
+                        "a working set that just fits the cache",
+                        "",
+                        """
+            static final int[] NEXT = new int[SLOW ? 1 << 24 : 1 << 17];
+            static { for (int i = 0; i < NEXT.length; i++) NEXT[i] = (i * 1664525 + 1013904223) & (NEXT.length - 1); }""",
+                        "for (int i = 0; i < 100; i++) count = NEXT[count];"),
+                brief("costs in bursts", "", "", "spin(SLOW && ++count % 400 == 0 ? 80_000 : 50);"),
+                brief(
+                        "garbage",
+                        "",
+                        "static final Object[] KEPT = new Object[1024];",
+                        "KEPT[count++ & 1023] = new long[SLOW ? 2048 : 64];"),
+                brief("a slow setup for each iteration", """
+            @Setup(Level.Iteration) public void reset() throws Exception {
+            Thread.sleep(60); demo.Slower.count = 0; demo.Faster.count = 0; }""", "", "spin(SLOW && ++count > 220 ? 900 : 50);"));
+    }
+
+    /** The speed of a machine changes between two runs of plain JMH. So {@code Same} only waits. */
+    private static Layout brief(final String name, final String setup, final String members, final String work) {
+        return new Layout(
+                name,
+                ".",
+                List.of(SCRIPT.get(0), SCRIPT.get(1), "--iterations=8"),
+                "sh build.sh && jmh build/app.jar",
+                "",
+                one -> {
+                    one.script("build/classes", "");
+                    one.library("src");
+                    for (final String type : List.of("Slower", "Faster")) {
+                        one.project().write("src/demo/" + type + ".java", """
+                package demo; public class %s { static final boolean SLOW = %b; public static int count; %s
+                static void spin(long us) { for (long end = System.nanoTime() + 1000 * us; System.nanoTime() < end;) Thread.onSpinWait(); }
+                public static void work() { %s } }""".formatted(
+                                        type, one.times().get(type) > 10, members, work));
+                    }
+                    one.benchmarks("src", "@State(Scope.Thread)", setup);
+                });
     }
 
     private static List<Layout> files() {

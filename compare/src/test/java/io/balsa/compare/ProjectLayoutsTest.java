@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.compare.build.BenchmarkCode;
+import io.balsa.compare.build.Recipe;
 import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.platform.FileTree;
 import io.balsa.compare.platform.SampleRepository;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Verdict;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -93,6 +96,34 @@ class ProjectLayoutsTest {
                 .as("forks beyond the time limit")
                 .extracting(Verdict::outcome)
                 .containsExactly(Outcome.INCONCLUSIVE);
+    }
+
+    /** Only the wrapper names the local repository. */
+    @Test
+    void shouldUseTheWrapperAndItsOwnPluginAndAcceptARenamedBenchmark() throws Exception {
+        project.module(".", SampleProject.JMH);
+        library(".", 1);
+        benchmark("src/main", "Bench", "");
+        final Path repositoryWithoutPlugin = Files.createDirectory(folder.resolve("build"));
+        SampleProject.installPlugin(repositoryWithoutPlugin);
+        FileTree.delete(repositoryWithoutPlugin.resolve("io"));
+        project.write(
+                "mvnw",
+                "#!/bin/sh\ntouch '%1$s/used'; exec mvn '-Dmaven.repo.local=%1$s' \"$@\""
+                        .formatted(repositoryWithoutPlugin));
+        assertThat(folder.resolve("mvnw").toFile().setExecutable(true)).isTrue();
+        repository.git().carryOut("not added", "add", "--all");
+        repository.commit("base");
+        Files.delete(folder.resolve("src/main/java/demo/Bench.java"));
+        benchmark("src/main", "Renamed", "");
+        final String version = Files.readString(Path.of("pom.xml")).split("</?version>", -1)[1];
+
+        final Standing standing = new CompareVerb(folder, Recipe.ofOwnMaven(List.of(), version)).run("--base=HEAD");
+
+        assertThat(standing).isEqualTo(Standing.CANNOT_TELL);
+        assertThat(project.latest(".").read().remarks()).anyMatch(one -> one.matches(".*not compared.*Renamed.work"));
+        assertThat(repositoryWithoutPlugin.resolve("used")).exists();
+        assertThat(repositoryWithoutPlugin.resolve("io/balsa")).doesNotExist();
     }
 
     @Test

@@ -67,6 +67,7 @@ class RealComparisonTest {
         assertThat(log)
                 .content(StandardCharsets.UTF_8)
                 .contains("ops/s", "INVALID: interrupted", "--resume")
+                .containsSubsequence("both builds have the same bytes", "starting the first forks")
                 .doesNotContain("FAILED");
         final Path directory =
                 FileTree.list(folder.resolve(".versus/comparisons")).get(0);

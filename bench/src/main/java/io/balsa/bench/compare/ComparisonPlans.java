@@ -4,9 +4,13 @@ import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.fork.BenchmarkLister;
+import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.fork.JmhBenchmark;
 import io.balsa.compare.verdict.Question;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,10 +37,11 @@ public final class ComparisonPlans {
 
     /** Creates a plan with more settings, which a profile does not have. */
     public static ComparisonPlan of(final BenchSettings settings, final Map<String, String> more) {
+        final List<JmhBenchmark> listed = BenchmarkLister.here();
         return new ComparisonPlan(
                 ForkPlan.distinct(
                         Stream.of(settings.text(BenchSetting.COMPARE_BENCHMARKS).split(";", -1))
-                                .map(text -> forkPlan(text.strip(), settings))
+                                .map(text -> forkPlan(text.strip(), settings, listed))
                                 .toList()),
                 SECONDS_PER_MINUTE * settings.seconds(BenchSetting.COMPARE_MINUTES),
                 Question.ofPercent(settings.seconds(BenchSetting.COMPARE_MARGIN)),
@@ -51,14 +56,19 @@ public final class ComparisonPlans {
         return all;
     }
 
-    private static ForkPlan forkPlan(final String benchmark, final BenchSettings settings) {
+    private static ForkPlan forkPlan(
+            final String benchmark, final BenchSettings settings, final List<JmhBenchmark> listed) {
         final String pattern = settings.text(BenchSetting.COMPARE_WARMUP_LONG);
         final boolean isLong = !pattern.isEmpty()
                 && Pattern.compile(pattern).matcher(benchmark).find();
-        return ForkPlan.parse(
+        final ForkPlan plan = ForkPlan.parse(
                 benchmark,
                 settings.integer(BenchSetting.COMPARE_WARMUP_ITERATIONS) * (isLong ? LONG_WARMUP_FACTOR : 1),
                 settings.integer(BenchSetting.COMPARE_ITERATIONS),
                 settings.integer(BenchSetting.COMPARE_ITERATION_MS));
+        // Every profile has this setting. Only another value than the default is a choice of the user.
+        return settings.integer(BenchSetting.COMPARE_WARMUP_ITERATIONS) == ForkEffort.USUAL_WARMUP
+                ? plan.declaredIn(listed)
+                : plan;
     }
 }

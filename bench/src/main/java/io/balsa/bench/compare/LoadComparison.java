@@ -116,6 +116,9 @@ public final class LoadComparison {
                 armA.build().label(),
                 PairPlan.secondsAtMost(seconds),
                 directory.path());
+        if (armA.identity().equals(armB.identity())) {
+            System.out.println("both builds have the same bytes and settings");
+        }
         return Interruption.reporting(
                 () -> {
                     directory.write(Judgement.ofKilled(directory.read(), directory.readForks(), NoiseHistory.NONE));
@@ -143,6 +146,13 @@ public final class LoadComparison {
                         System.out, Terminal.isStandardOutput(), System::nanoTime, Double.POSITIVE_INFINITY)
                 .endingBy(PairPlan.secondsAtMost(seconds));
         try (ClusterTurns turns = new ClusterTurns(settings, dataPlace, progress)) {
+            final FirstTurns early =
+                    new FirstTurns(armA.build().name(), armB.build().name(), progress::result);
+            turns.watch((arm, turn) -> early.add(
+                    arm,
+                    turn.load().name(),
+                    turn.sent().commandsPerSecond(),
+                    turn.latencies().getValueAtPercentile(50)));
             boolean hasNext = true;
             for (int pair = first; hasNext; pair++) {
                 final double fromSeconds = progress.elapsedSeconds();
@@ -172,10 +182,8 @@ public final class LoadComparison {
                 final List<Map<String, StartTurns>> starts =
                         measure(turns, loads, warmups, rest.turnSeconds(), progress);
                 save(starts, directory, pair, progress.elapsedSeconds() - fromSeconds);
-                Judgement.of(directory.read(), directory.readForks(), NoiseHistory.NONE).verdicts().stream()
-                        .filter(verdict -> verdict.estimate() != null)
-                        .forEach(verdict -> progress.result(
-                                "so far " + verdict.key().replaceFirst("\\{.*}", "") + ": " + verdict.estimate()));
+                turns.watch((arm, turn) -> {});
+                Starts.progress(pairs(directory), question).forEach(progress::result);
                 hasNext = rest.pairs() > 0 && !isDecided(directory);
             }
             return judge(directory, turns);
@@ -201,9 +209,13 @@ public final class LoadComparison {
     /** A comparison of a build with itself records noise, so it uses all its time. */
     private static boolean isDecided(final ComparisonDirectory directory) throws IOException {
         final ComparisonRecord begun = directory.read();
-        final List<ForkPairs> loads = ForkPairs.of(
+        return begun.kind() != ComparisonRecord.Kind.SELF && Starts.isCertain(pairs(directory), begun.question());
+    }
+
+    private static List<ForkPairs> pairs(final ComparisonDirectory directory) throws IOException {
+        final ComparisonRecord begun = directory.read();
+        return ForkPairs.of(
                 directory.readForks(), begun.armA().name(), begun.armB().name());
-        return begun.kind() != ComparisonRecord.Kind.SELF && Starts.isCertain(loads, begun.question());
     }
 
     private static int nextPair(final ComparisonDirectory directory) throws IOException {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -35,6 +36,7 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
     private final List<Disturbance> disturbances = new ArrayList<>();
     private final List<WarmupRecord> warmups = new ArrayList<>();
     private final Map<String, Outcomes> outcomes = new TreeMap<>();
+    private BiConsumer<String, Turn> listener = (arm, turn) -> {};
     private boolean isWarming;
     private ProcessUse measured = ProcessUse.NONE;
 
@@ -109,7 +111,13 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
         return Warmup.of(settings, ProcessUse.NONE).plannedSeconds();
     }
 
+    /** Reports all later turns, also those of a warm-up, with the name of their arm. */
+    public void watch(final BiConsumer<String, Turn> turns) {
+        listener = turns;
+    }
+
     private void onTurn(final String arm, final Turn turn) {
+        listener.accept(arm, turn);
         if (!isWarming) {
             outcomes.merge(arm, turn.sent().outcomes(), Outcomes::plus);
             Stream.ofNullable(turn.disturbance()).forEach(disturbances::add);

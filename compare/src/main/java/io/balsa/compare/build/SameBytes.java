@@ -11,7 +11,14 @@ public final class SameBytes {
     /** With this remark, a benchmark passes as soon as its estimate is within the margin. */
     public static final String UNAFFECTED = "the change does not affect the classes and resources of these benchmarks";
 
+    private static final String EQUAL = "both builds have the same bytes";
+
     private SameBytes() {}
+
+    /** Returns whether a remark says that the arms have the same bytes. */
+    public static boolean isOwn(final String remark) {
+        return remark.equals(UNAFFECTED) || remark.equals(EQUAL);
+    }
 
     /**
      * Returns the remark for arms with the same bytes; none if they differ.
@@ -26,7 +33,7 @@ public final class SameBytes {
             final boolean hasEdits)
             throws IOException {
         return digest(then, measuredThen).equals(digest(now, measuredNow))
-                ? List.of(hasEdits ? UNAFFECTED : "both builds have the same bytes")
+                ? List.of(hasEdits ? UNAFFECTED : EQUAL)
                 : List.of();
     }
 

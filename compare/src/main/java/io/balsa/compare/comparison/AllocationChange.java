@@ -3,8 +3,10 @@ package io.balsa.compare.comparison;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Outcome;
+import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.RankSum;
 import io.balsa.compare.verdict.TimedCost;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
@@ -35,7 +37,7 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
     /** Minimum difference in bytes per operation that is reported. A smaller difference may be caused by the profilers' own allocations. */
     private static final double LEAST_BYTES = 0.5;
 
-    /** The bytes that JMH allocates in an iteration differ by up to this amount between forks. */
+    /** The bytes that JMH allocates in a turn differ by up to this amount between forks. */
     private static final double JITTER_BYTES = 128;
 
     private static final double LEAST_SHARE = 0.02;
@@ -75,7 +77,15 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
         if (Math.abs(bytesB - bytesA) <= enough) {
             return new AllocationChange(key, bytesA, bytesB, Outcome.EQUIVALENT);
         }
-        if (isMore(less, more, Math.max(enough, JITTER_BYTES / more.get(0).operations(0)), confidence)) {
+        if (isMore(
+                less,
+                more,
+                Math.max(
+                        enough,
+                        JITTER_BYTES
+                                * more.get(0).turnsPerIteration()
+                                / more.get(0).operations(0)),
+                confidence)) {
             if (TimedCost.explains(Math.abs(bytesB - bytesA), less, more, ForkRecord.Iteration::allocatedBytes)) {
                 return new AllocationChange(key, bytesA, bytesB, isHigher ? Outcome.REGRESSED : Outcome.IMPROVED);
             }
@@ -85,6 +95,13 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
             }
         }
         return new AllocationChange(key, bytesA, bytesB, Outcome.INCONCLUSIVE);
+    }
+
+    /** Returns whether the bytes differ by more than the margin, with or without proof. */
+    static boolean looksChanged(final ForkPairs pairs, final double margin) {
+        return of(pairs.key(), pairs.armA(), pairs.armB(), margin, Question.CONFIDENCE, new ArrayList<>())
+                        .outcome()
+                != Outcome.EQUIVALENT;
     }
 
     private static boolean isMore(

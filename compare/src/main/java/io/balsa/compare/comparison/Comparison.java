@@ -16,6 +16,7 @@ import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.verdict.NoiseHistory;
+import io.balsa.compare.verdict.StoppingRule;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -76,7 +77,7 @@ public final class Comparison {
     public ComparisonRecord run(
             final Kind kind, final Arm armA, final Arm armB, final List<String> remarks, final Progress progress)
             throws IOException, InterruptedException {
-        final int fewest = plan.fewestBlocks(plan.question(), List.of());
+        final int fewest = StoppingRule.FORKS.fewestPairs();
         return measure(new Continuation(begin(kind, of(armA), of(armB), fewest, remarks), plan), armA, armB, progress);
     }
 

@@ -50,6 +50,16 @@ public record ComparisonRecord(
     /** This setting exists if the Maven goal ran the comparison. Advice then names properties instead of flags. */
     public static final String BY_MAVEN = "compare.maven";
 
+    /** A part of each remark about benchmarks that only one build can run. */
+    public static final String NOT_COMPARED = "not compared, because ";
+
+    /** Returns whether no benchmark runs in both builds, although the new build works. */
+    public boolean lacksCommonBenchmarks() {
+        return verdicts.isEmpty()
+                && problems.isEmpty()
+                && remarks.stream().anyMatch(remark -> remark.contains(NOT_COMPARED));
+    }
+
     /** Returns a copy in which {@code question} is replaced. */
     public ComparisonRecord asking(final Question other) {
         return with(other, remarks);

@@ -6,6 +6,10 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.platform.Progress;
+import io.balsa.compare.result.Json;
+import io.balsa.compare.verdict.ForkLengths;
+import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.Interim;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +61,7 @@ final class ForkSession {
             progress.phase(String.format(Locale.ROOT, "block %d of %d", block + 1, blocks), schedule.secondsPerBlock());
             for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
                 final ForkPlan benchmark = contest.plan();
-                run(new ForkSchedule.Contest(benchmark.warmedAfter(benchmark.among(forks)), contest.arms()), block);
+                run(new ForkSchedule.Contest(ForkLengths.warmed(benchmark, forks), contest.arms()), block);
                 progress.tick();
             }
             requireSuccess();
@@ -73,49 +77,72 @@ final class ForkSession {
             throws IOException, InterruptedException {
         runner.limit(plan.secondsAtMost() - progress.elapsedSeconds());
         progress.endingBy(plan.secondsAtMost()).phase("starting the first forks", 0);
-        for (int block = 0; !runner.isTimeOver(); block++) {
-            final List<ForkPlan> open = needs.open(forks);
-            final List<ForkPlan> next = next(open, needs, plan);
-            if (next.isEmpty()) {
-                return;
+        runner.onProvisional((benchmark, unit, oldNs, newNs) -> {
+            if (benchmark.among(needs.all(forks)).isEmpty()) {
+                progress.step(benchmark.key() + ": " + Interim.provisional(unit, oldNs, newNs));
             }
-            for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
-                final ForkPlan benchmark = contest.plan();
-                if (next.contains(benchmark) && !runner.isTimeOver()) {
-                    run(
-                            new ForkSchedule.Contest(
-                                    benchmark.after(benchmark.among(needs.all(forks))), contest.arms()),
-                            block);
-                    progress.step(benchmark.key() + ": " + needs.state(benchmark.key(), forks));
+        });
+        try {
+            for (int block = 0; !runner.isTimeOver(); block++) {
+                final List<ForkPlan> open = needs.open(forks);
+                final List<ForkPlan> next = next(open, needs, plan);
+                if (next.isEmpty()) {
+                    return;
                 }
+                runner.release(key -> open.stream().noneMatch(one -> one.key().equals(key)));
+                for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
+                    if (next.contains(contest.plan()) && !runner.isTimeOver()) {
+                        runPair(contest, block, needs);
+                    }
+                }
+                requireSuccess();
             }
-            requireSuccess();
+        } finally {
+            runner.release(key -> true);
         }
+    }
+
+    /** The first pair of a benchmark lives on, and gets late turns after each later pair. */
+    private void runPair(final ForkSchedule.Contest contest, final int block, final Continuation needs)
+            throws IOException, InterruptedException {
+        final ForkPlan benchmark = contest.plan();
+        final String key = benchmark.key();
+        final boolean isFirst = benchmark.among(forks).isEmpty();
+        if (isFirst && needs.of(benchmark, forks).wantsLongPair()) {
+            runner.keepNext(key);
+        }
+        run(new ForkSchedule.Contest(needs.of(benchmark, forks).nextPair(runner.isLiving(key)), contest.arms()), block);
+        final int late = needs.of(benchmark, forks).lateIterations();
+        if (!isFirst && late > 0 && runner.isLiving(key) && !runner.isTimeOver()) {
+            runner.resume(key, late).forEach(fork -> forks.set(fork.order() - firstOrder, fork));
+            Json.writeLines(file, needs.all(forks));
+        }
+        progress.step(key + ": " + needs.of(benchmark, forks).state());
     }
 
     /** Chooses the benchmarks of a block. If time is short, a verdict on some of them is worth more than too few pairs of all. */
     private List<ForkPlan> next(final List<ForkPlan> open, final Continuation needs, final ComparisonPlan plan) {
         final List<ForkPlan> lacking = open.stream()
-                .filter(one -> forks.isEmpty() || needs.missingPairs(one.key(), forks) > 0)
+                .filter(one -> forks.isEmpty() || needs.of(one, forks).missingPairs() > 0)
                 .toList();
         double leftSeconds = (lacking.isEmpty() ? plan.seconds() : plan.secondsAtMost()) - progress.elapsedSeconds();
         final List<ForkPlan> next = new ArrayList<>();
         for (final ForkPlan one : lacking.isEmpty() ? open : lacking) {
-            final double seconds = Math.max(1, needs.missingPairs(one.key(), forks)) * pairSeconds(one);
+            final double seconds = Math.max(1, needs.of(one, forks).missingPairs()) * pairSeconds(one);
             if (seconds <= leftSeconds) {
                 next.add(one);
                 leftSeconds -= seconds;
             }
         }
         final List<ForkPlan> urgent =
-                next.stream().filter(one -> needs.isUrgent(one.key(), forks)).toList();
+                next.stream().filter(one -> needs.of(one, forks).isUrgent()).toList();
         return next.isEmpty() ? lacking.stream().limit(1).toList() : urgent.isEmpty() ? next : urgent;
     }
 
     private double pairSeconds(final ForkPlan plan) {
         return 2
                 * plan.among(forks).stream()
-                        .mapToDouble(ForkRecord::seconds)
+                        .mapToDouble(fork -> fork.seconds() - fork.warmupMs() / 1e3)
                         .average()
                         .orElse(plan.seconds());
     }
@@ -128,7 +155,13 @@ final class ForkSession {
                 progress.result("FAILED: arm " + fork.arm() + ", " + fork.key() + ": " + fork.failure());
             }
         }
-        if (runner.hasHung()) {
+        // If only the old build hangs, and always has, the change may be the repair.
+        final String old = contest.arms().get(0).name();
+        if (runner.hasHung()
+                && (contest.arms().size() != 2
+                        || contest.plan().among(forks).stream()
+                                .anyMatch(fork ->
+                                        ForkPairs.measured(fork) == fork.arm().equals(old)))) {
             throw new IOException("stopped, because a fork hangs and later forks would probably hang, too: benchmark="
                     + contest.plan().key()
                     + "; the failure above shows where the fork hangs. Repair or exclude this benchmark."

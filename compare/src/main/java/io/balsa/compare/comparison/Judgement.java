@@ -10,9 +10,12 @@ import io.balsa.compare.verdict.Starts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Judges the forks of a finished or killed comparison. */
 public final class Judgement {
@@ -31,9 +34,13 @@ public final class Judgement {
         final String armA = begun.armA().name();
         final String armB = begun.armB().name();
         final List<String> remarks = new ArrayList<>();
-        final List<String> problems = problems(begun, all);
-        final List<ForkRecord> forks = new ArrayList<>(all);
-        for (final String key : keys(all)) {
+        final List<String> problems = problems(begun, comparable(begun, all));
+        final List<ForkRecord> forks = new ArrayList<>(comparable(begun, all));
+        final List<String> compared = keys(forks);
+        failures(all.stream().filter(fork -> !compared.contains(fork.key())).toList())
+                .forEach(failure ->
+                        remarks.add(ComparisonRecord.NOT_COMPARED + "only the new build can run it: " + failure));
+        for (final String key : compared) {
             final SettingDifferences differences =
                     SettingDifferences.of(measured(all, key, armA), measured(all, key, armB));
             differences.others().forEach(one -> remarks.add("the sides differ in " + one));
@@ -75,6 +82,25 @@ public final class Judgement {
                 .orElse(0);
         return found.cutShort("cut short: the comparison was killed before all forks had run (forks per arm=" + fewest
                 + "); the verdicts use only the finished forks");
+    }
+
+    /** Leaves out the benchmarks that only the new build can run. A repaired benchmark counts as a new one. */
+    static List<ForkRecord> comparable(final ComparisonRecord begun, final List<ForkRecord> forks) {
+        final Map<String, List<ForkRecord>> byKey =
+                new HashMap<>(forks.stream().collect(Collectors.groupingBy(ForkRecord::key)));
+        byKey.values().removeIf(own -> failsOnlyInOld(begun, own));
+        return forks.stream().filter(fork -> byKey.containsKey(fork.key())).toList();
+    }
+
+    /** Returns whether a benchmark has always failed in the old build, and never in the new one. One pair could be an accident. */
+    static boolean failsOnlyInOld(final ComparisonRecord begun, final List<ForkRecord> own) {
+        return begun.kind() == Kind.BRANCHES
+                && own.stream().filter(ForkPairs::measured).count() > 1
+                && own.stream().anyMatch(fork -> fork.failure() != null)
+                && own.stream()
+                        .allMatch(fork -> fork.arm().equals(begun.armA().name())
+                                ? fork.failure() != null
+                                : ForkPairs.measured(fork));
     }
 
     private static void addLoneMethods(

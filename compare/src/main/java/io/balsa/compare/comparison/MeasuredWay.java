@@ -1,5 +1,6 @@
 package io.balsa.compare.comparison;
 
+import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.List;
@@ -35,7 +36,9 @@ record MeasuredWay(int warmups, int iterations, int iterationMs, boolean samples
     private boolean isLike(final MeasuredWay other) {
         // With equal settings, one warm-up may have been extended to its limit.
         return Math.max(warmups, other.warmups) <= ForkPlan.LONGEST_WARMUP * Math.min(warmups, other.warmups)
-                && iterations == other.iterations
+                // With the default, a comparison chooses the number of iterations.
+                && (iterations == other.iterations
+                        || (iterations > other.iterations && other.iterations == ForkEffort.USUAL_ITERATIONS))
                 && samples == other.samples
                 && (iterationMs == other.iterationMs || iterationMs == 0 || other.iterationMs == 0);
     }

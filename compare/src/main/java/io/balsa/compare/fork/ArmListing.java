@@ -12,8 +12,9 @@ import java.util.List;
  * @param benchmarks the benchmarks that the build can run
  * @param flags flags that the build's JMH gives each fork, such as the flags for compiler blackholes
  * @param hints lines for the command file of the JIT compiler; JMH uses them to control the inlining of its own methods
+ * @param processors the number of processors that the JVM sees
  */
-record ArmListing(List<JmhBenchmark> benchmarks, List<String> flags, List<String> hints) {
+record ArmListing(List<JmhBenchmark> benchmarks, List<String> flags, List<String> hints, int processors) {
     void write(final DataOutputStream out) throws IOException {
         out.writeInt(benchmarks.size());
         for (final JmhBenchmark benchmark : benchmarks) {
@@ -21,6 +22,7 @@ record ArmListing(List<JmhBenchmark> benchmarks, List<String> flags, List<String
         }
         JmhBenchmark.write(out, flags);
         JmhBenchmark.write(out, hints);
+        out.writeInt(processors);
     }
 
     static ArmListing read(final DataInputStream in) throws IOException {
@@ -28,6 +30,6 @@ record ArmListing(List<JmhBenchmark> benchmarks, List<String> flags, List<String
         for (int left = in.readInt(); left > 0; left--) {
             benchmarks.add(JmhBenchmark.read(in));
         }
-        return new ArmListing(benchmarks, JmhBenchmark.texts(in), JmhBenchmark.texts(in));
+        return new ArmListing(benchmarks, JmhBenchmark.texts(in), JmhBenchmark.texts(in), in.readInt());
     }
 }

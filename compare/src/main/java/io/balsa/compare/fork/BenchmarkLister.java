@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.CompilerHints;
@@ -43,7 +44,7 @@ public final class BenchmarkLister {
         }
         flags.removeIf(flag -> flag.startsWith(HINTS)); // JMH deletes the file when this JVM ends.
         try (DataOutputStream out = new DataOutputStream(Files.newOutputStream(Path.of(arguments[0])))) {
-            new ArmListing(here(), flags, hints).write(out);
+            new ArmListing(here(), flags, hints, Runtime.getRuntime().availableProcessors()).write(out);
         }
     }
 
@@ -72,7 +73,11 @@ public final class BenchmarkLister {
                 flags(entry.getJvmArgsPrepend()),
                 entry.getJvmArgs().hasValue() ? flags(entry.getJvmArgs()) : null,
                 flags(entry.getJvmArgsAppend()),
-                new ArrayList<>());
+                new ArrayList<>(),
+                entry.getWarmupIterations().orElse(JmhBenchmark.UNDECLARED),
+                entry.getWarmupTime().hasValue()
+                        ? entry.getWarmupTime().get().convertTo(TimeUnit.MILLISECONDS)
+                        : JmhBenchmark.UNDECLARED);
     }
 
     private static List<String> flags(final Optional<Collection<String>> given) {

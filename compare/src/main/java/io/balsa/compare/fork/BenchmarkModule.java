@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
  * One module of a build. Modules may need different versions of a library, so each has its own class path.
@@ -66,9 +68,12 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
             "jmhTimeout",
             "-to"));
 
-    /** The settings that count only for single shots. In other modes, the comparison chooses them. */
+    private static final String WARMUP_COUNT = "warmupIterations";
+    private static final String WARMUP_TIME = "warmup";
+
+    /** The settings that JMH gets only for single shots. In other modes, the comparison divides the time into its own iterations. */
     private static final Map<String, String> SHOT_OPTIONS =
-            new TreeMap<>(Map.of("warmupIterations", "-wi", "iterations", "-i"));
+            new TreeMap<>(Map.of(WARMUP_COUNT, "-wi", WARMUP_TIME, "-w", "iterations", "-i"));
 
     /** Returns the modules of an arm's jar. An ordinary jar is one module. */
     public static List<BenchmarkModule> of(final Path jar) throws IOException {
@@ -156,8 +161,9 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
 
     /** Returns the names of the build's settings that a benchmark does not follow. */
     List<String> ignored(final ForkPlan plan, final List<String> requestedModes) {
-        final Stream<String> counts =
-                SHOT_OPTIONS.keySet().stream().filter(name -> has(name) && plan.mode() != ForkPlan.Mode.SINGLE_SHOT);
+        final Stream<String> counts = SHOT_OPTIONS.keySet().stream()
+                .filter(name -> has(name) && plan.mode() != ForkPlan.Mode.SINGLE_SHOT)
+                .filter(name -> plan.warmupMs() == 0 || !name.startsWith(WARMUP_TIME));
         final Stream<String> modes = requestedModes.stream()
                 .filter(mode -> ForkPlan.Mode.named(mode) != plan.mode() || mode.equalsIgnoreCase("all"))
                 .map(mode -> "benchmarkMode=" + mode);
@@ -224,7 +230,11 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
                 valuesOr("jvmArgsPrepend", one.prepended()),
                 values("jvmArgs").isEmpty() ? one.own() : values("jvmArgs"),
                 valuesOr("jvmArgsAppend", one.appended()),
-                valuesOr("benchmarkMode", one.modes()));
+                valuesOr("benchmarkMode", one.modes()),
+                has(WARMUP_COUNT) ? Integer.parseInt(values(WARMUP_COUNT).get(0)) : one.warmupIterations(),
+                has(WARMUP_TIME)
+                        ? TimeValue.fromString(values(WARMUP_TIME).get(0)).convertTo(TimeUnit.MILLISECONDS)
+                        : one.warmupIterationMs());
     }
 
     private boolean matches(final String option, final JmhBenchmark benchmark) {

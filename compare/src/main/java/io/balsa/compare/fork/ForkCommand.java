@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,7 +34,7 @@ final class ForkCommand {
 
     private final Path ownJar;
     private final Path scratch;
-    private final Map<List<Object>, Map<BenchmarkModule, ArmListing>> listed = new HashMap<>();
+    private final Map<List<Object>, Map<BenchmarkModule, ArmListing>> listed = new ConcurrentHashMap<>();
 
     ForkCommand(final Path ownJar, final Path scratch) {
         this.ownJar = ownJar;
@@ -44,17 +45,13 @@ final class ForkCommand {
      * Returns the command line and the environment of a fork.
      *
      * @param ownFlags JVM flags that connect the fork with its runner
-     * @param json file for the results
      * @param profilers names of JMH profilers
      */
-    ProcessBuilder of(
-            final Arm arm,
-            final ForkPlan plan,
-            final List<String> ownFlags,
-            final Path json,
-            final List<String> profilers)
+    ProcessBuilder of(final Arm arm, final ForkPlan plan, final List<String> ownFlags, final List<String> profilers)
             throws IOException, InterruptedException {
         final List<String> command = new ArrayList<>(List.of(java(arm)));
+        // A thread on a shared core would count only that core. The project's own flag follows, and overrules this one.
+        command.add("-XX:ActiveProcessorCount=" + moduleOf(arm, plan).getValue().processors());
         final List<BenchmarkModule> modules = BenchmarkModule.of(arm.jar());
         flags(arm, plan).forEach(flag -> command.add(withOwnAgent(flag, modules)));
         final Map.Entry<BenchmarkModule, ArmListing> module = moduleOf(arm, plan);
@@ -68,13 +65,12 @@ final class ForkCommand {
         command.addAll(List.of("-f", "0", "-bm", plan.mode().jmhName(), "-foe", "true"));
         command.addAll(placed.jmhOptions(plan.mode()));
         if (plan.mode() != ForkPlan.Mode.SINGLE_SHOT) {
-            command.addAll(List.of(
-                    "-wi", "" + (plan.warmupIterations() + plan.addedWarmups()), "-w", plan.iterationMs() + "ms"));
+            command.addAll(List.of("-wi", "" + plan.leastWarmups(), "-w", plan.iterationMs() + "ms"));
             command.addAll(List.of("-i", "" + plan.iterations(), "-r", plan.iterationMs() + "ms"));
         }
-        command.addAll(List.of("-prof", TurnProfiler.class.getName() + ":" + plan.mostWarmups()));
+        command.addAll(List.of("-prof", TurnProfiler.class.getName() + ":" + profilers.isEmpty()));
         profilers.forEach(profiler -> command.addAll(List.of("-prof", profiler)));
-        command.addAll(List.of("-rf", "json", "-rff", json.toString()));
+
         final ProcessBuilder builder = OperatingSystem.CURRENT
                 .process(command)
                 .directory(arm.site().root().resolve(placed.folder()).toFile());
@@ -90,12 +86,21 @@ final class ForkCommand {
                 .map(flag -> flag.startsWith("-X") ? flag : concealed(flag));
         final Stream<String> variables = placed.values("environment").stream()
                 .map(variable -> concealed(variable.replace(arm.site().root().toString(), ".")));
-        return Map.of(
-                "benchmarkMode", modes(arm, plan).stream().sorted().collect(Collectors.joining(" ")),
-                "JMH options", String.join(" ", placed.jmhOptions(plan.mode())),
-                "JVM flags", flags.collect(Collectors.joining(" ")),
-                "environment", variables.sorted().collect(Collectors.joining(" ")),
-                "working folder", placed.folder());
+        final Map<String, String> settings = new HashMap<>(Map.of(
+                "benchmarkMode",
+                modes(arm, plan).stream().sorted().collect(Collectors.joining(" ")),
+                "JMH options",
+                String.join(" ", placed.jmhOptions(plan.mode())),
+                "JVM flags",
+                flags.collect(Collectors.joining(" ")),
+                "environment",
+                variables.sorted().collect(Collectors.joining(" ")),
+                "working folder",
+                placed.folder()));
+        if (plan.warmupMs() > 0) {
+            settings.put(ForkNotes.WARMUP_MS, Long.toString(plan.warmupMs()));
+        }
+        return settings;
     }
 
     private static String concealed(final String setting) {
@@ -172,6 +177,19 @@ final class ForkCommand {
         return List.copyOf(all.values());
     }
 
+    /** Lists the benchmarks of several arms at the same time, because each listing starts JVMs. */
+    void listAhead(final List<Arm> arms) {
+        arms.parallelStream().forEach(arm -> {
+            try {
+                listings(arm);
+            } catch (final IOException e) {
+                return; // The next use of this arm fails in the same way, and reports it.
+            } catch (final InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
     /** Returns the first module that has a benchmark. A later one may have it only through a dependency. */
     Map.Entry<BenchmarkModule, ArmListing> moduleOf(final Arm arm, final ForkPlan plan)
             throws IOException, InterruptedException {
@@ -204,6 +222,7 @@ final class ForkCommand {
         final Path log = Files.createTempFile(scratch, "benchmarks-", ".log");
         try {
             final List<String> command = new ArrayList<>(List.of(java(arm)));
+
             // These properties choose the kind of blackholes.
             Stream.concat(arm.jvmArguments().stream(), module.values(BenchmarkModule.HOST_FLAGS).stream())
                     .filter(flag -> flag.startsWith("-Djmh."))
@@ -244,6 +263,6 @@ final class ForkCommand {
         if (!listing.hints().isEmpty()) {
             flags.add(BenchmarkLister.HINTS + hints);
         }
-        return new ArmListing(module.configure(listing.benchmarks()), flags, listing.hints());
+        return new ArmListing(module.configure(listing.benchmarks()), flags, listing.hints(), listing.processors());
     }
 }

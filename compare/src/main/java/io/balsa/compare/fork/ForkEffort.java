@@ -10,10 +10,10 @@ import java.util.Map;
  * @param iterationMs length of each iteration in ms
  */
 public record ForkEffort(int warmupIterations, int iterations, int iterationMs) {
-    /** The default minimum of unmeasured iterations. Some forks need more; see {@link ForkPlan#warmedAfter}. */
+    /** The default minimum of unmeasured iterations. Some forks need more. */
     public static final int USUAL_WARMUP = 6;
 
-    /** The default number of measured iterations. Unlike other numbers, it grows if the warm-up is long; see {@link ForkPlan#after}. */
+    /** The default number of measured iterations. Unlike other numbers, it grows if the iterations vary more than the forks. */
     public static final int USUAL_ITERATIONS = 10;
 
     /** Returns a plan for a benchmark. The plan takes the number and length of its iterations from this record. */

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Reads and writes {@code forks.ndjson}, which has one line of JSON per fork. Each line is written when the fork ends, so a killed run loses no
- * finished fork. Saved copies are compressed, as {@code forks.ndjson.gz}.
+ * finished fork. The line of a fork that lives on is replaced after each of its measurements. Saved copies are compressed, as {@code forks.ndjson.gz}.
  */
 public final class ForkFile {
     /** Name of the file in a directory of results. */

@@ -15,20 +15,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForkHelpers {
     private static final List<Class<?>> CLASSES = List.of(
-            AllocationProfiler.class,
+            AllocationMeter.class,
             ArmListing.class,
             BenchmarkLister.class,
-            DetailProfiler.class,
             ForkDetails.class,
             ForkMain.class,
             ForkNotes.class,
+            IterationDetails.class,
+            IterationMeter.class,
             JmhBenchmark.class,
             PressureProfiler.class,
             ScoreUnit.class,
-            Settling.class,
             StackProfiler.class,
             ThreadCounts.class,
-            TurnProfiler.class);
+            TurnOrder.class,
+            TurnProfiler.class,
+            TurnReport.class);
 
     private static @Nullable Path written;
 

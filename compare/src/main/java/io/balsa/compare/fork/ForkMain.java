@@ -1,24 +1,25 @@
 package io.balsa.compare.fork;
 
-import java.io.IOException;
-import java.nio.file.Path;
+import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
-import org.openjdk.jmh.results.RunResult;
+import java.util.Set;
 import org.openjdk.jmh.runner.NoBenchmarksException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.format.OutputFormat;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
-import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
  * The main class of a fork. It runs JMH in this JVM, and differs from JMH's own main class in four ways.
  *
  * <ul>
- *   <li>It writes the {@link ForkNotes}.
+ *   <li>It prints no results, because {@link TurnProfiler} reports them.
  *   <li>It ends the JVM, even if the benchmark has left threads running.
  *   <li>It accepts parameter values that contain commas. JMH's command line would split such values.
  *   <li>If the JVM is told to end while the benchmark runs, this class prints the stacks of the benchmark's threads.
@@ -36,6 +37,10 @@ public final class ForkMain {
 
     private static final int TOLD_FRAMES = 6;
 
+    /** A line for each short turn would keep the JIT compiler busy. For the head of a benchmark, JMH would start another JVM. */
+    private static final Set<String> SKIPPED =
+            Set.of("startBenchmark", "iteration", "iterationResult", "endBenchmark", "endRun");
+
     private ForkMain() {}
 
     /**
@@ -51,14 +56,13 @@ public final class ForkMain {
             code = 0;
         } catch (final NoBenchmarksException e) {
             System.out.println(NO_BENCHMARK);
-        } catch (final RunnerException | IOException | CommandLineOptionException | RuntimeException | Error e) {
+        } catch (final RunnerException | CommandLineOptionException | RuntimeException | Error e) {
             e.printStackTrace(System.out);
         }
         System.exit(code);
     }
 
-    private static void run(final List<String> arguments)
-            throws RunnerException, CommandLineOptionException, IOException {
+    private static void run(final List<String> arguments) throws RunnerException, CommandLineOptionException {
         final int separator = arguments.indexOf(OPTIONS);
         final ChainedOptionsBuilder options = new OptionsBuilder()
                 .parent(new CommandLineOptions(
@@ -67,10 +71,17 @@ public final class ForkMain {
             final String[] parts = parameter.split("=", 2);
             options.param(parts[0], parts[1]);
         }
-        final Options all = options.build();
-        for (final RunResult result : new Runner(all).run()) {
-            ForkNotes.write(result, Path.of(all.getResult().get()));
-        }
+        new Runner(options.build(), withoutResults()).run();
+    }
+
+    /** A proxy suits every version of JMH. */
+    private static OutputFormat withoutResults() {
+        final OutputFormat usual = OutputFormatFactory.createFormatInstance(System.out, VerboseMode.NORMAL);
+        return (OutputFormat) Proxy.newProxyInstance(
+                OutputFormat.class.getClassLoader(),
+                new Class<?>[] {OutputFormat.class},
+                (proxy, method, arguments) ->
+                        SKIPPED.contains(method.getName()) ? null : method.invoke(usual, arguments));
     }
 
     /** Prints the innermost methods of each thread that is running the benchmark or the benchmark's setup. */

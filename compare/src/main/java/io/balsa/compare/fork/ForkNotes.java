@@ -1,23 +1,14 @@
 package io.balsa.compare.fork;
 
-import java.io.IOException;
-import java.io.Reader;
-import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
-import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.util.Version;
 
-/** What a fork knows, but JMH's result file lacks: the times of its warm-up, and the settings that JMH has really used. */
+/** The settings that a fork has really run with. */
 public final class ForkNotes {
     /** The setting with the unit of JMH's score. */
     public static final String UNIT = "timeUnit";
@@ -36,54 +27,29 @@ public final class ForkNotes {
             "warmupIterations",
             "warmupBatchSize");
 
-    static final String WARMUP = "warmup";
+    /** The setting with the length of the turns in ms, if they were shorter than the iterations. */
+    public static final String TURN_MS = "turnMs";
 
-    /** JMH creates the profiler that fills this list, and does not give it back. */
-    private static final List<String> WARMUP_NS = new ArrayList<>();
+    /** The setting with the part of a declared warm-up that the fork has followed, in ms. */
+    public static final String WARMUP_MS = "warmupMs";
 
     private ForkNotes() {}
 
-    /** Returns the file of the notes that belong to a result file. */
-    static Path beside(final Path json) {
-        return json.resolveSibling(json.getFileName() + ".notes");
-    }
-
-    static void addWarmup(final double ns) {
-        WARMUP_NS.add(Double.toString(ns));
-    }
-
-    static void write(final RunResult result, final Path json) throws IOException {
-        final BenchmarkParams run = result.getParams();
-        final Properties notes = new Properties();
-        notes.setProperty(WARMUP, String.join(" ", WARMUP_NS));
-        notes.setProperty(UNIT, result.getPrimaryResult().getScoreUnit());
-        notes.setProperty("mode", run.getMode().shortLabel());
-        notes.setProperty(THREADS, Integer.toString(run.getThreads()));
-        notes.setProperty("threadGroups", Arrays.toString(run.getThreadGroups()));
-        notes.setProperty("batchSize", Integer.toString(run.getMeasurement().getBatchSize()));
-        notes.setProperty("operationsPerInvocation", Integer.toString(run.getOpsPerInvocation()));
-        notes.setProperty("JVM", System.getProperty("java.vm.version"));
-        notes.setProperty("JMH", Version.getPlainVersion());
+    static Map<String, String> of(final BenchmarkParams run, final String unit) {
+        final Map<String, String> notes = new HashMap<>();
+        notes.put(UNIT, unit);
+        notes.put("mode", run.getMode().shortLabel());
+        notes.put(THREADS, Integer.toString(run.getThreads()));
+        notes.put("threadGroups", Arrays.toString(run.getThreadGroups()));
+        notes.put("batchSize", Integer.toString(run.getMeasurement().getBatchSize()));
+        notes.put("operationsPerInvocation", Integer.toString(run.getOpsPerInvocation()));
+        notes.put("JVM", System.getProperty("java.vm.version"));
+        notes.put("JMH", Version.getPlainVersion());
         if (run.getMode() == Mode.SingleShotTime) {
-            notes.setProperty(
-                    "iterations", Integer.toString(run.getMeasurement().getCount()));
-            notes.setProperty(
-                    "warmupIterations", Integer.toString(run.getWarmup().getCount()));
-            notes.setProperty(
-                    "warmupBatchSize", Integer.toString(run.getWarmup().getBatchSize()));
+            notes.put("iterations", Integer.toString(run.getMeasurement().getCount()));
+            notes.put("warmupIterations", Integer.toString(run.getWarmup().getCount()));
+            notes.put("warmupBatchSize", Integer.toString(run.getWarmup().getBatchSize()));
         }
-        try (Writer out = Files.newBufferedWriter(beside(json))) {
-            notes.store(out, null);
-        }
-    }
-
-    static Map<String, String> read(final Path json) throws IOException {
-        final Properties notes = new Properties();
-        try (Reader in = Files.newBufferedReader(beside(json))) {
-            notes.load(in);
-        }
-        final Map<String, String> all = new TreeMap<>();
-        notes.forEach((name, value) -> all.put(name.toString(), value.toString()));
-        return all;
+        return notes;
     }
 }

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  * @param warmupIterations minimum number of unmeasured iterations
  * @param iterations number of measured iterations
  * @param iterationMs length of each iteration in ms
- * @param addedWarmups further unmeasured iterations of this fork; see {@link #warmedAfter}
+ * @param addedWarmups further unmeasured iterations of this fork
+ * @param warmupMs minimum length of the warm-up, because the project declares one; otherwise 0
  */
 public record ForkPlan(
         String benchmark,
@@ -28,7 +29,8 @@ public record ForkPlan(
         int warmupIterations,
         int iterations,
         int iterationMs,
-        int addedWarmups) {
+        int addedWarmups,
+        long warmupMs) {
     /** Creates the plan that the options request. */
     public ForkPlan(
             final String benchmark,
@@ -37,7 +39,7 @@ public record ForkPlan(
             final int warmupIterations,
             final int iterations,
             final int iterationMs) {
-        this(benchmark, parameters, mode, warmupIterations, iterations, iterationMs, 0);
+        this(benchmark, parameters, mode, warmupIterations, iterations, iterationMs, 0, 0);
     }
 
     /** What is measured. */
@@ -96,9 +98,6 @@ public record ForkPlan(
 
     /** A warm-up that does not settle ends after this multiple of its minimum length. */
     public static final int LONGEST_WARMUP = 12;
-
-    private static final int FIRST_WARMUP = 3 * ForkEffort.USUAL_WARMUP;
-    private static final int LONGEST_MEASUREMENT = 3;
 
     private static final Pattern TEXT = Pattern.compile("(\\w+\\.\\w+)(?:\\{([^{}]+)})?(@sample|@shot|)");
 
@@ -169,39 +168,46 @@ public record ForkPlan(
         return key() + mode.suffix;
     }
 
-    /**
-     * Returns the plan for further forks of a benchmark. If a warm-up is expensive, more iterations narrow the interval at a lower price than
-     * more forks (Kalibera and Jones 2013). So a fork measures for half as long as the earlier ones have warmed up.
-     */
-    public ForkPlan after(final List<ForkRecord> earlier) {
-        final double warmups = earlier.stream()
-                .mapToInt(fork -> fork.warmup().size())
-                .average()
-                .orElse(0);
-        // The order of the turns is balanced after an even number of rounds.
-        final int longer = Math.min(LONGEST_MEASUREMENT * iterations, 2 * (int) (warmups / 4));
-        final int measured = iterations == ForkEffort.USUAL_ITERATIONS ? Math.max(longer, iterations) : iterations;
-        return new ForkPlan(benchmark, parameters, mode, warmupIterations, measured, iterationMs).warmedAfter(earlier);
+    /** Returns the plan with the longest warm-up that these builds declare for the benchmark. JMH itself follows that of single shots. */
+    public ForkPlan declaredIn(final List<JmhBenchmark> listed) {
+        final long declaredMs = listed.stream()
+                .filter(one -> one.isCalled(benchmark) && mode != Mode.SINGLE_SHOT)
+                .mapToLong(JmhBenchmark::warmupMs)
+                .reduce(warmupMs, Math::max);
+        return warming(leastWarmups(), declaredMs);
     }
 
-    /**
-     * Returns the plan with the warm-up that the earlier forks of this benchmark call for. Code can be evenly slow for a while, as while a
-     * cache fills, and then looks {@linkplain Settling settled}. So the first forks warm up for long, and show how long that phase lasts.
-     * A warm-up below the default stays as it is, because the user has asked for speed.
-     */
-    public ForkPlan warmedAfter(final List<ForkRecord> earlier) {
-        if (warmupIterations < ForkEffort.USUAL_WARMUP) {
-            return this;
-        }
-        // A quarter more allows for the differences between forks.
-        final int needed =
-                earlier.isEmpty() ? FIRST_WARMUP : Math.min(mostWarmups(), 5 * Settling.slowIterations(earlier) / 4);
-        final int added = Math.max(0, needed - warmupIterations);
-        return new ForkPlan(benchmark, parameters, mode, warmupIterations, iterations, iterationMs, added + added % 2);
+    /** Returns a copy whose warm-up lasts at least this long. The minimum of the options still holds. */
+    public ForkPlan warming(final int count, final long lengthMs) {
+        return new ForkPlan(
+                benchmark,
+                parameters,
+                mode,
+                warmupIterations,
+                iterations,
+                iterationMs,
+                Math.max(0, count - warmupIterations),
+                lengthMs);
+    }
+
+    /** Returns a copy with another number of measured iterations. */
+    public ForkPlan measuring(final int count) {
+        return new ForkPlan(benchmark, parameters, mode, warmupIterations, count, iterationMs, addedWarmups, warmupMs);
+    }
+
+    /** Returns the minimum number of unmeasured iterations of this fork. */
+    public int leastWarmups() {
+        return warmupIterations + addedWarmups;
+    }
+
+    /** Returns whether the comparison finds out when this benchmark is warm. With a warm-up below the default, the user has asked for speed. */
+    public boolean seeksSteadyState() {
+        return mode != Mode.SINGLE_SHOT && warmupIterations >= ForkEffort.USUAL_WARMUP;
     }
 
     ForkPlan in(final Mode other) {
-        return new ForkPlan(benchmark, parameters, other, warmupIterations, iterations, iterationMs, addedWarmups);
+        return new ForkPlan(
+                benchmark, parameters, other, warmupIterations, iterations, iterationMs, addedWarmups, warmupMs);
     }
 
     /** Returns the number of iterations to which the warm-up may be extended; 0 if it is never extended. */
@@ -211,10 +217,12 @@ public record ForkPlan(
 
     /** Returns the duration of a fork whose warm-up reaches its limit. */
     public double longestSeconds() {
-        return START_SECONDS + (mostWarmups() + iterations) * iterationMs / MS_PER_SECOND;
+        return START_SECONDS
+                + (Math.max(warmupMs, (long) mostWarmups() * iterationMs) + (long) iterations * iterationMs)
+                        / MS_PER_SECOND;
     }
 
-    /** Returns the approximate duration of a fork in seconds. */
+    /** Returns the approximate duration of a fork in seconds, without a declared warm-up. */
     public double seconds() {
         return START_SECONDS + (warmupIterations + addedWarmups + iterations) * iterationMs / MS_PER_SECOND;
     }

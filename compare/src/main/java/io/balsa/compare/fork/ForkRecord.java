@@ -211,6 +211,17 @@ public record ForkRecord(
         return Integer.parseInt(details.settings().getOrDefault(ForkNotes.THREADS, "1"));
     }
 
+    /** Returns the part of a declared warm-up that this fork has followed, in ms. */
+    public long warmupMs() {
+        return Long.parseLong(details.settings().getOrDefault(ForkNotes.WARMUP_MS, "0"));
+    }
+
+    /** Returns the highest number of turns in a measured iteration. */
+    public int turnsPerIteration() {
+        final String turnMs = details.settings().get(ForkNotes.TURN_MS);
+        return turnMs == null ? 1 : iterationMs / Integer.parseInt(turnMs);
+    }
+
     /** Returns the key of the benchmark: its class, method and parameters. Only forks with the same key are compared. */
     public String key() {
         return parameters.isEmpty() ? benchmark : benchmark + parameters;

@@ -1,15 +1,12 @@
 package io.balsa.compare.fork;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.balsa.compare.fork.ForkSchedule.Contest;
-import io.balsa.compare.platform.ForeignText;
-import io.balsa.compare.platform.Interruption;
 import io.balsa.compare.platform.OperatingSystem;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,7 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,15 +39,10 @@ public final class ForkRunner {
     /** A single shot has no planned duration. It gets JMH's default time limit. */
     private static final Duration SHOT_PATIENCE = Duration.ofMinutes(10);
 
-    private static final int STOP_SECONDS = 15;
-    private static final int TOLD_LINES = 12;
     private static final double MS_PER_SECOND = 1e3;
-    private static final double NS_PER_SECOND = 1e9;
 
-    private static final List<String> SCORED = List.of(
-            DetailProfiler.class.getName(),
-            PressureProfiler.class.getName() + ":" + DetailProfiler.OWN,
-            AllocationProfiler.class.getName());
+    /** The forks that live on may use this share of the memory. */
+    private static final double LIVING_SHARE = 0.25;
 
     private final ForkCommand command;
     private final Path scratch;
@@ -62,10 +54,26 @@ public final class ForkRunner {
     /** The benchmarks whose forks cannot exist at the same time. */
     private final Map<String, Apart> apart = new HashMap<>();
 
+    private final Map<String, TurnLength> lengths = new HashMap<>();
+
+    /** The forks that live on, by benchmark. */
+    private final Map<String, LiveForks> living = new HashMap<>();
+
+    /** The benchmarks whose next forks should live on. */
+    private final Set<String> toKeep = new HashSet<>();
+
+    private Provisional provisional = (plan, unit, oldNs, newNs) -> {};
     private ClassLog.@Nullable Listener listener;
     private boolean hung;
     private volatile boolean isTimeOver;
     private volatile List<Process> running = List.of();
+
+    /** Receives the scores of a pair that still runs. */
+    @FunctionalInterface
+    public interface Provisional {
+        /** Takes the recent time per operation of both arms. */
+        void onScores(ForkPlan plan, ScoreUnit unit, double oldNs, double newNs);
+    }
 
     /** The order of forks that run one after the other, and the reason for the reader. */
     private record Apart(FairOrder<Arm> order, String remark) {}
@@ -104,6 +112,7 @@ public final class ForkRunner {
      */
     public List<ForkRecord> run(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
+        command.listAhead(contest.arms());
         final ForkPlan plan =
                 command.inOwnMode(contest.arms().get(contest.arms().size() - 1), contest.plan());
         final List<ForkRecord> records =
@@ -114,6 +123,53 @@ public final class ForkRunner {
     /** Reports the classes of all later forks to a listener. */
     public void watch(final ClassLog.Listener classes) {
         listener = classes;
+    }
+
+    /** Reports the scores of all later pairs while they run. */
+    public void onProvisional(final Provisional scores) {
+        provisional = scores;
+    }
+
+    /** Lets the next forks of a benchmark live on, if memory allows and they disturb no other fork. The caller must {@link #release} them. */
+    public void keepNext(final String key) {
+        toKeep.add(key);
+    }
+
+    /** Returns whether forks of a benchmark live on. */
+    public boolean isLiving(final String key) {
+        return living.containsKey(key);
+    }
+
+    /**
+     * Gives more iterations to the forks that live on.
+     *
+     * @return their records, with all iterations; none if they have failed, which the long pause may have caused
+     */
+    public List<ForkRecord> resume(final String key, final int iterations) throws IOException, InterruptedException {
+        final LiveForks forks = Objects.requireNonNull(living.get(key));
+        running = forks.processes();
+        forks.resume(iterations, true);
+        final List<ForkRecord> records = forks.isAlive() ? forks.records(command, listener) : List.of();
+        if (records.isEmpty() || !hasRoom()) {
+            release(key::equals);
+        }
+        return records;
+    }
+
+    /** Ends the forks of these benchmarks that live on. They run one more iteration, in which JMH tears down their trial. */
+    public void release(final Predicate<String> keys) throws IOException, InterruptedException {
+        for (final String key : living.keySet().stream().filter(keys).toList()) {
+            try (LiveForks forks = Objects.requireNonNull(living.remove(key))) {
+                forks.resume(1, false);
+            }
+        }
+    }
+
+    private boolean hasRoom() {
+        return living.values().stream().mapToLong(LiveForks::residentBytes).sum()
+                <= LIVING_SHARE
+                        * ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                                .getTotalMemorySize();
     }
 
     /** Kills the forks that still run after this time. */
@@ -137,9 +193,10 @@ public final class ForkRunner {
             throws IOException, InterruptedException {
         final Apart known = apart.get(contest.plan().key());
         if (known != null) {
+            release(key -> true);
             return runApart(contest, block, order, known);
         }
-        final List<ForkRecord> together = run(contest, block, order, SCORED, List.of());
+        final List<ForkRecord> together = runBesideLiving(contest, block, order);
         final Optional<String> failure = firstFailure(together);
         if (!tried.add(contest.plan().key()) || failure.isEmpty() || together.size() == 1) {
             return together;
@@ -153,7 +210,7 @@ public final class ForkRunner {
         // The failure must also be repeatable. Otherwise this attempt would hide a build that fails only sometimes.
         if (firstFailure(alone).isPresent()
                 || (!hungTogether
-                        && firstFailure(run(contest, block, order, SCORED, List.of()))
+                        && firstFailure(run(contest, block, order, List.of(), List.of()))
                                 .isEmpty())) {
             hung = hungTogether;
             return together;
@@ -163,13 +220,29 @@ public final class ForkRunner {
         return alone;
     }
 
+    /** The forks that live on may hold a file or a port. So they end if other forks fail twice beside them. */
+    private List<ForkRecord> runBesideLiving(final Contest contest, final int block, final int order)
+            throws IOException, InterruptedException {
+        final List<ForkRecord> beside = run(contest, block, order, List.of(), List.of());
+        if (living.isEmpty()
+                || isTimeOver
+                || firstFailure(beside).isEmpty()
+                || (!hung
+                        && firstFailure(run(contest, block, order, List.of(), List.of()))
+                                .isEmpty())) {
+            return beside;
+        }
+        release(key -> true);
+        return run(contest, block, order, List.of(), List.of());
+    }
+
     private List<ForkRecord> runApart(final Contest contest, final int block, final int order, final Apart how)
             throws IOException, InterruptedException {
         final List<ForkRecord> records = new ArrayList<>();
         for (final Arm arm : how.order().next(contest.arms())) {
             final int position = order + contest.arms().indexOf(arm);
             records.addAll(
-                    run(new Contest(contest.plan(), List.of(arm)), block, position, SCORED, List.of(how.remark())));
+                    run(new Contest(contest.plan(), List.of(arm)), block, position, List.of(), List.of(how.remark())));
             if (hung) {
                 break;
             }
@@ -195,7 +268,7 @@ public final class ForkRunner {
                 .get(0);
     }
 
-    /** Returns whether a fork of the latest run did not end in time. In that case, all forks of that run were killed. */
+    /** Returns whether a fork of the latest run did not end in time. That fork was killed. */
     public boolean hasHung() {
         return hung;
     }
@@ -221,13 +294,13 @@ public final class ForkRunner {
 
     /** Returns the log file of the last fork that ran with a profiler. */
     public Path log() {
-        return log(0);
+        return scratch.resolve("fork-0.log");
     }
 
-    /** Deletes the files of the last fork that ran with a profiler. */
+    /** Deletes the log of the last fork that ran with a profiler. */
     public void deleteScratch() throws IOException {
-        OperatingSystem.CURRENT.delete(json(0));
-        OperatingSystem.CURRENT.delete(log(0));
+
+        OperatingSystem.CURRENT.delete(log());
     }
 
     private List<ForkRecord> run(
@@ -237,158 +310,49 @@ public final class ForkRunner {
             final List<String> profilers,
             final List<String> remarks)
             throws IOException, InterruptedException {
-        final Instant startedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        final long startNs = System.nanoTime();
-        final List<Process> processes = new ArrayList<>();
-        final List<@Nullable String> failures = new ArrayList<>();
+        final ForkPlan plan = contest.plan();
+        final boolean livesOn = toKeep.remove(plan.key()) && contest.arms().size() > 1;
+        final Turns turns = new Turns(plan, lengthOf(contest), random);
+        final LiveForks forks = new LiveForks(
+                contest,
+                new LiveForks.Place(block, order, remarks),
+                turns,
+                scratch.resolve(livesOn ? "living-" + order : "fork"),
+                patienceMs(plan));
         hung = false;
-        try (Turns turns = new Turns(random)) {
-            for (int number = 0; number < contest.arms().size(); number++) {
-                processes.add(start(contest, number, turns.seat(number), profilers));
-            }
-            running = List.copyOf(processes);
+        try {
+            forks.start(command, profilers, listener != null);
+            running = forks.processes();
             if (isTimeOver) {
                 return List.of();
             }
-            final int patienceMs = patienceMs(contest.plan());
-            try {
-                turns.call(processes, patienceMs);
-                for (int number = 0; number < processes.size(); number++) {
-                    failures.add(failure(processes.get(number), patienceMs, log(number)));
-                }
-            } catch (final Turns.SilentForkException e) {
-                final String cause = hanging(processes.get(e.number()), e.getMessage(), patienceMs, log(e.number()));
-                final String other = "the fork was stopped because another one hangs: arm="
-                        + contest.arms().get(e.number()).name();
-                for (int number = 0; number < processes.size(); number++) {
-                    failures.add(number == e.number() ? cause : other);
-                    stop(processes.get(number));
-                }
+            forks.run(livesOn, provisional);
+            hung = forks.hasHung();
+            if (forks.isAlive()) {
+                living.put(plan.key(), forks);
             }
+            final List<ForkRecord> records = forks.records(command, listener);
+            release(key -> key.equals(plan.key()) && !hasRoom());
+            return records;
         } finally {
-            processes.forEach(Process::destroyForcibly);
-        }
-        Interruption.waitIfEnding(failures.stream().anyMatch(Objects::nonNull));
-        final double seconds = (System.nanoTime() - startNs) / NS_PER_SECOND / processes.size();
-        final List<ForkRecord> records = new ArrayList<>();
-        for (int number = 0; number < processes.size(); number++) {
-            final String failure = failures.get(number);
-            reportClasses(contest, number, failure == null);
-            final ForkResult result = failure == null ? result(contest, number, remarks) : ForkResult.failed(failure);
-            records.add(new ForkRecord(
-                    ForkRecord.SCHEMA_VERSION,
-                    block,
-                    order + number,
-                    contest.arms().get(number).name(),
-                    contest.plan().benchmark(),
-                    contest.plan().parameters(),
-                    "ns/op",
-                    contest.plan().iterationMs(),
-                    startedAt.toString(),
-                    Math.rint(seconds * 1e3) / 1e3,
-                    result.warmup(),
-                    result.iterations(),
-                    result.percentiles(),
-                    result.histogram(),
-                    result.failure(),
-                    result.details()));
-        }
-        return records;
-    }
-
-    private void reportClasses(final Contest contest, final int number, final boolean hasSucceeded)
-            throws IOException, InterruptedException {
-        final List<ClassLog.Load> loads = ClassLog.read(classLog(number));
-        OperatingSystem.CURRENT.delete(classLog(number));
-        if (listener != null && hasSucceeded) {
-            final Arm arm = contest.arms().get(number);
-            listener.onFork(arm, contest.plan(), module(arm, contest.plan()), loads);
+            if (!living.containsValue(forks)) {
+                forks.close();
+            }
         }
     }
 
-    private Path classLog(final int number) {
-        return scratch.resolve("fork-" + number + ".classes");
-    }
-
-    private ForkResult result(final Contest contest, final int number, final List<String> remarks)
-            throws IOException, InterruptedException {
-        if (Files.notExists(ForkNotes.beside(json(number)))) {
-            return ForkResult.failed("the fork ended without a result: " + tail(log(number)));
+    /** With {@code forceGC}, JMH would collect the garbage before each short turn. */
+    private TurnLength lengthOf(final Contest contest) throws IOException, InterruptedException {
+        final List<String> collects = new ArrayList<>();
+        for (final Arm arm : contest.arms()) {
+            collects.addAll(module(arm, contest.plan()).values("forceGC"));
         }
-        try {
-            return ForkResult.read(
-                    json(number),
-                    command.settings(contest.arms().get(number), contest.plan()),
-                    contest.plan().mostWarmups(),
-                    remarks);
-        } finally {
-            Files.delete(ForkNotes.beside(json(number)));
-        }
-    }
-
-    private Path json(final int number) {
-        return scratch.resolve("fork-" + number + ".json");
-    }
-
-    private Path log(final int number) {
-        return scratch.resolve("fork-" + number + ".log");
-    }
-
-    private Process start(final Contest contest, final int number, final String seat, final List<String> profilers)
-            throws IOException, InterruptedException {
-        OperatingSystem.CURRENT.delete(json(number));
-        final List<String> flags = listener == null ? List.of(seat) : List.of(seat, ClassLog.flag(classLog(number)));
-        return command.of(contest.arms().get(number), contest.plan(), flags, json(number), profilers)
-                .redirectErrorStream(true)
-                .redirectOutput(log(number).toFile())
-                .start();
+        return lengths.computeIfAbsent(
+                contest.plan().key(), key -> new TurnLength(collects.stream().noneMatch(Boolean::parseBoolean)));
     }
 
     private int patienceMs(final ForkPlan plan) {
         final Duration more = plan.mode() == ForkPlan.Mode.SINGLE_SHOT ? SHOT_PATIENCE : morePatience;
         return (int) (MS_PER_SECOND * PATIENCE * plan.seconds() + more.toMillis());
-    }
-
-    private @Nullable String failure(final Process process, final int patienceMs, final Path log)
-            throws IOException, InterruptedException {
-        if (!process.waitFor(hung ? 0 : patienceMs, TimeUnit.MILLISECONDS)) {
-            return hanging(process, "the fork did not end", patienceMs, log);
-        }
-        final int code = process.exitValue();
-        return code == 0 ? null : "the fork ended with exit code " + code + ": " + tail(log);
-    }
-
-    /**
-     * Stops a fork that hangs, and returns the message of its failure. The message shows the stack of the benchmark. If the stack is
-     * unknown, the message shows the fork's last output.
-     */
-    private String hanging(final Process process, final @Nullable String what, final int patienceMs, final Path log)
-            throws IOException, InterruptedException {
-        hung = true;
-        stop(process);
-        final String places = ForeignText.lines(log).stream()
-                .filter(line -> line.startsWith(ForkMain.PLACE))
-                .map(line -> line.substring(ForkMain.PLACE.length()))
-                .distinct()
-                .collect(Collectors.joining(" | "));
-        return what + ": ms=" + patienceMs + ", " + (places.isEmpty() ? tail(log) : "at=" + places);
-    }
-
-    /** Lets a fork run its shutdown hooks, which may delete its files. The caller kills the fork afterwards. */
-    private static void stop(final Process process) throws InterruptedException {
-        process.destroy();
-        process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
-    }
-
-    private static String tail(final Path log) throws IOException {
-        final List<String> lines = ForeignText.lines(log).stream()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith(ForkMain.PLACE))
-                .toList();
-        // JMH prints an exception after the mark <failure>. If there is no such mark, use the last lines.
-        final long before =
-                lines.stream().takeWhile(line -> !line.contains("<failure>")).count();
-        final long skipped = before + 1 < lines.size() ? before + 1 : Math.max(0, lines.size() - TOLD_LINES);
-        return lines.stream().skip(skipped).limit(TOLD_LINES).collect(Collectors.joining(" | "));
     }
 }

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.runner.Defaults;
 
 /**
  * A benchmark, as its build describes it.
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param own JVM flags that replace the inherited ones: {@code @Fork(jvmArgs)}; {@code null} if there are none
  * @param appended JVM flags that come last: {@code @Fork(jvmArgsAppend)}
  * @param modes JMH's short names of the modes that the project requests
+ * @param warmupIterations the number of warm-up iterations that the project declares, or {@link #UNDECLARED}
+ * @param warmupIterationMs the declared length of each, or {@link #UNDECLARED}
  */
 public record JmhBenchmark(
         String name,
@@ -25,7 +29,22 @@ public record JmhBenchmark(
         List<String> prepended,
         @Nullable List<String> own,
         List<String> appended,
-        List<String> modes) {
+        List<String> modes,
+        int warmupIterations,
+        long warmupIterationMs) {
+    /** Stands for a value that the project leaves to JMH. */
+    public static final int UNDECLARED = -1;
+
+    /** Returns the length of the declared warm-up; 0 if there is none. JMH's defaults complete half a declaration. */
+    long warmupMs() {
+        if (warmupIterations == UNDECLARED && warmupIterationMs == UNDECLARED) {
+            return 0;
+        }
+        return (warmupIterations == UNDECLARED ? Defaults.WARMUP_ITERATIONS : warmupIterations)
+                * (warmupIterationMs == UNDECLARED
+                        ? Defaults.WARMUP_TIME.convertTo(TimeUnit.MILLISECONDS)
+                        : warmupIterationMs);
+    }
 
     /** Returns whether this benchmark has a name, which may lack the package or its first parts. */
     public boolean isCalled(final String end) {
@@ -52,6 +71,8 @@ public record JmhBenchmark(
         write(out, own == null ? List.of() : own);
         write(out, appended);
         write(out, modes);
+        out.writeInt(warmupIterations);
+        out.writeLong(warmupIterationMs);
     }
 
     static JmhBenchmark read(final DataInputStream in) throws IOException {
@@ -63,7 +84,8 @@ public record JmhBenchmark(
         final List<String> prepended = texts(in);
         final boolean hasOwn = in.readBoolean();
         final List<String> own = texts(in);
-        return new JmhBenchmark(name, parameters, prepended, hasOwn ? own : null, texts(in), texts(in));
+        return new JmhBenchmark(
+                name, parameters, prepended, hasOwn ? own : null, texts(in), texts(in), in.readInt(), in.readLong());
     }
 
     static void write(final DataOutputStream out, final List<String> texts) throws IOException {

@@ -8,10 +8,11 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -54,6 +55,9 @@ public final class PressureProfiler implements InternalProfiler {
     /** Name of the result: how long the JIT compilers ran or waited for a processor, in ns. */
     static final String COMPILING = "compiling";
 
+    /** Name of the result: Linux's id of a thread that runs the benchmark; 0 if it is unknown. */
+    static final String WORKER_ID = "workerId";
+
     /** Text that appears in the name of every thread that runs the benchmark. */
     static final String WORKER = "-jmh-worker-";
 
@@ -65,18 +69,13 @@ public final class PressureProfiler implements InternalProfiler {
     private static final double NS_PER_US = 1e3;
     private static final long NOT_TOLD = -1;
 
-    private final String prefix;
+    private long workerId;
     private long startNs;
     private ThreadCounts start = new ThreadCounts();
     private long startCpuStallUs;
     private long startIoStallUs;
     private long startSleeps;
     private long[] startTicks = new long[LAST_FIELD];
-
-    /** Creates the profiler. JMH passes the profiler's option, which becomes the prefix of the names of all results. */
-    public PressureProfiler(final String prefix) {
-        this.prefix = prefix;
-    }
 
     @Override
     public String getDescription() {
@@ -99,31 +98,38 @@ public final class PressureProfiler implements InternalProfiler {
     @Override
     public Collection<? extends Result<?>> afterIteration(
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
+        return end(benchmark, Math.max(1, result.getMetadata().getAllOps()), 1).entrySet().stream()
+                .map(figure -> new ScalarResult(figure.getKey(), figure.getValue(), "", AggregationPolicy.AVG))
+                .toList();
+    }
+
+    /** Returns the results since {@link #beforeIteration}, by name. They may cover several turns. */
+    Map<String, Double> end(final BenchmarkParams benchmark, final long operations, final int turns) {
         final double elapsedUs = (System.nanoTime() - startNs) / NS_PER_US;
-        // Ignore one sleep per thread: the thread may already be waiting for its next iteration.
-        final double sleeps = Math.max(0, sleeps() - startSleeps - benchmark.getThreads());
+        // Ignore one sleep per thread and turn: the thread may already be waiting for its next turn.
+        final double sleeps = Math.max(0, sleeps() - startSleeps - (long) turns * benchmark.getThreads());
         final long cpuStallUs = stallUs("cpu");
         final long ioStallUs = stallUs("io");
         final double steal = stealBetween(startTicks, ticks());
         final ThreadCounts end = schedules(benchmark);
         final List<long[]> given = end.since(start);
         start = end;
-        final List<ScalarResult> results = new ArrayList<>();
-        final long operations = Math.max(1, result.getMetadata().getAllOps());
+        final Map<String, Double> results = new HashMap<>();
         if (!given.isEmpty()) {
-            results.add(scalar(CPU, sum(given, 0) / operations));
-            results.add(scalar(QUEUED, sum(given, 1) / operations));
-            results.add(scalar(COMPILING, sum(given, 2)));
+            results.put(CPU, sum(given, 0) / operations);
+            results.put(QUEUED, sum(given, 1) / operations);
+            results.put(COMPILING, sum(given, 2));
+            results.put(WORKER_ID, (double) workerId);
         }
-        results.add(scalar(SLEEPS, sleeps / operations));
+        results.put(SLEEPS, sleeps / operations);
         if (Arrays.stream(startTicks).anyMatch(ticks -> ticks > 0)) {
-            results.add(scalar(STEAL, steal));
+            results.put(STEAL, steal);
         }
         if (cpuStallUs != NOT_TOLD) {
-            results.add(scalar(CPU_PRESSURE, Math.min(1, (cpuStallUs - startCpuStallUs) / elapsedUs)));
+            results.put(CPU_PRESSURE, Math.min(1, (cpuStallUs - startCpuStallUs) / elapsedUs));
         }
         if (ioStallUs != NOT_TOLD) {
-            results.add(scalar(IO_PRESSURE, Math.min(1, (ioStallUs - startIoStallUs) / elapsedUs)));
+            results.put(IO_PRESSURE, Math.min(1, (ioStallUs - startIoStallUs) / elapsedUs));
         }
         return results;
     }
@@ -136,10 +142,6 @@ public final class PressureProfiler implements InternalProfiler {
         return (double) sum;
     }
 
-    private ScalarResult scalar(final String name, final double value) {
-        return new ScalarResult(prefix + name, value, "", AggregationPolicy.AVG);
-    }
-
     private static double stealBetween(final long[] from, final long[] to) {
         long all = 0;
         for (int i = 1; i < LAST_FIELD; i++) {
@@ -149,7 +151,7 @@ public final class PressureProfiler implements InternalProfiler {
     }
 
     /** Returns the {@link #schedule} of all threads except the current one. */
-    private static ThreadCounts schedules(final BenchmarkParams benchmark) {
+    private ThreadCounts schedules(final BenchmarkParams benchmark) {
         final ThreadCounts all = new ThreadCounts();
         try {
             final String self = new File("/proc/thread-self").getCanonicalFile().getName();
@@ -165,12 +167,15 @@ public final class PressureProfiler implements InternalProfiler {
     }
 
     /** Returns what a thread has added to {@link #CPU}, {@link #QUEUED} and {@link #COMPILING}, in ns. */
-    private static long[] schedule(final File task, final BenchmarkParams benchmark) {
+    private long[] schedule(final File task, final BenchmarkParams benchmark) {
         try {
             // Linux keeps only the first 15 bytes of a name.
             final String name = firstLine(new File(task, "comm"));
             final boolean isWorker = name.contains(WORKER)
                     || benchmark.getBenchmark().concat(WORKER).startsWith(name);
+            if (isWorker) {
+                workerId = Long.parseLong(task.getName());
+            }
             final String[] fields = firstLine(new File(task, "schedstat")).split(" ", -1);
             final long ranNs = Long.parseLong(fields[0]);
             final long queuedNs = Long.parseLong(fields[1]);

@@ -2,7 +2,6 @@ package io.balsa.compare.fork;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Decides whether a fork has warmed up: its JIT compiler is nearly idle, and its speed no longer changes. */
 final class Settling {
@@ -12,7 +11,6 @@ final class Settling {
     private static final double IDLE_COMPILER_SHARE = 0.3;
 
     private static final double SAME_SPEED = 1.05;
-    private static final double SLOW = 1.1;
 
     private record Step(double time, double lengthMs, double compilingMs) {}
 
@@ -38,29 +36,6 @@ final class Settling {
                                 * latest.stream().mapToDouble(Step::lengthMs).sum()
                 && (wasSettled || !(isSlower(before, latest) || isSlower(latest, before)));
         return wasSettled;
-    }
-
-    /** Returns for how many iterations the forks of a benchmark have stayed below their final speed: the median of the arm that needs longest. */
-    static int slowIterations(final List<ForkRecord> forks) {
-        return forks.stream()
-                .filter(fork -> !fork.iterations().isEmpty())
-                .collect(Collectors.groupingBy(ForkRecord::arm))
-                .values()
-                .stream()
-                .mapToInt(arm ->
-                        arm.stream().mapToInt(Settling::slowIterations).sorted().toArray()[arm.size() / 2])
-                .max()
-                .orElse(0);
-    }
-
-    /** The first fast iteration ends the count, because a busy machine can only slow iterations down. */
-    private static int slowIterations(final ForkRecord fork) {
-        final List<Double> times = new ArrayList<>(fork.warmup());
-        fork.iterations().forEach(iteration -> times.add(iteration.time()));
-        final List<Double> last =
-                times.stream().skip(Math.max(0, times.size() - WINDOW)).sorted().toList();
-        final double slow = SLOW * last.get(last.size() / 2);
-        return (int) times.stream().takeWhile(time -> time > slow).count();
     }
 
     /** Compares the best and the median times. A busy machine rarely moves both. */

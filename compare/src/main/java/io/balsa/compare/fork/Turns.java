@@ -1,24 +1,18 @@
 package io.balsa.compare.fork;
 
-import io.balsa.compare.platform.ProcessPause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the iterations of several forks take turns. All forks exist at the same time, but only one of them runs.
+ * Lets several forks take turns. All forks exist at the same time, but only one of them runs.
  *
  * <p>The other forks are stopped, with all their threads and child processes. Otherwise a build could empty its queues or collect its garbage
  * during the turn of its opponent, and that work would cost it nothing. Each change of turns still gives a little time away: signals need
@@ -28,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>During the warm-up, a fork without threads of its own is not stopped, so that the compilers of all forks can work at the same time.
  *
  * <p>Most disturbances, such as a busy virtual machine on the same host, last for seconds. If forks ran one after the other, a disturbance could
- * affect one fork but not the next. If each turn lasts a tenth of a second, the disturbance affects all forks equally. In each round, every
+ * affect one fork but not the next. With {@linkplain TurnLength short turns} on a {@link SharedCore}, it affects all forks equally. In each round, every
  * fork has one turn, in a {@link FairOrder}.
  *
  * <p>Source: Bulej, Horký, Tuma, Farquet, Prokopec, "Duet Benchmarking: Improving Measurement Accuracy in the Cloud", ICPE 2020. In that paper,
@@ -38,7 +32,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Turns implements AutoCloseable {
     private static final int LOOK_MS = 50;
-    private static final int NO_MESSAGE = -1;
+    /** A benchmark with threads of its own runs this many iterations in a row. */
+    private static final int LONG_TURN = 4;
+
+    /** Up to this ratio of processor time to wall time, no other thread works beside the benchmark. */
+    private static final double ONE_THREAD_SHARE = 1.1;
 
     /** A fork sent nothing for too long. */
     static final class SilentForkException extends IOException {
@@ -57,18 +55,25 @@ final class Turns implements AutoCloseable {
         }
     }
 
-    private record Seat(int number, Socket socket, Process process) {}
-
     private final ServerSocket server;
     private final FairOrder<Seat> order;
-    private final Map<Seat, ProcessPause> pauses = new HashMap<>();
+    private final SharedCore core = new SharedCore();
+    private final List<Seat> seats = new ArrayList<>();
+    private final ForkPlan plan;
+    private final TurnLength length;
+
+    private @Nullable Seat previous;
+    private double previousNs;
+    private boolean hasOwnThreads;
 
     /**
      * Opens a port for the forks, on the loopback interface only.
      *
      * @param random decides the order in each round
      */
-    Turns(final Random random) throws IOException {
+    Turns(final ForkPlan plan, final TurnLength length, final Random random) throws IOException {
+        this.plan = plan;
+        this.length = length;
         order = new FairOrder<>(random);
         server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         server.setSoTimeout(LOOK_MS);
@@ -84,139 +89,120 @@ final class Turns implements AutoCloseable {
     }
 
     /**
-     * Runs rounds until all forks have ended.
+     * Waits until every fork has connected or ended.
      *
-     * @param forks the processes, in the order of their numbers
-     * @param patienceMs maximum time to wait for the next message from a fork
-     * @throws SilentForkException if a fork sent nothing for that time
+     * @param forks in the order of their numbers
+     * @param patienceMs maximum time to wait for a message from a fork, now and later
      */
-    void call(final List<Process> forks, final int patienceMs) throws IOException {
-        final List<Seat> waiting = seated(forks, patienceMs);
-        try {
-            for (final Seat fork : List.copyOf(waiting)) {
-                turn(fork, waiting, NO_MESSAGE);
-            }
-            int flags = TurnProfiler.DONE;
-            while (!waiting.isEmpty()) {
-                final int previous = flags;
-                flags &= TurnProfiler.HAS_THREADS;
-                for (final Seat fork : order.next(waiting)) {
-                    flags |= Math.max(0, turn(fork, waiting, previous));
+    void await(final List<Seat> forks, final int patienceMs) throws IOException {
+        seats.addAll(forks);
+        final long startNs = System.nanoTime();
+        for (final Seat missing : forks) {
+            while (!missing.isWaiting() && missing.process.isAlive()) {
+                if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(patienceMs)) {
+                    throw new SilentForkException(missing.number, "the fork never began its first iteration");
                 }
-            }
-        } finally {
-            for (final ProcessPause pause : pauses.values()) {
-                pause.end();
-            }
-            for (final Seat fork : waiting) {
-                fork.socket().close();
+                accept(patienceMs);
             }
         }
     }
 
-    /**
-     * Lets a fork run until its next message, and stops it again. The other threads of the fork get free time between its iterations.
-     * So its message is sent and the next pause is prepared before the fork continues.
-     *
-     * @return the answer; negative if the fork has ended
-     */
-    private int turn(final Seat fork, final List<Seat> waiting, final int message) throws IOException {
-        final ProcessPause following = new ProcessPause();
-        if (ProcessPause.IS_POSSIBLE && waiting.size() > 1) {
-            following.prepare(Stream.concat(
-                    Stream.of(fork.process().toHandle()), fork.process().descendants()));
-        }
-        if (message != NO_MESSAGE) {
-            tell(message, fork);
-        }
-        final ProcessPause current = pauses.put(fork, following);
-        if (current != null) {
-            current.end();
-        }
-        final int answer = next(fork, waiting);
-        if (answer >= 0 && (answer & (TurnProfiler.WARMING | TurnProfiler.HAS_THREADS)) != TurnProfiler.WARMING) {
-            following.begin();
-        } else {
-            following.end();
-        }
-        return answer;
-    }
-
-    private static void tell(final int what, final Seat fork) {
+    private void accept(final int patienceMs) throws IOException {
         try {
-            fork.socket().getOutputStream().write(what);
-        } catch (final IOException e) {
-            // The fork has ended. The next read from its connection detects this and removes the fork.
+            final Socket fork = server.accept();
+            fork.setSoTimeout(patienceMs);
+            fork.setTcpNoDelay(true);
+            final int number = fork.getInputStream().read();
+            if (number < 0 || number >= seats.size()) {
+                fork.close(); // The fork died immediately, or another program has connected.
+            } else {
+                seats.get(number).connect(fork);
+            }
+        } catch (final SocketTimeoutException e) {
             return;
         }
     }
 
-    /** Returns the next message of a fork. If the fork has ended, it is removed. */
-    private static int next(final Seat fork, final List<Seat> waiting) throws IOException {
-        final int message = heard(fork);
-        if (message < 0) {
-            waiting.remove(fork);
-            fork.socket().close();
-        }
-        return message;
+    /** Returns the forks that can run another iteration. */
+    List<Seat> waiting() {
+        return seats.stream().filter(Seat::isWaiting).toList();
     }
 
-    private static int heard(final Seat fork) throws IOException {
+    /**
+     * Lets each fork run one iteration, or several if the benchmark has threads of its own.
+     *
+     * @param most the limit for their number
+     * @param ends whether the forks end after that many
+     * @return the number of iterations
+     * @throws SilentForkException if a fork sent nothing for too long
+     */
+    int iterate(final int most, final boolean isMeasured, final boolean ends) throws IOException, InterruptedException {
+        final List<ForkResult> results =
+                waiting().stream().map(fork -> fork.result).toList();
+        core.update(waiting());
+        hasOwnThreads |= results.stream().anyMatch(fork -> fork.latest().has(TurnReport.OWN_THREADS));
+        final int inRow = hasOwnThreads ? Math.min(most, LONG_TURN) : 1;
+        final int rounds = hasOwnThreads ? 1 : length.turnsPerIteration(plan, results);
+        previous = null;
+        for (int round = 1; round <= rounds; round++) {
+            for (final Seat fork : order.next(waiting())) {
+                for (int count = 1; count <= inRow && fork.isWaiting(); count++) {
+                    final int lengthMs = (plan.iterationMs() + round - 1) / rounds;
+                    turn(
+                            fork,
+                            new TurnOrder(
+                                    lengthMs, isMeasured, round == rounds, ends && count == most && round == rounds));
+                }
+            }
+        }
+        // This process needs a moment before the next turn. Other threads must not use it.
+        if (hasOwnThreads && seats.size() > 1) {
+            stop();
+        }
+        return inRow;
+    }
+
+    private void turn(final Seat fork, final TurnOrder next) throws IOException {
+        for (final Seat other : seats) {
+            if (!other.equals(fork) && mustStop(other.result.latest(), next)) {
+                other.stop();
+            }
+        }
         try {
-            return fork.socket().getInputStream().read();
+            final double ns = fork.turn(next).map(TurnReport::ns).orElse(Double.NaN);
+            if (fork.equals(previous) && !hasOwnThreads) {
+                length.add(fork.number, previousNs, ns);
+            }
+            previous = fork;
+            previousNs = ns;
         } catch (final SocketTimeoutException e) {
-            throw new SilentForkException(fork.number(), "the fork made no progress");
-        } catch (final IOException e) {
-            // The fork ended without a message.
-            return -1;
+            throw new SilentForkException(fork.number, "the fork made no progress");
         }
     }
 
-    /** Waits until every fork has connected or ended. */
-    private List<Seat> seated(final List<Process> forks, final int patienceMs) throws IOException {
-        final @Nullable Seat[] seats = new Seat[forks.size()];
-        final long startNs = System.nanoTime();
-        for (int missing = firstMissing(forks, seats); missing >= 0; missing = firstMissing(forks, seats)) {
-            if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(patienceMs)) {
-                for (final Seat seat : seats) {
-                    if (seat != null) {
-                        seat.socket().close();
-                    }
-                }
-                throw new SilentForkException(missing, "the fork never began its first iteration");
-            }
-            try {
-                final Socket fork = server.accept();
-                fork.setSoTimeout(patienceMs);
-                fork.setTcpNoDelay(true);
-                final int seat = fork.getInputStream().read();
-                if (seat < 0 || seat >= seats.length) {
-                    fork.close(); // The fork died immediately, or another program has connected.
-                    continue;
-                }
-                seats[seat] = new Seat(seat, fork, forks.get(seat));
-            } catch (final SocketTimeoutException e) {
-                continue;
-            }
-        }
-        return new ArrayList<>(Arrays.stream(seats)
-                .filter(Objects::nonNull)
-                .map(Objects::requireNonNull)
-                .toList());
+    /** A signal wakes every thread of a JVM, which takes a good part of a short turn. So an idle fork is not stopped for such a turn. */
+    private boolean mustStop(final TurnReport latest, final TurnOrder next) {
+        final boolean isIdle = latest.get(AllocationMeter.COLLECTIONS) == 0
+                && latest.get(PressureProfiler.CPU) <= ONE_THREAD_SHARE * latest.ns();
+        return hasOwnThreads
+                || latest.has(TurnReport.OWN_THREADS)
+                || (next.isMeasured() && !(isIdle && next.lengthMs() < plan.iterationMs()));
     }
 
-    /** Returns the number of a fork that runs but has not connected; -1 if there is none. */
-    private static int firstMissing(final List<Process> forks, final @Nullable Seat[] seats) {
-        for (int i = 0; i < seats.length; i++) {
-            if (seats[i] == null && forks.get(i).isAlive()) {
-                return i;
-            }
+    /** Stops all forks until their next turn. */
+    void stop() throws IOException {
+        for (final Seat fork : seats) {
+            fork.stop();
         }
-        return -1;
     }
 
+    /** Lets all forks end. */
     @Override
     public void close() throws IOException {
-        server.close();
+        try (server) {
+            for (final Seat fork : seats) {
+                fork.leave();
+            }
+        }
     }
 }

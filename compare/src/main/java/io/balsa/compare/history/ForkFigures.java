@@ -12,8 +12,8 @@ import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Quantity;
 import io.balsa.compare.verdict.Question;
-import io.balsa.compare.verdict.SignedRank;
 import io.balsa.compare.verdict.Starts;
+import io.balsa.compare.verdict.StoppingRule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -57,7 +57,7 @@ public final class ForkFigures {
     public static Map<String, Estimate> effects(final List<ForkRecord> forks, final String armA, final String armB) {
         final Map<String, Estimate> effects = new LinkedHashMap<>();
         final boolean areStarts = Starts.areIn(forks);
-        final int fewest = areStarts ? Starts.FEWEST_PAIRS : SignedRank.fewestPairs(Question.CONFIDENCE);
+        final int fewest = areStarts ? Starts.FEWEST_PAIRS : StoppingRule.FORKS.fewestPairs();
         for (final ForkPairs pairs : ForkPairs.of(forks, armA, armB)) {
             if (pairs.armA().size() < fewest) {
                 continue;

@@ -1,62 +1,77 @@
 package io.balsa.compare.platform;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Stops processes with SIGSTOP, and continues them. Does nothing on a system without signals. Threading: one thread at a time. */
+/**
+ * Stops processes with SIGSTOP, and continues them. Does nothing on a system without signals.
+ *
+ * <p>One shell sends all signals until {@link #end}, so a pause costs no new process. A stopped process cannot notice that this JVM was killed.
+ * So the shell continues the processes when its input ends.
+ *
+ * <p>Threading: one thread at a time.
+ */
 public final class ProcessPause {
     /** Whether this system can stop processes. */
     public static final boolean IS_POSSIBLE = OperatingSystem.CURRENT.canPause();
 
-    private @Nullable Process pauser;
+    private static final String SCRIPT =
+            "trap '' HUP INT TERM PIPE; while read pids; do kill -STOP $pids; echo; read end; kill -CONT $pids; done";
 
-    /** Stops the given processes, or continues those that were stopped. */
+    private @Nullable Process shell;
+    private boolean hasStopped;
+
+    /** Stops the given processes, or continues those that were stopped and ends the shell. */
     public void set(final boolean isPaused, final Stream<ProcessHandle> processes) throws IOException {
-        if (!isPaused) {
+        if (isPaused) {
+            begin(processes);
+        } else {
             end();
-        } else if (pauser == null) {
-            prepare(processes);
-            begin();
         }
     }
 
-    /** Does the slow part of a pause in advance, so that {@link #begin} needs only a moment. */
-    public void prepare(final Stream<ProcessHandle> processes) throws IOException {
+    /** Stops processes, unless some are stopped already. */
+    public void begin(final Stream<ProcessHandle> processes) throws IOException {
+        if (hasStopped || !IS_POSSIBLE) {
+            return;
+        }
         final String pids = processes
                 .filter(ProcessHandle::isAlive)
-                .map(process -> " " + process.pid())
-                .collect(Collectors.joining());
-        if (!pids.isEmpty() && IS_POSSIBLE) {
-            // A stopped process cannot notice that this JVM was killed. So a shell continues the processes when its
-            // input ends.
-            pauser = new ProcessBuilder(
-                            "/bin/sh",
-                            "-c",
-                            "trap '' HUP INT TERM PIPE; echo; read begin || exit; kill -STOP" + pids
-                                    + "; echo; read end; kill -CONT" + pids)
+                .map(process -> Long.toString(process.pid()))
+                .collect(Collectors.joining(" "));
+        if (shell == null) {
+            shell = new ProcessBuilder("/bin/sh", "-c", SCRIPT)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            pauser.getInputStream().read();
+        }
+        tell(shell, pids);
+        shell.getInputStream().read();
+        hasStopped = true;
+    }
+
+    /** Continues the stopped processes, and keeps the shell for the next pause. */
+    public void resume() throws IOException {
+        if (shell != null && hasStopped) {
+            tell(shell, "");
+            hasStopped = false;
         }
     }
 
-    /** Stops the prepared processes. */
-    public void begin() throws IOException {
-        if (pauser != null) {
-            pauser.getOutputStream().write('\n');
-            pauser.getOutputStream().flush();
-            pauser.getInputStream().read();
-        }
+    private static void tell(final Process shell, final String line) throws IOException {
+        shell.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+        shell.getOutputStream().flush();
     }
 
-    /** Continues the stopped processes, or cancels a pause that has not begun. */
+    /** Continues the stopped processes, and ends the shell. */
     public void end() throws IOException {
-        if (pauser != null) {
-            pauser.getOutputStream().close();
-            pauser.onExit().join();
-            pauser = null;
+        if (shell != null) {
+            shell.getOutputStream().close();
+            shell.onExit().join();
+            shell = null;
+            hasStopped = false;
         }
     }
 }

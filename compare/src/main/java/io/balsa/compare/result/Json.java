@@ -67,6 +67,15 @@ public final class Json {
         replace(file, bytes.toByteArray());
     }
 
+    /** Replaces a file with one record per line, in one step. */
+    public static void writeLines(final Path file, final List<?> records) throws IOException {
+        final StringBuilder lines = new StringBuilder();
+        for (final Object record : records) {
+            lines.append(line(record)).append('\n');
+        }
+        replace(file, lines.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
     private static void replace(final Path file, final byte[] content) throws IOException {
         final Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
         Files.write(unfinished, content);

@@ -3,7 +3,6 @@ package io.balsa.compare.verdict;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -14,8 +13,6 @@ import java.util.Optional;
  * Student's t. If the mean is beyond the margin but not yet certain, the benchmark does not pass.
  */
 final class Bursts {
-    /** The check is a second chance for a false alarm. It may add only this share of the error rate. */
-    private static final double ERROR_SHARE = 0.2;
     /** If total and median differ by less than this share of the margin, there are no bursts that matter. */
     private static final double LEAST_SHARE = 0.2;
 
@@ -30,27 +27,21 @@ final class Bursts {
                 || Math.abs(effect - mean(pairs.logRatios(Metric.WALL_TIME))) < LEAST_SHARE * question.margin()) {
             return Optional.empty();
         }
-        final Estimate strict = Estimate.ofMean(ratios, 1 - ERROR_SHARE * question.alpha());
-        final Estimate total = new Estimate(
-                effect,
-                strict.low(),
-                strict.high(),
-                strict.confidence(),
-                Math.min(1, strict.p() / ERROR_SHARE),
-                ratios.length);
+        final Estimate total = Estimate.ofMean(ratios, StoppingRule.FORKS.confidence(question));
         final Outcome outcome = question.answer(total);
-        final boolean passes = typical == Outcome.EQUIVALENT || typical == Outcome.IMPROVED;
+
         final boolean isSuspect = effect > 0
                 && (metric != Metric.PROCESSOR_TIME
                         || undisturbed(pairs.armB()) - undisturbed(pairs.armA()) > question.margin());
-        return (outcome.isChange() ? outcome != typical : passes && isSuspect) ? Optional.of(total) : Optional.empty();
+        return (outcome.isChange() ? outcome != typical : typical.passes() && isSuspect)
+                ? Optional.of(total)
+                : Optional.empty();
     }
 
     /** Returns the mean logarithm of the total times, without the waits for a processor, which other processes cause. */
     private static double undisturbed(final List<ForkRecord> forks) {
         return mean(forks.stream()
-                .mapToDouble(fork -> Metric.logOfTotal(
-                        fork, i -> Math.max(i.cpu(), i.time() - Objects.requireNonNullElse(i.queued(), 0.0))))
+                .mapToDouble(fork -> Metric.logOfTotal(fork, Metric::undisturbed))
                 .toArray());
     }
 

@@ -9,7 +9,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * An estimated effect with its confidence interval. The effect is the change from arm A to arm B. The values are natural logarithms of the ratio
  * B / A: 0 means no difference, and a positive value means that B takes longer.
  *
- * @param effect the Hodges-Lehmann estimate
+ * @param effect the mean, or the Hodges-Lehmann estimate
  * @param low lower end of the interval
  * @param high upper end of the interval
  * @param confidence confidence of the interval; may be higher than requested, because a rank test allows only certain confidence levels
@@ -17,6 +17,16 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * @param n number of pairs of forks; without pairs, number of forks in the smaller arm
  */
 public record Estimate(double effect, double low, double high, double confidence, double p, int n) {
+    /** With this many pairs more than the fewest, an interval of ranks no longer ends at the most extreme pair. */
+    private static final int SPARE_PAIRS = 3;
+
+    /** Returns the centre of at least two differences. Ranks resist outliers, but few pairs reach a high confidence only with Student's t. */
+    static Estimate ofPairs(final double[] differences, final double confidence) {
+        return differences.length < SignedRank.fewestPairs(confidence) + SPARE_PAIRS
+                ? ofMean(differences, confidence)
+                : SignedRank.of(differences, confidence);
+    }
+
     /** Returns the mean of at least two values, with Student's interval. */
     static Estimate ofMean(final double[] values, final double confidence) {
         final TDistribution t = TDistribution.of(values.length - 1);
@@ -28,7 +38,7 @@ public record Estimate(double effect, double low, double high, double confidence
                 mean - half,
                 mean + half,
                 confidence,
-                2 * t.survivalProbability(Math.abs(mean) / error),
+                mean == 0 ? 1 : 2 * t.survivalProbability(Math.abs(mean) / error),
                 values.length);
     }
 
@@ -41,10 +51,9 @@ public record Estimate(double effect, double low, double high, double confidence
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%s, interval %s to %s, p %.2g, n %d",
+                "%s, interval %s, p %.2g, n %d",
                 Percent.signed(effect),
-                Percent.signed(low),
-                Percent.signed(high),
+                Percent.interval(this, false),
                 p,
                 n);
     }

@@ -100,8 +100,13 @@ public record ForkPairs(String key, List<ForkRecord> armA, List<ForkRecord> armB
     }
 
     /** Returns whether all forks have a quantity, and there are enough pairs for an interval. */
-    public boolean canCompare(final Quantity quantity, final double confidence) {
-        return armA.size() >= SignedRank.fewestPairs(confidence) && quantity.isIn(armA) && quantity.isIn(armB);
+    public boolean canCompare(final Quantity quantity) {
+        return armA.size() >= StoppingRule.FORKS.fewestPairs() && quantity.isIn(armA) && quantity.isIn(armB);
+    }
+
+    /** Returns the pairs from one index up to, but without, another. */
+    public ForkPairs range(final int from, final int to) {
+        return new ForkPairs(key, armA.subList(from, to), armB.subList(from, to), failed, single);
     }
 
     /** Returns the number of forks that ran. */

@@ -4,12 +4,13 @@ import io.balsa.compare.fork.ForkRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.DoubleStream;
 
 /**
  * Judges all benchmarks of a comparison together. With more benchmarks, it is more likely that one of them looks slower by chance.
  *
  * <p>Holm's adjustment is therefore applied to the p-values of all benchmarks. A verdict "slower" or "faster" is withdrawn if its adjusted
- * p-value is above {@link Question#alpha}. This limits the probability that a comparison of identical code reports any change. The limit
+ * p-value is above the error rate of an interval. This limits the probability that a comparison of identical code reports any change. The limit
  * does not depend on the number of benchmarks, nor on correlations between them.
  *
  * <p>The verdict "not slower by more than the margin" needs no adjustment, because a comparison passes only if this is proven for every
@@ -30,12 +31,35 @@ public final class Gate {
         if (Starts.areIn(forks)) {
             return Starts.judge(compared, question);
         }
-        for (final ForkPairs pairs :
-                compared.stream().flatMap(whole -> whole.withMethods().stream()).toList()) {
-            family.add(Judge.paired(pairs, question));
-            family.addAll(TailVerdicts.paired(pairs, question));
+        for (final ForkPairs all : compared) {
+            final ForkPairs pairs = LateTurns.mature(all, question);
+            final List<Verdict> early = verdicts(pairs, question, StoppingRule.FORKS.confidence(question));
+            family.addAll(
+                    StoppingRule.ends(early)
+                            ? early
+                            : verdicts(pairs, question, StoppingRule.FORKS.lastConfidence(question)));
         }
-        return judge(family, question);
+        return judge(family, StoppingRule.FORKS.lastConfidence(question), family.size());
+    }
+
+    /**
+     * Judges one benchmark while the others still run. Whatever they show later, Holm's adjustment withdraws none of these verdicts.
+     *
+     * @param size number of verdicts in the whole comparison
+     */
+    public static List<Verdict> among(final ForkPairs pairs, final Question question, final int size) {
+        final double confidence = StoppingRule.FORKS.confidence(question);
+        // The wall time and the total time are further chances for a false alarm, so even one verdict counts as two.
+        return judge(verdicts(pairs, question, confidence), confidence, Math.max(2, size));
+    }
+
+    private static List<Verdict> verdicts(final ForkPairs whole, final Question question, final double confidence) {
+        final List<Verdict> verdicts = new ArrayList<>();
+        for (final ForkPairs pairs : whole.withMethods()) {
+            verdicts.add(Judge.paired(pairs, question, confidence));
+            verdicts.addAll(TailVerdicts.paired(pairs, question, confidence));
+        }
+        return verdicts;
     }
 
     /**
@@ -83,10 +107,18 @@ public final class Gate {
 
     /** Returns the verdicts in the same order. A slowdown or speed-up is withdrawn if it is not significant after Holm's adjustment. */
     public static List<Verdict> judge(final List<Verdict> family, final Question question) {
+        return judge(family, question.confidence(), family.size());
+    }
+
+    private static List<Verdict> judge(final List<Verdict> family, final double confidence, final int size) {
         // Benchmarks that look changed run first. So the others count, even if they have no estimate yet.
-        final double[] p = family.stream()
-                .mapToDouble(verdict ->
-                        verdict.estimate() == null ? 1 : verdict.estimate().p())
+        final double[] p = DoubleStream.concat(
+                        family.stream()
+                                .mapToDouble(verdict -> verdict.estimate() == null
+                                        ? 1
+                                        : verdict.estimate().p()),
+                        DoubleStream.generate(() -> 1))
+                .limit(Math.max(size, family.size()))
                 .toArray();
         final double[] adjusted = Holm.adjust(p);
         final List<Verdict> judged = new ArrayList<>(family.size());
@@ -95,7 +127,7 @@ public final class Gate {
             final Estimate estimate = verdict.estimate();
             final double survives = adjusted[judged.size()];
             judged.add(
-                    estimate != null && verdict.outcome().isChange() && survives > question.alpha()
+                    estimate != null && verdict.outcome().isChange() && survives > 1 - confidence
                             ? takeBack(verdict, estimate, survives, p.length)
                             : verdict);
         }

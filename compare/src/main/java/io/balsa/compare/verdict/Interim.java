@@ -1,16 +1,17 @@
 package io.balsa.compare.verdict;
 
-import java.util.Objects;
+import io.balsa.compare.fork.ScoreUnit;
 import org.apache.commons.statistics.descriptive.Median;
 
-/** What the pairs of a benchmark show before its verdict. It guides the order of the forks, informs the user, and decides nothing. */
+/** What the pairs of a benchmark show before its verdict. It guides the order of the forks, and informs the user. */
 public final class Interim {
+    static final String UNCERTAIN = "nothing is certain yet";
+
     private Interim() {}
 
     /** Returns whether the estimate is beyond the margin, in either direction. */
     public static boolean looksChanged(final ForkPairs pairs, final Question question) {
-        return pairs.withMethods().stream()
-                .anyMatch(part -> Math.abs(Median.withDefaults().evaluate(ratios(part))) > question.margin());
+        return pairs.withMethods().stream().anyMatch(part -> Math.abs(effect(part)) > question.margin());
     }
 
     /** Returns both scores: {@code 507.0 to 147.0 ops/s}. There must be a pair. */
@@ -19,20 +20,41 @@ public final class Interim {
         return JmhScore.digits(score.mean(pairs.armA())) + " to " + score.text(score.mean(pairs.armB()));
     }
 
-    /** Returns the estimate and its interval. Until there are enough pairs for ranks, the interval is Student's. There must be a pair. */
-    public static String change(final ForkPairs pairs, final Question question) {
-        final boolean isRate = JmhScore.of(pairs.armB()).unit().isRate();
-        final double[] ratios = ratios(pairs);
-        if (ratios.length == 1) {
-            return Percent.ofScore(ratios[0], isRate) + ", 1 pair";
-        }
-        final Estimate estimate = Objects.requireNonNullElse(
-                Judge.paired(pairs, question).estimate(), Estimate.ofMean(ratios, question.confidence()));
-        return Percent.ofScore(estimate.effect(), isRate) + " (" + Percent.interval(estimate, isRate) + "), "
-                + ratios.length + " pairs";
+    /** Returns whether the estimate is a slowdown beyond the margin. */
+    public static boolean looksSlower(final ForkPairs pairs, final Question question) {
+        return pairs.withMethods().stream().anyMatch(part -> effect(part) > question.margin());
     }
 
-    private static double[] ratios(final ForkPairs pairs) {
-        return pairs.logRatios(Metric.choose(pairs.armA(), pairs.armB()));
+    /** Returns the estimate: {@code +1.2%, 2 pairs}. There must be a pair. */
+    public static String change(final ForkPairs pairs) {
+        final int count = pairs.armA().size();
+        return Percent.ofScore(effect(pairs), JmhScore.of(pairs.armB()).unit().isRate()) + ", " + count
+                + (count == 1 ? " pair" : " pairs");
+    }
+
+    /** Returns the scores of a pair that still runs, from its times per operation. */
+    public static String provisional(final ScoreUnit unit, final double oldNs, final double newNs) {
+        return "provisional: " + JmhScore.digits(unit.fromNs(oldNs)) + " to "
+                + new JmhScore(unit).text(unit.fromNs(newNs)) + ", "
+                + Percent.ofScore(Math.log(newNs / oldNs), unit.isRate());
+    }
+
+    /** Returns what the interval of a planned check proves about the time: {@code not slower by more than 12%}. */
+    public static String certain(final Verdict checked) {
+        final Estimate estimate = checked.estimate();
+        if (estimate == null || checked.outcome() == Outcome.UNSTABLE) {
+            return UNCERTAIN;
+        }
+        if (estimate.high() < 0) {
+            return "faster by at least " + Percent.unsigned(-estimate.high());
+        }
+        return estimate.low() > 0 && estimate.effect() > checked.band().change()
+                ? "slower by at least " + Percent.unsigned(estimate.low())
+                : "not slower by more than " + Percent.unsigned(estimate.high());
+    }
+
+    /** Returns the median of the pairs; NaN without any. */
+    static double effect(final ForkPairs pairs) {
+        return Median.withDefaults().evaluate(pairs.logRatios(Metric.choose(pairs.armA(), pairs.armB())));
     }
 }

@@ -24,12 +24,13 @@ public final class Judge {
     private Judge() {}
 
     /** Judges one benchmark from pairs of forks. The two forks of a pair ran their iterations in turns. */
-    public static Verdict paired(final ForkPairs pairs, final Question question) {
+    public static Verdict paired(final ForkPairs pairs, final Question question, final double confidence) {
         final List<ForkRecord> armA = pairs.armA();
         final List<ForkRecord> armB = pairs.armB();
         final Metric metric = Metric.choose(armA, armB);
         final List<String> failures = Stability.failures(pairs.failed(), pairs.forks());
-        final int fewest = SignedRank.fewestPairs(question.confidence());
+        final int fewest = StoppingRule.FORKS.fewestPairs();
+
         if (armA.size() < fewest) {
             return unmeasured(
                     pairs.key(),
@@ -38,9 +39,9 @@ public final class Judge {
                     "too few pairs of forks: found=" + armA.size() + ", expected=" + fewest,
                     failures);
         }
-        final Estimate estimate = metric.paired(pairs, question.confidence());
+        final Estimate estimate = metric.paired(pairs, confidence);
         final Metric other = metric.twin();
-        final Estimate twin = other.isIn(armA) && other.isIn(armB) ? other.paired(pairs, question.confidence()) : null;
+        final Estimate twin = other.isIn(armA) && other.isIn(armB) ? other.paired(pairs, confidence) : null;
         final boolean hadTwoSpeeds = SharedSpeed.madeGroups(pairs, metric);
         final Verdict decided = decide(pairs.key(), metric, estimate, twin, question);
         final boolean ignoresTrend = metric == Metric.TOTAL_TIME

@@ -95,6 +95,21 @@ public enum Metric implements Quantity {
         return computed + Math.min(queued / time, Math.max(0, 1 - computed));
     }
 
+    /** Returns the wall time of one thread without its waits for a processor, which other processes cause. */
+    static double undisturbed(final ForkRecord.Iteration iteration) {
+        return Math.max(iteration.cpu(), iteration.time() - Objects.requireNonNullElse(iteration.queued(), 0.0));
+    }
+
+    /** Returns the logarithm of {@code other / one} for each measured iteration that both forks have. */
+    static double[] logRatios(
+            final ForkRecord one, final ForkRecord other, final ToDoubleFunction<ForkRecord.Iteration> cost) {
+        return IntStream.range(
+                        0, Math.min(one.iterations().size(), other.iterations().size()))
+                .mapToDouble(i -> Math.log(cost.applyAsDouble(other.iterations().get(i))
+                        / cost.applyAsDouble(one.iterations().get(i))))
+                .toArray();
+    }
+
     /** Returns the other metric. */
     public Metric twin() {
         return this == WALL_TIME ? PROCESSOR_TIME : WALL_TIME;
@@ -133,11 +148,7 @@ public enum Metric implements Quantity {
         if (this == TOTAL_TIME || rounds != other.iterations().size()) {
             return logOf(other) - logOf(one);
         }
-        return Median.withDefaults()
-                .evaluate(IntStream.range(0, rounds)
-                        .mapToDouble(round -> Math.log(of(other.iterations().get(round))
-                                / of(one.iterations().get(round))))
-                        .toArray());
+        return Median.withDefaults().evaluate(logRatios(one, other, this::of));
     }
 
     @Override

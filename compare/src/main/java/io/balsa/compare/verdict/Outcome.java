@@ -20,4 +20,9 @@ public enum Outcome {
     public boolean isChange() {
         return this == REGRESSED || this == IMPROVED;
     }
+
+    /** Returns whether this outcome lets a comparison pass. */
+    public boolean passes() {
+        return this == EQUIVALENT || this == IMPROVED;
+    }
 }

@@ -1,6 +1,8 @@
 package io.balsa.compare.verdict;
 
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats logarithms of ratios: small changes as percentages, and changes by a factor of 2 or more as factors. */
 public final class Percent {
@@ -23,11 +25,12 @@ public final class Percent {
         return isRate && !isLarge(logRatio) ? "rate " + signed(-logRatio) : signed(logRatio);
     }
 
-    /** Returns the interval of a score's change: {@code +4.1% to +5.2%}. */
+    /** Returns the interval of a score's change. Both ends have one form: {@code +4.1% to +5.2%}, {@code 1.6× slower to 2.1× slower}. */
     public static String interval(final Estimate estimate, final boolean isRate) {
-        return isRate
-                ? signed(-estimate.high(), "faster", "slower") + " to " + signed(-estimate.low(), "faster", "slower")
-                : signed(estimate.low()) + " to " + signed(estimate.high());
+        final boolean hasFactors = isLarge(estimate.low()) || isLarge(estimate.high());
+        return Stream.of(isRate ? estimate.high() : estimate.low(), isRate ? estimate.low() : estimate.high())
+                .map(end -> hasFactors ? factor(end) + (end > 0 ? " slower" : " faster") : signed(isRate ? -end : end))
+                .collect(Collectors.joining(" to "));
     }
 
     /** Returns whether a change is shown as a factor. The limit is just below 2, because logarithms are rounded. */
@@ -39,7 +42,7 @@ public final class Percent {
         final double factor = Math.exp(Math.abs(logRatio));
         return Double.isInfinite(factor)
                 ? "∞×"
-                : String.format(Locale.ROOT, factor < 9.95 ? "%.1f×" : "%,.0f×", factor);
+                : String.format(Locale.ROOT, factor < 1.45 ? "%.2f×" : factor < 9.95 ? "%.1f×" : "%,.0f×", factor);
     }
 
     /** Returns a range around a value: {@code ±2.0%}. */

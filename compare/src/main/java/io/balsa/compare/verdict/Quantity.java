@@ -40,10 +40,10 @@ public interface Quantity {
 
     /**
      * Estimates how build B differs from build A, from forks of A and B that ran alternately. There must be at least
-     * {@link SignedRank#fewestPairs} pairs for the given confidence.
+     * two pairs.
      */
     default Estimate paired(final ForkPairs pairs, final double confidence) {
-        return SignedRank.of(pairs.logRatios(this), confidence);
+        return Estimate.ofPairs(pairs.logRatios(this), confidence);
     }
 
     /**

@@ -4,9 +4,10 @@ package io.balsa.compare.verdict;
  * The question of every comparison: is B slower than A by more than a margin?
  *
  * <p>A comparison can be continued with more forks, and is then judged again. Each judgement is called a <em>look</em>. Each look can give a
- * wrong answer. To limit the total error rate, each look is allowed half the error rate of the previous look. The first uses 95% intervals,
- * the second 97.5%, the third 98.75%. An answer relies on only one end of the interval, and is wrong only if the true effect is beyond that
- * end. For a 95% interval, this happens in 2.5% of comparisons. So the total error rate is 2.5% + 1.25% + ..., which stays below 5%.
+ * wrong answer. To limit the total error rate, each look is allowed half the error rate of the previous look. The first may be wrong as
+ * often as one 95% interval, and the second as a 97.5% interval. An answer relies on only one end of the interval. So the total error rate is about
+ * 2.5% + 1.25% + ..., which is twice that of the first look.
+ * The {@link StoppingRule} divides the error rate of a look among its checks.
  *
  * @param margin the slowdown that the user accepts, as the natural logarithm of a ratio, above 0
  * @param look number of this look; the first look at a comparison has the number 1
@@ -23,8 +24,6 @@ public record Question(double margin, int look) {
 
     /** Maximum number of looks (times that a comparison is judged). The error rate allowed for the last look is practically 0. */
     private static final int LAST_LOOK = 30;
-
-    private static final double EARLY_SHARE = 0.02;
 
     /** Checks the values. */
     public Question {
@@ -65,17 +64,7 @@ public record Question(double margin, int look) {
         return 1 - alpha();
     }
 
-    /**
-     * Returns the confidence that is needed to stop early because of what the pairs show. The check follows every pair. Its error rates form a
-     * telescoping series, whose sum is a fiftieth of this look's rate.
-     *
-     * @param fewestPairs number of pairs at the first check
-     */
-    public double confidenceToStop(final int pairs, final int fewestPairs) {
-        return 1 - EARLY_SHARE * alpha() * fewestPairs / (pairs * (pairs + 1.0));
-    }
-
-    /** Returns the answer for an estimate. Its interval must have the confidence of this look. */
+    /** Returns the answer for an estimate. Its interval must have at least the confidence of this look. */
     public Outcome answer(final Estimate estimate) {
         if (estimate.low() > 0 && estimate.effect() > margin) {
             return Outcome.REGRESSED;

@@ -3,10 +3,12 @@ package io.balsa.compare.verdict;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRecord.Iteration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
@@ -15,7 +17,7 @@ import java.util.function.ToDoubleFunction;
  * comparisons.
  *
  * <p>A replayed comparison picks random blocks from the recording, and may pick a block more than once. It takes as many blocks as fit into
- * ten minutes. In each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The first
+ * ten minutes. A benchmark that the {@link StoppingRule} ends leaves its time to the others. In each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The first
  * way increases the times of B in one benchmark. The second way needs a recording with a third arm, whose code was really slowed down. The
  * forks of that arm are used as B.
  */
@@ -122,7 +124,11 @@ public final class Replay {
         for (int i = 0; i < count; i++) {
             final List<ForkRecord> forks = new ArrayList<>();
             final String slowed = benchmarks.get(random.nextInt(benchmarks.size()));
-            for (int block = 0; block < blocksPerComparison; block++) {
+            final Set<String> open = new HashSet<>(benchmarks);
+            int pairsLeft = blocksPerComparison * benchmarks.size();
+            for (int block = 0; !open.isEmpty() && open.size() <= pairsLeft; block++) {
+                pairsLeft -= open.size();
+                final int before = forks.size();
                 final Map<String, List<ForkRecord>> drawn =
                         blocks.getOrDefault(numbers.get(random.nextInt(numbers.size())), Map.of());
                 final boolean isSwapped = other.equals(ARM_SAME) && random.nextBoolean();
@@ -133,10 +139,25 @@ public final class Replay {
                         "B",
                         block,
                         fork -> fork.key().equals(slowed) ? slowdown : 1);
+                forks.subList(before, forks.size()).removeIf(fork -> !open.contains(fork.key()));
+                open.removeAll(decided(forks, open, question));
             }
             comparisons.add(Gate.paired(forks, "A", "B", question));
         }
         return comparisons;
+    }
+
+    private List<String> decided(final List<ForkRecord> forks, final Set<String> open, final Question question) {
+        final List<ForkPairs> all = ForkPairs.of(forks, "A", "B");
+        if (Starts.areIn(forks)) {
+            return Starts.isCertain(all, question) ? benchmarks : List.of();
+        }
+        return all.stream()
+                .filter(pairs -> open.contains(pairs.key())
+                        && StoppingRule.FORKS.isDue(pairs.armA().size())
+                        && StoppingRule.ends(Gate.among(pairs, question, benchmarks.size())))
+                .map(ForkPairs::key)
+                .toList();
     }
 
     private static List<ForkRecord> forks(final Map<String, List<ForkRecord>> block, final String arm) {

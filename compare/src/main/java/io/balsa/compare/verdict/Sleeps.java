@@ -34,7 +34,7 @@ public final class Sleeps {
     }
 
     private static boolean begin(final ForkPairs pairs) {
-        if (pairs.armA().size() < SignedRank.fewestPairs(CONFIDENCE) || !isCounted(pairs)) {
+        if (pairs.armA().size() < StoppingRule.FORKS.fewestPairs() || !isCounted(pairs)) {
             return false;
         }
         final double[] before = perSecond(pairs.armA());
@@ -43,7 +43,7 @@ public final class Sleeps {
                 .mapToDouble(pair -> after[pair] - before[pair])
                 .toArray();
         return Median.withDefaults().evaluate(before) < LEAST_PER_SECOND
-                && SignedRank.of(more, CONFIDENCE).low() > LEAST_PER_SECOND
+                && Estimate.ofPairs(more, CONFIDENCE).low() > LEAST_PER_SECOND
                 && TimedCost.explains(perOperation(pairs.armB()), pairs.armA(), pairs.armB(), Sleeps::of);
     }
 

@@ -44,7 +44,7 @@ final class Stability {
                 .mapToDouble(pair ->
                         trend(pairs.armB().get(pair)) - trend(pairs.armA().get(pair)))
                 .toArray();
-        return SignedRank.of(trends, Question.CONFIDENCE);
+        return Estimate.ofPairs(trends, Question.CONFIDENCE);
     }
 
     /**

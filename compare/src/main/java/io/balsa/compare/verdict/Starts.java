@@ -41,7 +41,7 @@ public final class Starts {
     /** Prefix of the details that give the variance which the turns add to the pair's ratio of a figure. At a fixed rate, the rate hides it. */
     public static final String TURN_VARIANCE = "turnVariance.";
     /** Minimum number of pairs. One pair shows nothing about the difference between starts. */
-    public static final int FEWEST_PAIRS = 2;
+    public static final int FEWEST_PAIRS = StoppingRule.STARTS.fewestPairs();
 
     /** Expected standard deviation of the ratio between two starts of one build, apart from the noise of their turns. */
     private static final double BETWEEN_STARTS = Math.log(1.04);
@@ -76,10 +76,44 @@ public final class Starts {
 
     /** Returns one verdict for each load and {@link LoadFigure}. A load with too few pairs has no verdicts. */
     static List<Verdict> judge(final List<ForkPairs> loads, final Question asked) {
+        return judge(
+                loads,
+                asked,
+                isCertain(loads, asked)
+                        ? StoppingRule.STARTS.confidence(asked)
+                        : StoppingRule.STARTS.lastConfidence(asked));
+    }
+
+    /** Returns a line for each figure, with its estimate and what the latest check has proven. Each load must have a pair. */
+    public static List<String> progress(final List<ForkPairs> loads, final Question asked) {
+        final Map<String, String> proven =
+                checked(loads, asked).stream().collect(Collectors.toMap(Verdict::key, Interim::certain));
+        return loads.stream()
+                .flatMap(pairs -> Arrays.stream(LoadFigure.values())
+                        .map(figure ->
+                                "so far " + figure.keyIn(pairs.armA().get(0).benchmark()) + ": "
+                                        + Percent.signed(figure.level(pairs.armB()) - figure.level(pairs.armA())) + "; "
+                                        + proven.getOrDefault(figure.keyIn(pairs.key()), Interim.UNCERTAIN)))
+                .toList();
+    }
+
+    /** Returns the verdicts of the latest planned check. */
+    private static List<Verdict> checked(final List<ForkPairs> loads, final Question asked) {
+        return judge(
+                loads.stream()
+                        .map(pairs -> pairs.range(
+                                0, StoppingRule.STARTS.latestCheck(pairs.armA().size())))
+                        .toList(),
+                asked,
+                StoppingRule.STARTS.confidence(asked));
+    }
+
+    private static List<Verdict> judge(final List<ForkPairs> loads, final Question asked, final double confidence) {
         final List<Verdict> family = new ArrayList<>();
         for (final ForkPairs pairs : loads) {
             if (pairs.armA().size() >= FEWEST_PAIRS) {
-                Arrays.stream(LoadFigure.values()).forEach(figure -> family.add(judge(pairs, figure, asked)));
+                Arrays.stream(LoadFigure.values())
+                        .forEach(figure -> family.add(judge(pairs, figure, asked, confidence)));
             }
         }
         return Gate.judge(family, asked);
@@ -103,28 +137,19 @@ public final class Starts {
         return problems;
     }
 
-    /**
-     * Returns whether a comparison may end before its time is over: one figure is slower, or none is. This is asked after each pair, so the
-     * intervals have the far higher {@link Question#confidenceToStop}.
-     */
+    /** Returns whether the {@link StoppingRule} ends a comparison before its time is over: one figure is slower, or none is. */
     public static boolean isCertain(final List<ForkPairs> loads, final Question asked) {
-        final List<Outcome> outcomes = new ArrayList<>();
-        for (final ForkPairs pairs : loads) {
-            final int count = pairs.armA().size();
-            if (count < FEWEST_PAIRS) {
-                return false;
-            }
-            for (final LoadFigure figure : LoadFigure.values()) {
-                outcomes.add(
-                        figure.ask(asked).answer(estimate(pairs, figure, asked.confidenceToStop(count, FEWEST_PAIRS))));
-            }
-        }
-        return outcomes.contains(Outcome.REGRESSED) || !outcomes.contains(Outcome.INCONCLUSIVE);
+
+        return loads.stream()
+                        .allMatch(
+                                pairs -> StoppingRule.STARTS.isDue(pairs.armA().size()))
+                && StoppingRule.ends(checked(loads, asked));
     }
 
-    private static Verdict judge(final ForkPairs pairs, final LoadFigure figure, final Question asked) {
+    private static Verdict judge(
+            final ForkPairs pairs, final LoadFigure figure, final Question asked, final double confidence) {
         final Question question = figure.ask(asked);
-        final Estimate estimate = estimate(pairs, figure, asked.confidence());
+        final Estimate estimate = estimate(pairs, figure, confidence);
         final Verdict verdict = new Verdict(
                 figure.keyIn(pairs.key()),
                 question.answer(estimate),

@@ -12,11 +12,11 @@ final class TailVerdicts {
     private TailVerdicts() {}
 
     /** Judges pairs of forks that took turns. Returns no verdicts if too few forks have latencies. */
-    static List<Verdict> paired(final ForkPairs pairs, final Question asked) {
+    static List<Verdict> paired(final ForkPairs pairs, final Question asked, final double confidence) {
         final List<Verdict> verdicts = new ArrayList<>();
         for (final Percentile percentile : Percentile.values()) {
-            if (pairs.canCompare(percentile, asked.confidence())) {
-                final Estimate estimate = percentile.paired(pairs, asked.confidence());
+            if (pairs.canCompare(percentile)) {
+                final Estimate estimate = percentile.paired(pairs, confidence);
                 final Question question = percentile.ask(asked);
                 final Verdict verdict =
                         verdict(pairs.key(), percentile, estimate, question, Stability.defects(pairs, asked.margin()));

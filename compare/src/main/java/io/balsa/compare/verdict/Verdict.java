@@ -40,7 +40,7 @@ public record Verdict(
     }
 
     /** Returns a copy with {@code morePairs} set to {@code more}, and with the remarks appended to the reasons. */
-    Verdict with(final @Nullable Integer more, final List<String> remarks) {
+    public Verdict with(final @Nullable Integer more, final List<String> remarks) {
         return new Verdict(key, outcome, metric, estimate, twin, band, more, joined(reasons, remarks));
     }
 

@@ -36,14 +36,14 @@ class ComparisonTest {
                 Map.of());
     }
 
-    /** If all pairs agree, eight pairs give p = 1/128 and nine give 1/256. With eight verdicts, the first must pass 0.05 / 8. */
+    /** Four pairs give p = 2/70 at best, and five 2/252. The benchmarks share an error rate of 0.05. */
     @ParameterizedTest
-    @CsvSource({"A.a, 6", "A.a;B.b, 7", "A.a@sample, 8", "A.a;B.b;C.c;D.d;E.e@sample, 9"})
+    @CsvSource({"A.a, 4", "A.a;B.b, 5", "A.a@sample, 4", "A.a;B.b;C.c;D.d;E.e;F.f;G.g, 6"})
     void shouldExceedTheLimitOnlyWhenTheFewestBlocksFitIntoAMinute(final String benchmarks, final int blocks) {
         final ComparisonPlan plan = plan(benchmarks, 0.6);
 
-        assertThat(plan.fewestBlocks(Question.DEFAULT, List.of())).isEqualTo(blocks);
-        assertThat(plan.fewestSeconds()).isEqualTo(plan.secondsOf(2 * blocks));
+        assertThat(plan.fewestForAllocation(Question.DEFAULT)).isEqualTo(blocks);
+        assertThat(plan.fewestSeconds()).isEqualTo(plan.secondsOf(2 * 6));
         assertThat(plan.secondsAtMost()).isEqualTo(plan.benchmarks().size() == 1 ? 60 : 0.6);
         assertThat(plan(benchmarks, 600).secondsAtMost()).isEqualTo(600);
     }

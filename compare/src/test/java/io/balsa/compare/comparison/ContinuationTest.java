@@ -7,10 +7,9 @@ import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
-import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.verdict.NoiseHistory;
 import io.balsa.compare.verdict.Outcome;
-import io.balsa.compare.verdict.Precision;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Verdict;
 import java.io.IOException;
@@ -29,12 +28,7 @@ class ContinuationTest {
 
     static ComparisonPlan plan(final String... benchmarks) {
         return new ComparisonPlan(
-                Stream.of(benchmarks)
-                        .map(text -> ForkPlan.parse(text, 14, 10, 100))
-                        .toList(),
-                60,
-                Question.DEFAULT,
-                Map.of());
+                Stream.of(benchmarks).map(ContinuationTest::benchmark).toList(), 60, Question.DEFAULT, Map.of());
     }
 
     @Test
@@ -44,14 +38,15 @@ class ContinuationTest {
         assertThat(next.open(List.of())).extracting(ForkPlan::key).containsExactly("Log.append", "Log.read");
     }
 
-    /** At the second look, one verdict needs seven pairs. */
     @Test
     void shouldRunEnoughBlocksForAResultWhenTheComparisonWasKilledEarly() throws IOException {
         assertThat(new Continuation(BEGUN, SampleForks.pairs(2, 1), plan("Log.append"))
-                        .missingPairs("Log.append", List.of()))
-                .isEqualTo(5);
+                        .of(benchmark("Log.append"), List.of())
+                        .missingPairs())
+                .isEqualTo(2);
         assertThat(new Continuation(BEGUN, SampleForks.pairs(9, 1), plan("Log.append"))
-                        .missingPairs("Log.append", List.of()))
+                        .of(benchmark("Log.append"), List.of())
+                        .missingPairs())
                 .isZero();
     }
 
@@ -72,12 +67,12 @@ class ContinuationTest {
         final Continuation next = new Continuation(judged(forks), forks, plan("Log.append"));
 
         assertThat(verdict.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-        assertThat(Precision.suffices(
-                        ForkPairs.of(forks, "A", "B").get(0), next.record().question()))
-                .isTrue();
+
         assertThat(next.open(List.of())).hasSize(1);
-        assertThat(next.isKnown("Log.append", around(1.045, 12, more - 1))).isFalse();
-        assertThat(next.isKnown("Log.append", around(1.045, 12, more))).isTrue();
+        assertThat(next.of(benchmark("Log.append"), around(1.045, 12, more - 1)).isKnown())
+                .isFalse();
+        assertThat(next.of(benchmark("Log.append"), around(1.045, 12, more)).isKnown())
+                .isTrue();
     }
 
     @Test
@@ -94,14 +89,14 @@ class ContinuationTest {
     void shouldEndAfterTheFewestPairsWhenASlowdownIsCertain() {
         final Continuation first = new Continuation(BEGUN, plan("Log.append"));
 
-        assertThat(first.open(around(1.3, 0, 5))).hasSize(1);
-        assertThat(first.open(around(1.3, 0, 6))).isEmpty();
+        assertThat(first.open(around(1.3, 0, 2))).hasSize(1);
+        assertThat(first.open(around(1.3, 0, 3))).isEmpty();
         assertThat(first.open(around(1.055, 0, 6))).hasSize(1);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "1.03, 1.2, 6, EQUIVALENT, 0",
+        "1.02, 1.2, 6, EQUIVALENT, 0",
         "1.2, 0.9, 6, INCONCLUSIVE, 1",
         "9.5, 9.5, 6, REGRESSED, 0",
         "1, 1, 3, INCONCLUSIVE, 1"
@@ -133,7 +128,7 @@ class ContinuationTest {
     @CsvSource({"100, true", "130, false", "70, false"})
     void shouldEndAtAProvenSlowdownUnlessAnotherBenchmarkLooksChanged(final double time, final boolean ends) {
         final Continuation needs = new Continuation(BEGUN, plan("Log.append", "Log.a", "Log.b", "Log.c"));
-        final List<ForkRecord> forks = around(1.3, 0, 8);
+        final List<ForkRecord> forks = around(1.3, 0, 9);
         for (final String name : List.of("Log.a", "Log.b", "Log.c")) {
             forks.add(SampleForks.fork(
                     0, "A", name, new ForkRecord.Iteration(100, 100, 0, 0, null, null, 0, null), Map.of()));
@@ -142,7 +137,7 @@ class ContinuationTest {
         }
 
         assertThat(needs.open(forks).isEmpty()).isEqualTo(ends);
-        assertThat(needs.isUrgent("Log.a", forks)).isEqualTo(!ends);
+        assertThat(needs.of(benchmark("Log.a"), forks).isUrgent()).isEqualTo(!ends);
         assertThat(needs.completed(judged(forks), forks).verdicts())
                 .extracting(Verdict::outcome)
                 .containsExactly(Outcome.REGRESSED, Outcome.INCONCLUSIVE, Outcome.INCONCLUSIVE, Outcome.INCONCLUSIVE);
@@ -152,10 +147,35 @@ class ContinuationTest {
     void shouldTellTheEstimateTheIntervalAndTheStateSoFar() {
         final Continuation needs = new Continuation(BEGUN, plan("Log.append"));
 
-        assertThat(needs.state("Log.append", around(1.3, 0, 1)))
-                .isEqualTo("100.0 to 128.6 ns/op, +28.6%, 1 pair: looks changed");
-        assertThat(needs.state("Log.append", around(1, 0, 3))).endsWith("-1.1% (-1.7% to -0.5%), 3 pairs: open");
-        assertThat(needs.state("Log.append", around(1.3, 0, 6))).endsWith("6 pairs: REGRESSED");
+        assertThat(needs.of(benchmark("Log.append"), around(1.3, 0, 1)).state())
+                .isEqualTo("100.0 to 128.6 ns/op, +28.6%, 1 pair: nothing is certain yet");
+        assertThat(needs.of(benchmark("Log.append"), around(1, 0, 3)).state())
+                .endsWith("-1.1%, 3 pairs: not slower by more than 0.3%");
+        assertThat(List.of(4, 5)).as("no check is due after five pairs").allSatisfy(pairs -> assertThat(
+                        needs.of(benchmark("Log.append"), around(1.02, 0, pairs))
+                                .state())
+                .endsWith("not slower by more than 1.9%"));
+        assertThat(needs.of(benchmark("Log.append"), around(1.3, 0, 3)).state())
+                .endsWith("3 pairs: slower by at least 27.5%; REGRESSED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"A, 2, CANNOT_TELL, 0", "A, 1, INVALID, 1", "B, 2, INVALID, 1", "AB, 2, INVALID, 1"})
+    void shouldTreatARepairedBenchmarkAsANewOne(
+            final String failing, final int pairs, final Standing alone, final int open) {
+        final List<ForkRecord> forks = SampleForks.pairs(pairs, 1).stream()
+                .map(fork ->
+                        SampleForks.fork(fork.block(), fork.arm(), 100, failing.contains(fork.arm()) ? "a bug" : null))
+                .toList();
+        final Continuation needs = new Continuation(BEGUN, plan("Log.append"));
+
+        assertThat(needs.open(forks)).hasSize(open);
+        assertThat(Standing.of(needs.completed(judged(forks), forks))).isEqualTo(alone);
+    }
+
+    /** With this warm-up, no late turns are needed. */
+    private static ForkPlan benchmark(final String text) {
+        return ForkPlan.parse(text, 4, 20, 100);
     }
 
     private static ComparisonRecord judged(final List<ForkRecord> forks) {

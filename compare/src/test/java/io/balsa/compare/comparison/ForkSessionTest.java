@@ -9,6 +9,7 @@ import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.Progress;
+import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,12 +31,7 @@ class ForkSessionTest {
         final ForkPlan plan = ForkPlan.parse("TurnsBenchmark.add", 1, 1, 10);
         final Contest contest =
                 new Contest(plan, List.of(arm("A", "-Dturns.hangs=false"), arm("B", "-Dturns.hangs=true")));
-        final ForkSession session = new ForkSession(
-                new ForkRunner(CLASSES, directory, Duration.ZERO),
-                directory.resolve("forks.ndjson"),
-                0,
-                0,
-                new Progress(System.out, false, System::nanoTime, 0).silent());
+        final ForkSession session = session();
 
         assertThatThrownBy(() -> session.run(new ForkSchedule(List.of(contest, contest), 1), 3))
                 .isInstanceOf(IOException.class)
@@ -47,6 +43,27 @@ class ForkSessionTest {
         assertThat(session.forks().get(1).failure())
                 .startsWith("the fork made no progress")
                 .contains("TurnsBenchmark.add(TurnsBenchmark.java:");
+    }
+
+    @Test
+    void shouldMeasureTheNewBuildWhenOnlyTheOldOneHangs() throws Exception {
+        final Contest contest = new Contest(
+                ForkPlan.parse("TurnsBenchmark.add", 1, 1, 10),
+                List.of(arm("A", "-Dturns.hangs=true"), arm("B", "-Dturns.hangs=false")));
+        final ForkSession session = session();
+
+        session.run(new ForkSchedule(List.of(contest), 1), 1);
+
+        assertThat(session.forks()).extracting(ForkPairs::measured).containsExactly(false, true);
+    }
+
+    private ForkSession session() {
+        return new ForkSession(
+                new ForkRunner(CLASSES, directory, Duration.ZERO),
+                directory.resolve("forks.ndjson"),
+                0,
+                0,
+                new Progress(System.out, false, System::nanoTime, 0).silent());
     }
 
     private Arm arm(final String name, final String flag) {

@@ -9,9 +9,9 @@ import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Gate;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outcome;
-import io.balsa.compare.verdict.Precision;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Sleeps;
+import io.balsa.compare.verdict.StoppingRule;
 import io.balsa.compare.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -116,9 +116,7 @@ class HiddenCostsTest {
         final Cost rare = (block, i, done) -> block % 6 == 0 && i == 3 ? 2000 : 0;
 
         assertThat(stalls(NONE, rare).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-        assertThat(Precision.suffices(
-                        new ForkPairs("b", arm("A", NONE, NONE), arm("B", rare, NONE), 0, 0), Question.DEFAULT))
-                .isFalse();
+        assertThat(StoppingRule.isDecided(stalls(NONE, rare))).isFalse();
         pairs = 48;
         assertThat(stalls(NONE, rare).outcome()).isEqualTo(Outcome.REGRESSED);
     }

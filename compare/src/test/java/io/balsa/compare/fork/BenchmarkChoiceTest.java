@@ -18,7 +18,7 @@ class BenchmarkChoiceTest {
             benchmark("org.xml.Parser.parse", Map.of())));
 
     private static JmhBenchmark benchmark(final String name, final Map<String, List<String>> parameters) {
-        return new JmhBenchmark(name, parameters, List.of(), null, List.of(), List.of("avgt"));
+        return new JmhBenchmark(name, parameters, List.of(), null, List.of(), List.of("avgt"), 0, 0);
     }
 
     private List<String> find(final String wanted) {
@@ -29,9 +29,10 @@ class BenchmarkChoiceTest {
 
     @Test
     void shouldNameTheMatchingBenchmarksThatAnotherBuildLacks() {
-        final JmhBenchmark kept = new JmhBenchmark("a.Log.read", Map.of(), List.of(), null, List.of(), List.of("avgt"));
-        final BenchmarkChoice older = new BenchmarkChoice(
-                List.of(kept, new JmhBenchmark("a.Log.trim", Map.of(), List.of(), null, List.of(), List.of("avgt"))));
+        final JmhBenchmark kept =
+                new JmhBenchmark("a.Log.read", Map.of(), List.of(), null, List.of(), List.of("avgt"), 0, 0);
+        final BenchmarkChoice older = new BenchmarkChoice(List.of(
+                kept, new JmhBenchmark("a.Log.trim", Map.of(), List.of(), null, List.of(), List.of("avgt"), 0, 0)));
 
         assertThat(older.missingIn(List.of(kept), "")).containsExactly("Log.trim");
         assertThat(older.missingIn(List.of(kept), "Log{size=1}@sample")).containsExactly("Log.trim");
@@ -91,7 +92,7 @@ class BenchmarkChoiceTest {
     @Test
     void shouldCombineFlagsAsJmhDoesWhenABenchmarkHasItsOwn() {
         final JmhBenchmark own = new JmhBenchmark(
-                "a.B.c", Map.of(), List.of("-Da"), List.of("-Xmx64m"), List.of("-Db"), List.of("avgt"));
+                "a.B.c", Map.of(), List.of("-Da"), List.of("-Xmx64m"), List.of("-Db"), List.of("avgt"), 0, 0);
 
         assertThat(own.jvmArguments(List.of("-Xmx1g"))).containsExactly("-Da", "-Xmx64m", "-Db");
         assertThat(benchmark("a.B.c", Map.of()).jvmArguments(List.of("-Xmx1g"))).containsExactly("-Xmx1g");

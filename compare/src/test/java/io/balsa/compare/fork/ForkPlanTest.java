@@ -3,12 +3,8 @@ package io.balsa.compare.fork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.compare.comparison.SampleForks;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,65 +39,24 @@ class ForkPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 8, 10", "10, 42, 20", "10, 72, 30", "3, 72, 3", "12, 72, 12"})
-    void shouldMeasureLongerAfterALongWarmUpUnlessTheUserHasChosen(
-            final int iterations, final int warmups, final int expected) {
-        final ForkRecord earlier = new ForkRecord(
-                1,
-                0,
-                0,
-                "A",
-                "Log.append",
-                Map.of(),
-                "ns/op",
-                100,
-                "",
-                1,
-                Collections.nCopies(warmups, 1.0),
-                List.of(),
-                Map.of(),
-                null,
-                null);
-
-        assertThat(ForkPlan.parse("Log.append", 6, iterations, 100)
-                        .after(List.of(earlier))
-                        .iterations())
-                .isEqualTo(expected);
-    }
-
-    /** @param slow for how many iterations each fork of arm B was slow; those of arm A were fast at once */
-    @ParameterizedTest
     @CsvSource({
-        "6, '', 18",
-        "6, 2, 6",
-        "6, 12, 16",
-        "6, 24, 30",
-        "6, 2 24 3, 6",
-        "6, 24 2 24, 30",
-        "12, '', 18",
-        "12, 24, 30",
-        "40, 24, 40",
-        "4, '', 4",
-        "4, 24, 4"
+        "-1, -1, '', 0",
+        "6, 1000, '', 6000",
+        "2, -1, '', 20000",
+        "-1, 500, '', 2500",
+        "0, -1, '', 0",
+        "6, 1000, -warmup 2s, 12000",
+        "6, 1000, -warmupIterations 1, 1000"
     })
-    void shouldOutlastTheSlowPhaseOfEarlierForksUnlessTheUserAsksForSpeed(
-            final int least, final String slow, final int expected) {
-        final List<ForkRecord> earlier = Stream.of(slow.split(" ", -1))
-                .filter(count -> !count.isEmpty())
-                .flatMap(count -> Stream.of(fork("A", 0), fork("B", Integer.parseInt(count))))
-                .toList();
+    void shouldTakeTheWarmUpFromAnnotationsAndTheBuild(
+            final int count, final long lengthMs, final String option, final long expectedMs) {
+        final JmhBenchmark annotated = new JmhBenchmark(
+                "a.Log.append", Map.of(), List.of(), null, List.of(), List.of("avgt"), count, lengthMs);
+        final List<JmhBenchmark> listed = new BenchmarkModule(List.of(), List.of(option)).configure(List.of(annotated));
 
-        final ForkPlan plan = ForkPlan.parse("Log.append", least, 10, 100).after(earlier);
-
-        assertThat(plan.warmupIterations() + plan.addedWarmups()).isEqualTo(expected);
-        assertThat(plan.mostWarmups()).isEqualTo(ForkPlan.LONGEST_WARMUP * least);
-    }
-
-    /** A busy machine disturbs iteration 26. */
-    private static ForkRecord fork(final String arm, final int slow) {
-        final List<ForkRecord.Iteration> iterations = IntStream.range(0, 30)
-                .mapToObj(i -> new ForkRecord.Iteration(i < slow || i == 26 ? 5 : 1, 1, 0, 0, null, null, 0, null))
-                .toList();
-        return SampleForks.fork(0, arm, "Log.append", iterations, ForkDetails.NONE);
+        assertThat(ForkPlan.parse("Log.append", 6, 10, 100).declaredIn(listed).warmupMs())
+                .isEqualTo(expectedMs);
+        assertThat(ForkPlan.parse("Log.read", 6, 10, 100).declaredIn(listed).warmupMs())
+                .isZero();
     }
 }

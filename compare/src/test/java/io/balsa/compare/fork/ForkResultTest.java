@@ -2,78 +2,71 @@ package io.balsa.compare.fork;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests with result files in the format of JMH 1.37. */
 class ForkResultTest {
+    private static final TurnOrder LONG = new TurnOrder(100, true, true, false);
 
-    @TempDir
-    Path folder;
+    private final ForkResult result = new ForkResult();
 
-    private ForkResult read(final String json, final String warmup) throws IOException {
-        final Path result = Files.writeString(folder.resolve("fork.json"), json);
-        Files.writeString(ForkNotes.beside(result), "threads=4\nwarmup=" + warmup);
-        return ForkResult.read(result, Map.of("working folder", "jmh"), 0, List.of());
+    private void add(final double ns, final Map<String, Double> figures, final Map<String, Map<Long, Long>> samples) {
+        result.add(LONG, new TurnReport(ns, 100, figures, samples, Map.of("threads", "4")));
     }
 
     @Test
-    void shouldKeepEachIterationWhenTheMeanIsMeasured() throws IOException {
-        final ForkResult result = read("""
-            [{"primaryMetric": {"scoreUnit": "ns/op", "rawData": [[52.5, 53.5]]},
-              "secondaryMetrics": {
-                "versus.cpu": {"rawData": [[50.0, 51.0]]},
-                "versus.cpuPressure": {"rawData": [[0.25, 0.5]]},
-                "versus.allocated": {"rawData": [[0.001, 16.0]]},
-                "versus.collections": {"rawData": [[0.0, 3.0]]}}}]
-            """, "832.312 94.897");
+    void shouldKeepEachIterationWhenTheMeanIsMeasured() {
+        add(832.312, Map.of(), Map.of());
+        add(52.5, Map.of("measured", 1.0, "cpu", 50.0, "cpuPressure", 0.25, "allocated", 0.001), Map.of());
+        add(53.5, Map.of("measured", 1.0, "cpu", 51.0, "allocated", 16.0, "collections", 3.0), Map.of());
 
-        assertThat(result.failure()).isNull();
-        assertThat(result.warmup()).containsExactly(832.312, 94.897);
+        assertThat(result.warmup()).containsExactly(832.312);
         assertThat(result.iterations())
                 .containsExactly(
                         new ForkRecord.Iteration(52.5, 50, 0.001, 0, 0.25, null, null, null, null),
-                        new ForkRecord.Iteration(53.5, 51, 16, 3, 0.5, null, null, null, null));
+                        new ForkRecord.Iteration(53.5, 51, 16, 3, null, null, null, null, null));
         assertThat(result.histogram()).isNull();
+        assertThat(result.details(Map.of("working folder", "jmh"), List.of()).settings())
+                .isEqualTo(Map.of("threads", "4", "working folder", "jmh"));
     }
 
     @Test
-    void shouldKeepMeansAndPercentilesWhenOperationsAreSampled() throws IOException {
-        final ForkResult result = read("""
-            [{"primaryMetric": {"scoreUnit": "us/op", "rawDataHistogram": [[[[1, 98], [200, 2]], [[1, 100]]]]},
-              "secondaryMetrics": {}}]
-            """, "144079 121795");
+    void shouldCountABurstInOneShortTurnInFull() {
+        result.add(new TurnOrder(10, true, false, false), new TurnReport(9_100, 1, Map.of(), Map.of(), Map.of()));
+        add(10, Map.of("measured", 1.0), Map.of());
 
-        assertThat(result.warmup()).containsExactly(144_079.0, 121_795.0);
-        assertThat(result.iterations()).extracting(ForkRecord.Iteration::time).containsExactly(4980.0, 1000.0);
+        assertThat(result.iterations()).extracting(ForkRecord.Iteration::time).containsExactly(100.0);
+        assertThat(result.details(Map.of(), List.of()).operations()).containsExactly(101.0);
+    }
+
+    @Test
+    void shouldKeepOnlyTheMeasuredSamples() {
+        add(9e6, Map.of(), Map.of("", Map.of(9_000_000L, 1L)));
+        add(4980, Map.of("measured", 1.0), Map.of("", Map.of(1_000L, 98L, 200_000L, 2L)));
+        add(1000, Map.of("measured", 1.0), Map.of("", Map.of(1_000L, 100L)));
+
         assertThat(result.percentiles()).containsOnlyKeys("p50", "p99", "p99.9", "max");
         assertThat(result.percentiles().get("p50")).isBetween(999.0, 1001.0);
         assertThat(result.percentiles().get("max")).isBetween(199_000.0, 201_000.0);
         assertThat(result.histogram()).isNotNull();
     }
 
-    @ParameterizedTest
-    @CsvSource({"ops/s, 500", "ops/min, 30000", "ops/us, 0.0005", "ms/op, 2", "s/op, 0.002"})
-    void shouldRecordAScoreOfAnyUnitAsTimePerOperation(final String unit, final double score) throws IOException {
-        final ForkResult result =
-                read("[{\"primaryMetric\": {\"scoreUnit\": \"" + unit + "\", \"rawData\": [[" + score + "]]}}]", "");
+    @Test
+    void shouldCountSlowCallsButNoSetupAsWarmUp() {
+        add(10, Map.of("length", 5_000.0), Map.of());
+        add(10, Map.of("length", 5_000.0, "fixtures", 1.0), Map.of());
+        add(7e8, Map.of("length", 700.0), Map.of());
 
-        assertThat(result.iterations()).extracting(ForkRecord.Iteration::time).containsExactly(2e6);
-        assertThat(new ScoreUnit(unit).fromNs(2e6)).isEqualTo(score);
-        assertThat(result.details().settings()).isEqualTo(Map.of("threads", "4", "working folder", "jmh"));
+        assertThat(result.warmedMs()).isEqualTo(900);
     }
 
-    @Test
-    void shouldReturnAFailureWhenNoBenchmarkMatched() throws IOException {
-        assertThat(read("[]", "").failure()).contains("found=0").contains("name");
-        assertThat(ForkResult.failed("x").iterations()).isEmpty();
-        assertThat(ForkResult.failed("x").percentiles()).isEqualTo(Map.of());
+    @ParameterizedTest
+    @CsvSource({"ops/s, 500", "ops/min, 30000", "ops/us, 0.0005", "ms/op, 2", "s/op, 0.002"})
+    void shouldConvertAScoreOfAnyUnitToTimePerOperation(final String unit, final double score) {
+        assertThat(new ScoreUnit(unit).toNs(score)).isEqualTo(2e6);
+        assertThat(new ScoreUnit(unit).fromNs(2e6)).isEqualTo(score);
     }
 }

@@ -13,8 +13,8 @@ class TurnsTest {
     void shouldGiveUpWhenARunningForkNeverConnects() throws IOException {
         // This process waits for input and never ends by itself.
         final Process silent = new ProcessBuilder("cat").start();
-        try (Turns turns = new Turns(new Random(1))) {
-            assertThatThrownBy(() -> turns.call(List.of(silent), 200))
+        try (Turns turns = new Turns(ForkPlan.parse("Log.append", 1, 1, 1), new TurnLength(true), new Random(1))) {
+            assertThatThrownBy(() -> turns.await(List.of(new Seat(0, silent)), 200))
                     .isInstanceOf(Turns.SilentForkException.class)
                     .hasMessage("the fork never began its first iteration");
         } finally {

@@ -114,20 +114,17 @@ class ErrorRatesTest {
         long early = 0;
         for (int seed = 0; seed < runs; seed++) {
             final ForkPairs all = pairs(seed, habits, 1, 1);
-            int blocks = 12;
-            while (blocks < PAIRS && !Precision.suffices(first(all, blocks), Question.DEFAULT)) {
-                blocks++;
-            }
+            final int blocks = untilCertain(all, Question.DEFAULT).armA().size();
             early += blocks < PAIRS ? 1 : 0;
             wrong += Metric.PROCESSOR_TIME
-                                    .paired(first(all, blocks), Question.CONFIDENCE)
+                                    .paired(all.range(0, blocks), StoppingRule.FORKS.confidence(Question.DEFAULT))
                                     .certain()
                             > 0
                     ? 1
                     : 0;
         }
 
-        assertThat((double) early / runs).as("ended early").isBetween(0.1, 0.995);
+        assertThat((double) early / runs).as("ended early").isGreaterThan(0.9);
         assertThat((double) wrong / runs).as("intervals without the truth").isLessThanOrEqualTo(0.075);
     }
 
@@ -140,41 +137,46 @@ class ErrorRatesTest {
         "1.05, 5, 0.0, EQUIVALENT",
         "1.05, 5, 0.3, EQUIVALENT"
     })
-    void shouldKeepTheErrorRateWhenEveryPairMayEndTheComparison(
+    void shouldKeepTheErrorRateWhenEveryCheckMayEndTheComparison(
             final double slowdown, final double margin, final double slowForks, final Outcome wrong) {
         final Question question = Question.ofPercent(margin);
         final List<Outcome> early = new ArrayList<>();
-        final List<Outcome> full = new ArrayList<>();
-        for (int seed = 0; seed < 2_000; seed++) {
-            final ForkPairs all = first(pairs(seed, new Habits(0.02, 0.2, slowForks, 0.08, 0.1, 0.1), 1, slowdown), 24);
-            early.add(Judge.paired(untilCertain(all, question), question).outcome());
-            full.add(Judge.paired(all, question).outcome());
-        }
-        System.out.println("wrong with early end: " + share(early, wrong) + ", without: " + share(full, wrong));
 
-        assertThat(share(early, wrong)).isLessThanOrEqualTo(0.03).isLessThanOrEqualTo(share(full, wrong) + 0.002);
+        for (int seed = 0; seed < 2_000; seed++) {
+            final ForkPairs all = ForkPairs.of(
+                            new SyntheticForks(seed, new Habits(0.02, 0.2, slowForks, 0.08, 0.1, 0.1), 1)
+                                    .run(60, Map.of("A", 1.0, "B", slowdown), "b"),
+                            "A",
+                            "B")
+                    .get(0);
+            early.add(judged(untilCertain(all, question), question).outcome());
+        }
+        System.out.println("wrong: " + share(early, wrong));
+
+        assertThat(share(early, wrong)).isLessThanOrEqualTo(0.03);
     }
 
     @Test
-    void shouldEndAfterSixPairsWhenTheSlowdownIsLarge() {
+    void shouldEndAfterFourPairsWhenTheSlowdownIsLarge() {
         assertThat(LongStream.range(0, 100)
                         .mapToObj(seed -> untilCertain(pairs(seed, SyntheticForks.CALM, 1, 1.3), Question.DEFAULT))
-                        .filter(pairs -> pairs.armA().size() == 6)
+                        .filter(pairs -> pairs.armA().size() <= 4)
                         .count())
                 .isGreaterThan(90);
     }
 
+    /** A pass needs more pairs than the first check has. */
     private static ForkPairs untilCertain(final ForkPairs all, final Question question) {
-        return IntStream.range(6, all.armA().size())
-                .mapToObj(blocks -> first(all, blocks))
-                .filter(pairs -> Precision.provesSlower(pairs, question, 1) || Precision.suffices(pairs, question))
+        return IntStream.range(0, all.armA().size())
+                .filter(StoppingRule.FORKS::isDue)
+                .mapToObj(blocks -> all.range(0, blocks))
+                .filter(pairs -> Gate.among(pairs, question, 1).stream()
+                        .allMatch(
+                                pairs.armA().size() > StoppingRule.FORKS.fewestPairs()
+                                        ? StoppingRule::isDecided
+                                        : StoppingRule::provesSlower))
                 .findFirst()
                 .orElse(all);
-    }
-
-    private static ForkPairs first(final ForkPairs all, final int blocks) {
-        return new ForkPairs(
-                all.key(), all.armA().subList(0, blocks), all.armB().subList(0, blocks), 0, 0);
     }
 
     @Test
@@ -207,7 +209,9 @@ class ErrorRatesTest {
 
     private static List<Outcome> outcomes(final Habits habits, final double processorShare, final double slowdown) {
         return LongStream.range(0, RUNS)
-                .mapToObj(seed -> Judge.paired(pairs(seed, habits, processorShare, slowdown), Question.DEFAULT)
+                .mapToObj(seed -> judged(
+                                untilCertain(pairs(seed, habits, processorShare, slowdown), Question.DEFAULT),
+                                Question.DEFAULT)
                         .outcome())
                 .toList();
     }
@@ -221,5 +225,15 @@ class ErrorRatesTest {
         final List<ForkRecord> forks =
                 new SyntheticForks(seed, habits, processorShare).run(PAIRS, Map.of("A", 1.0, "B", slowdown), "b");
         return ForkPairs.of(forks, "A", "B").get(0);
+    }
+
+    private static Verdict judged(final ForkPairs pairs, final Question question) {
+        return Gate.paired(
+                        Stream.concat(pairs.armA().stream(), pairs.armB().stream())
+                                .toList(),
+                        "A",
+                        "B",
+                        question)
+                .get(0);
     }
 }

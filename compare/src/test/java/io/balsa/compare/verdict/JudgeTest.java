@@ -37,7 +37,8 @@ class JudgeTest {
     void shouldReturnTheOppositeVerdictWhenArmsAreSwapped() {
         final List<ForkRecord> forks = forks(20, 1.1, NOISY, 1);
 
-        final Verdict verdict = Judge.paired(ForkPairs.of(forks, "B", "A").get(0), Question.DEFAULT);
+        final Verdict verdict =
+                Judge.paired(ForkPairs.of(forks, "B", "A").get(0), Question.DEFAULT, Question.CONFIDENCE);
 
         assertThat(verdict.outcome()).isEqualTo(IMPROVED);
     }
@@ -57,11 +58,11 @@ class JudgeTest {
 
     @Test
     void shouldBeUnstableWhenThereAreTooFewPairs() {
-        final Verdict verdict = paired(forks(5, 2, NOISY, 1));
+        final Verdict verdict = paired(forks(2, 2, NOISY, 1));
 
         assertThat(verdict.outcome()).isEqualTo(UNSTABLE);
         assertThat(verdict.estimate()).isNull();
-        assertThat(verdict.reasons()).containsExactly("too few pairs of forks: found=5, expected=6");
+        assertThat(verdict.reasons()).containsExactly("too few pairs of forks: found=2, expected=3");
     }
 
     @Test
@@ -227,7 +228,7 @@ class JudgeTest {
     }
 
     private static Verdict paired(final List<ForkRecord> forks) {
-        return Judge.paired(ForkPairs.of(forks, "A", "B").get(0), Question.DEFAULT);
+        return Judge.paired(ForkPairs.of(forks, "A", "B").get(0), Question.DEFAULT, Question.CONFIDENCE);
     }
 
     private static Verdict unpaired(final double slowdown, final NoiseHistory history) {

@@ -22,4 +22,17 @@ class PercentTest {
     void shouldShowALargeChangeAsAFactor(final double ratio, final String expected) {
         assertThat(Percent.signed(Math.log(ratio))).isEqualTo(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.476, 0.645, false, 2.1× faster to 1.6× faster",
+        "0.97, 2.5, true, 2.5× slower to 1.03× faster",
+        "0.8, 1.25, false, -20.0% to +25.0%",
+        "1.25, 1.6, true, -37.5% to -20.0%"
+    })
+    void shouldGiveBothEndsOfAnIntervalOneForm(
+            final double low, final double high, final boolean isRate, final String expected) {
+        assertThat(Percent.interval(new Estimate(0, Math.log(low), Math.log(high), 0.99, 1, 4), isRate))
+                .isEqualTo(expected);
+    }
 }

@@ -18,9 +18,10 @@ class ReplayTest {
     void shouldDrawAsManyBlocksAsFitIntoTenMinutes() {
         final Replay replay = new Replay(recording(50, "b", "c"), 1);
 
-        final List<List<Verdict>> comparisons = replay.compare(3, 1, Question.DEFAULT);
+        final List<List<Verdict>> comparisons = replay.compare(3, 1, Question.ofPercent(0.001));
 
-        // A block of two arms and two benchmarks takes 32 seconds, and 18 of them fit into ten minutes.
+        // A block of two arms and two benchmarks takes 32 seconds, and 18 of them fit into ten minutes. No check
+        // decides with this margin.
         assertThat(comparisons).hasSize(3).allSatisfy(verdicts -> assertThat(verdicts)
                 .extracting(
                         Verdict::key,

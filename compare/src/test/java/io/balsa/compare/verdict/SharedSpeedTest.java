@@ -70,7 +70,7 @@ class SharedSpeedTest {
     }
 
     private static Verdict judge(final List<ForkRecord> forks) {
-        return Judge.paired(ForkPairs.of(forks, "A", "B").get(0), Question.DEFAULT);
+        return Judge.paired(ForkPairs.of(forks, "A", "B").get(0), Question.DEFAULT, Question.CONFIDENCE);
     }
 
     private ForkRecord fork(

@@ -57,6 +57,21 @@ class StartsTest {
         assertThat(untilCertain(starts(4, 0.02, 1.08))).hasSize(2 * 4);
     }
 
+    @Test
+    void shouldShowTheIntervalThatHasDecided() {
+        final List<ForkRecord> slower = starts(2, 0.02, 2);
+        final ForkPairs pairs =
+                ForkPairs.of(slower, Replay.ARM_A, Replay.ARM_SAME).get(0);
+
+        assertThat(Gate.paired(slower, Replay.ARM_A, Replay.ARM_SAME, QUESTION))
+                .extracting(verdict -> verdict.estimate().confidence())
+                .containsOnly(0.999);
+        assertThat(Starts.progress(List.of(pairs), QUESTION).get(0)).contains("rate", "; slower by at least ");
+        assertThat(Starts.progress(List.of(pairs.range(0, 1)), QUESTION))
+                .hasSize(4)
+                .allMatch(line -> line.endsWith("nothing is certain yet"));
+    }
+
     private static List<ForkRecord> untilCertain(final List<ForkRecord> starts) {
         int count = 2;
         while (count < starts.size()

@@ -154,9 +154,7 @@ final class BenchmarkSection {
 
     private @Nullable Estimate paired(final Quantity quantity) {
         final ForkPairs pairs = benchmark.pairs();
-        return pairs != null && pairs.canCompare(quantity, Question.CONFIDENCE)
-                ? quantity.paired(pairs, Question.CONFIDENCE)
-                : null;
+        return pairs != null && pairs.canCompare(quantity) ? quantity.paired(pairs, Question.CONFIDENCE) : null;
     }
 
     private String time(final List<ForkRecord> forks, final Metric metric) {

@@ -5,14 +5,19 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.report.EnvironmentFacts;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
+import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Percent;
+import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Starts;
+import io.balsa.compare.verdict.StoppingRule;
 import io.balsa.compare.verdict.Verdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /** Creates the tables of a comparison. */
 final class ComparisonTables {
@@ -37,7 +42,7 @@ final class ComparisonTables {
                 armA,
                 armB,
                 "effect",
-                "<" + Words.confidence(comparison.record().question().confidence()),
+                "<" + Words.confidence(confidence()),
                 "margin",
                 "p",
                 "n",
@@ -164,5 +169,20 @@ final class ComparisonTables {
     /** Returns the environment of arm B, which is compared with the reference. */
     Map<String, String> factsB() {
         return EnvironmentFacts.of(comparison.record().armB().environment());
+    }
+
+    /** Returns the highest planned confidence that all intervals have. Those of ranks have a little more than was planned. */
+    private double confidence() {
+        final Question question = comparison.record().question();
+        final StoppingRule rule = comparison.hasClusters() ? StoppingRule.STARTS : StoppingRule.FORKS;
+        final double least = comparison.record().verdicts().stream()
+                .flatMap(verdict -> Stream.ofNullable(verdict.estimate()))
+                .mapToDouble(Estimate::confidence)
+                .min()
+                .orElse(1);
+        return DoubleStream.of(rule.confidence(question), rule.lastConfidence(question))
+                .filter(planned -> planned <= least)
+                .findFirst()
+                .orElse(question.confidence());
     }
 }

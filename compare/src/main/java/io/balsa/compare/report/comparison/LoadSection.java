@@ -34,17 +34,17 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
         return figure == LoadFigure.RATE ? Format.count(1e9 / ns) + "/s" : time(ns);
     }
 
-    /** Names the stage that has gained the most time in a slower cluster, or lost the most in a faster one. */
-    static Optional<String> changedStage(final Benchmark load) {
-        final List<Outcome> outcomes =
-                load.verdicts().stream().map(Verdict::outcome).toList();
-        final int sign = outcomes.contains(Outcome.REGRESSED) ? 1 : outcomes.contains(Outcome.IMPROVED) ? -1 : 0;
+    /** Names the stage that has gained the most time, if a figure of the load is worse or may be. */
+    static Optional<String> worseStage(final Benchmark load) {
+        final boolean isWorse = load.verdicts().stream()
+                .anyMatch(verdict -> verdict.outcome() == Outcome.REGRESSED
+                        || (!verdict.outcome().passes() && Summary.effect(verdict) > 0));
         return stages(load).stream()
-                .filter(stage -> sign * stage.growthNs() > 0)
-                .max(Comparator.comparingDouble(stage -> sign * stage.growthNs()))
+                .filter(stage -> isWorse && stage.growthNs() > 0)
+                .max(Comparator.comparingDouble(Stage::growthNs))
                 .map(stage -> String.format(
                         Locale.ROOT,
-                        "Look at the stage \"%s\", which changed most in %s: from %s to %s.",
+                        "Look at the stage \"%s\", which grew most in %s: from %s to %s.",
                         stage.name(),
                         load.key(),
                         time(stage.beforeNs()),
@@ -97,7 +97,7 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
                 """,
                 anchor,
                 Words.html(load.key()),
-                Words.html(changedStage(load).orElse("")),
+                Words.html(worseStage(load).orElse("")),
                 stages.rows().isEmpty() ? "<p class=\"empty\">Not recorded.</p>" : HtmlTables.render(stages),
                 HtmlTables.render(starts()));
     }

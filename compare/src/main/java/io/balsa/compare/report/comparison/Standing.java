@@ -42,6 +42,9 @@ public enum Standing {
         if (outcomes.contains(Outcome.REGRESSED)) {
             return REGRESSED;
         }
+        if (record.lacksCommonBenchmarks()) {
+            return CANNOT_TELL;
+        }
         if (record.verdicts().isEmpty() || !record.problems().isEmpty()) {
             return INVALID;
         }

@@ -46,7 +46,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
         return switch (standing) {
             case REGRESSED -> isSlower ? "Slower" : "Allocates more";
             case INVALID -> record.cutShort() ? "Interrupted" : "Not comparable";
-            case CANNOT_TELL -> "Cannot tell yet";
+            case CANNOT_TELL -> record.lacksCommonBenchmarks() ? "No benchmark runs in both builds" : "Cannot tell yet";
             case PASS ->
                 isFaster
                         ? "Faster"
@@ -123,7 +123,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
             next.add("Solve the problems above and compare again. Until then, the verdicts use incomplete data.");
         }
         if (comparison.hasClusters()) {
-            comparison.benchmarks().forEach(load -> LoadSection.changedStage(load)
+            comparison.benchmarks().forEach(load -> LoadSection.worseStage(load)
                     .map(comparison::brief)
                     .ifPresent(next::add));
         }
@@ -165,7 +165,11 @@ public record Summary(Standing standing, String answer, String counts, String wo
                 .ifPresent(verdict -> next.add("Find out why this benchmark is unstable: " + verdict.key() + ": "
                         + verdict.reasons().stream().findFirst().orElse("no reason was recorded") + "."));
         if (record.verdicts().isEmpty() && !record.cutShort()) {
-            next.add("There is no verdict. Compare at least one benchmark.");
+            next.add(
+                    record.lacksCommonBenchmarks()
+                            ? "Accept the change without a verdict, or run the new benchmarks against the old library with "
+                                    + (byMaven ? "-Dversus.newBenchmarks." : "--new-benchmarks.")
+                            : "There is no verdict. Compare at least one benchmark.");
         }
         if (standing == Standing.PASS && next.isEmpty()) {
             next.add("Nothing.");

@@ -33,7 +33,7 @@ public final class Words {
 
     /** Returns the confidence of an interval: {@code 95% interval}. */
     static String confidence(final double confidence) {
-        return String.format(Locale.ROOT, "%.0f%% interval", 100 * confidence);
+        return String.format(Locale.ROOT, "%.3f", 100 * confidence).replaceFirst("\\.?0+$", "") + "% interval";
     }
 
     /** Returns the effect and its interval. */

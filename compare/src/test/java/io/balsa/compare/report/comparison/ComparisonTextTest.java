@@ -194,7 +194,7 @@ class ComparisonTextTest {
                         .replaceFirst("\"look\"\\s*:\\s*1", "\"look\": 2"));
 
         assertThat(ComparisonConsole.render(SavedComparison.read(other)))
-                .containsPattern("effect +98% interval +margin");
+                .containsPattern("effect +97.5% interval +margin");
     }
 
     private static List<Element> elements(final String name) {

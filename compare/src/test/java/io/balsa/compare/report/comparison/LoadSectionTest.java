@@ -8,6 +8,7 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.fork.ForkDetails;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.LoadFigure;
 import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Metric;
@@ -31,15 +32,37 @@ class LoadSectionTest {
     private static final ForkRecord SLOW = start("B", 20_000, Map.of("stage.disks", 950e3, "stage.apply", 510e3));
 
     @Test
-    void shouldNameTheStageThatChangedMostInTheDirectionOfTheVerdict() {
-        assertThat(LoadSection.changedStage(load(Outcome.REGRESSED, FAST, SLOW)).orElseThrow())
+    void shouldNameTheStageThatGrewMostInAWorseLoad() {
+        assertThat(LoadSection.worseStage(load(Outcome.REGRESSED, FAST, SLOW)).orElseThrow())
                 .contains("apply", "from 10.0 µs to 510.0 µs");
-        assertThat(LoadSection.changedStage(load(Outcome.IMPROVED, SLOW, FAST)).orElseThrow())
-                .contains("apply", "from 510.0 µs to 10.0 µs");
-        assertThat(LoadSection.changedStage(load(Outcome.REGRESSED, SLOW, FAST)))
+        assertThat(LoadSection.worseStage(load(Outcome.IMPROVED, SLOW, FAST))).isEmpty();
+        assertThat(LoadSection.worseStage(load(Outcome.REGRESSED, SLOW, FAST))).isEmpty();
+        assertThat(LoadSection.worseStage(load(Outcome.INCONCLUSIVE, FAST, SLOW)))
                 .isEmpty();
-        assertThat(LoadSection.changedStage(load(Outcome.INCONCLUSIVE, FAST, SLOW)))
-                .isEmpty();
+    }
+
+    @Test
+    void shouldPointAtWhatMayBeWorseWhenAnotherFigureHasImproved() {
+        final ForkRecord mixed = start("B", 10_000, Map.of("stage.disks", 100e3, "stage.apply", 60e3));
+        final Verdict open = new Verdict(
+                "p50",
+                Outcome.INCONCLUSIVE,
+                Metric.WALL_TIME,
+                new Estimate(0.15, 0.04, 0.26, 0.95, 0.02, 3),
+                null,
+                Margin.of(Question.DEFAULT),
+                null,
+                List.of());
+        final Benchmark load = new Benchmark(
+                FAST.key(),
+                List.of(verdict(Outcome.IMPROVED), open),
+                null,
+                List.of(FAST, mixed),
+                List.of(FAST),
+                List.of(mixed),
+                null);
+
+        assertThat(LoadSection.worseStage(load).orElseThrow()).contains("apply", "from 10.0 µs to 60.0 µs");
     }
 
     @Test

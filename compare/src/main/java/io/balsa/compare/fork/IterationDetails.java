@@ -2,36 +2,24 @@ package io.balsa.compare.fork;
 
 import io.balsa.compare.fork.ForkDetails.Fixtures;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.DoubleStream;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.BenchmarkParams;
-import org.openjdk.jmh.infra.IterationParams;
-import org.openjdk.jmh.profile.InternalProfiler;
-import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.AverageTimeResult;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
-import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.util.ClassUtils;
 
-/**
- * Adds the {@link ForkDetails} to JMH's results. JMH's own file lacks the numbers of operations, and does not tell methods from counters.
- *
- * <p>Threading: runs on JMH's own thread, between iterations.
- */
-public final class DetailProfiler implements InternalProfiler {
-    /** Prefix of the results of all profilers in a fork. No counter of a benchmark can have such a name. */
-    static final String OWN = "versus.";
-
-    static final String OPERATIONS = "operations";
+/** Reads the {@link ForkDetails} and the samples from JMH's result of an iteration. It runs in the fork. */
+final class IterationDetails {
     static final String FIXTURES = "fixtures";
     static final String METHOD = "method.";
     static final String COUNTER = "counter.";
@@ -41,53 +29,62 @@ public final class DetailProfiler implements InternalProfiler {
 
     private static final double NS_PER_SECOND = 1e9;
 
-    private @Nullable Fixtures fixtures;
+    private IterationDetails() {}
 
-    @Override
-    public String getDescription() {
-        return "reports the operations, methods, counters and fixtures of each iteration";
-    }
-
-    @Override
-    public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {}
-
-    @Override
-    public Collection<? extends Result<?>> afterIteration(
-            final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
-        if (fixtures == null) {
-            fixtures = fixturesOf(benchmark);
-        }
-        final List<ScalarResult> results = new ArrayList<>();
-        results.add(own(FIXTURES, List.of(Fixtures.values()).indexOf(fixtures)));
-        results.add(own(OPERATIONS, (double) Math.max(1, result.getMetadata().getMeasuredOps())));
-        final Collection<String> methods = benchmark.getThreadGroupLabels();
+    /** Adds the times of a group's methods, and the counters. */
+    static void addSecondary(
+            final BenchmarkParams benchmark, final IterationResult result, final Map<String, Double> figures) {
         for (final String name : result.getRawSecondaryResults().keys()) {
             final var threads = result.getRawSecondaryResults().get(name);
             final DoubleStream scores = threads.stream().mapToDouble(thread -> thread.getScore());
             final ScoreUnit unit = new ScoreUnit(threads.iterator().next().getScoreUnit());
-            if (methods.size() > 1 && methods.contains(name)) {
-                results.add(own(
+            if (isMethod(benchmark, name)) {
+                figures.put(
                         METHOD + name,
                         unit.toNs(
-                                unit.isRate() ? scores.sum() : scores.average().orElse(0))));
+                                unit.isRate() ? scores.sum() : scores.average().orElse(0)));
             } else if (unit.isRate() || threads.iterator().next() instanceof AverageTimeResult) {
                 // The time per count is infinite for a thread that counted nothing. Rates can be added.
-                results.add(own(
+                figures.put(
                         COUNTER + name + " per second",
-                        scores.map(score -> NS_PER_SECOND / unit.toNs(score)).sum()));
-            } else if (!name.startsWith(OWN)) {
-                results.add(own(COUNTER + name + " per iteration", scores.sum()));
+                        scores.map(score -> NS_PER_SECOND / unit.toNs(score)).sum());
+            } else {
+                figures.put(COUNTER + name + " per iteration", scores.sum());
             }
         }
-        return results;
     }
 
-    static ScalarResult own(final String name, final double value) {
-        return new ScalarResult(OWN + name, value, "", AggregationPolicy.AVG);
+    /** Returns the times of single operations; see {@link TurnReport#samples}. */
+    static Map<String, Map<Long, Long>> samples(final BenchmarkParams benchmark, final IterationResult result) {
+        final Map<String, Map<Long, Long>> samples = new HashMap<>();
+        if (benchmark.getMode() == Mode.SampleTime) {
+            result.getRawPrimaryResults().forEach(thread -> addSamples(thread, "", samples));
+            for (final String method : result.getRawSecondaryResults().keys()) {
+                if (isMethod(benchmark, method)) {
+                    result.getRawSecondaryResults().get(method).forEach(thread -> addSamples(thread, method, samples));
+                }
+            }
+        }
+        return samples;
+    }
+
+    private static void addSamples(
+            final Result<?> thread, final String method, final Map<String, Map<Long, Long>> samples) {
+        final Map<Long, Long> counts = samples.computeIfAbsent(method, none -> new HashMap<>());
+        final double unitNs = new ScoreUnit(thread.getScoreUnit()).toNs(1);
+        thread.getStatistics()
+                .getRawData()
+                .forEachRemaining(
+                        sample -> counts.merge(Math.round(unitNs * sample.getKey()), sample.getValue(), Long::sum));
+    }
+
+    private static boolean isMethod(final BenchmarkParams benchmark, final String name) {
+        return benchmark.getThreadGroupLabels().size() > 1
+                && benchmark.getThreadGroupLabels().contains(name);
     }
 
     /** Finds the fixtures. For each state that a benchmark uses, the class that JMH generated has a method that returns this state. */
-    private static Fixtures fixturesOf(final BenchmarkParams benchmark) {
+    static Fixtures fixturesOf(final BenchmarkParams benchmark) {
         final String target = benchmark.generatedBenchmark();
         final Set<Level> levels = EnumSet.noneOf(Level.class);
         for (final Method getter : ClassUtils.loadClass(target.substring(0, target.lastIndexOf('.')))

@@ -4,13 +4,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.List;
-import org.openjdk.jmh.infra.BenchmarkParams;
-import org.openjdk.jmh.infra.IterationParams;
-import org.openjdk.jmh.profile.InternalProfiler;
-import org.openjdk.jmh.results.IterationResult;
-import org.openjdk.jmh.results.Result;
+import java.util.Map;
 
 /**
  * Measures how much memory each iteration allocates, and how often the garbage collector runs during the iteration.
@@ -20,35 +14,25 @@ import org.openjdk.jmh.results.Result;
  *
  * <p>Threading: runs on JMH's own thread, between iterations. The allocations of that thread are not counted.
  */
-public final class AllocationProfiler implements InternalProfiler {
+final class AllocationMeter {
     /** Name of the result: allocated bytes per operation. */
-    public static final String ALLOCATED = "allocated";
+    static final String ALLOCATED = "allocated";
     /** Name of the result: number of garbage collections. */
-    public static final String COLLECTIONS = "collections";
+    static final String COLLECTIONS = "collections";
 
     private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
     private long startBytes;
     private long startCollections;
 
-    @Override
-    public String getDescription() {
-        return "measures allocated bytes and garbage collections of each iteration";
-    }
-
-    @Override
-    public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
+    void begin() {
         startCollections = collections();
         startBytes = allocatedBytes();
     }
 
-    @Override
-    public Collection<? extends Result<?>> afterIteration(
-            final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
-        final double bytes = (double) Math.max(0, allocatedBytes() - startBytes);
-        final long operations = Math.max(1, result.getMetadata().getAllOps());
-        return List.of(DetailProfiler.own(ALLOCATED, bytes / operations), DetailProfiler.own(COLLECTIONS, (double)
-                (collections() - startCollections)));
+    void end(final long operations, final Map<String, Double> figures) {
+        figures.put(ALLOCATED, (double) Math.max(0, allocatedBytes() - startBytes) / operations);
+        figures.put(COLLECTIONS, (double) (collections() - startCollections));
     }
 
     /** Returns the bytes that all other threads have allocated so far, including the threads that have ended. */

@@ -1,0 +1,318 @@
+package io.balsa.compare.comparison;
+
+import io.balsa.compare.build.SameBytes;
+import io.balsa.compare.fork.ForkEffort;
+import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.verdict.Estimate;
+import io.balsa.compare.verdict.ForkLengths;
+import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.Gate;
+import io.balsa.compare.verdict.Interim;
+import io.balsa.compare.verdict.LateTurns;
+import io.balsa.compare.verdict.Margin;
+import io.balsa.compare.verdict.Metric;
+import io.balsa.compare.verdict.Outcome;
+import io.balsa.compare.verdict.Question;
+import io.balsa.compare.verdict.StoppingRule;
+import io.balsa.compare.verdict.Verdict;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the forks of one benchmark have shown so far, and what they still lack. */
+final class Evidence {
+    /** A pass needs this many pairs, or as many iterations as they usually have. Fewer could miss rare bursts. */
+    private static final int MANY_PAIRS = 12;
+
+    /** With this many iterations in each, the fewest pairs and the late turns between them are enough for a pass. */
+    private static final int ITERATIONS_TO_PASS = 20;
+
+    /** After another benchmark is proven slower, this one gets at most this many pairs for its verdict. */
+    private static final int PAIRS_BESIDE_SLOWDOWN = 9;
+
+    private static final String UNTOUCHED = "this benchmark has loaded no changed class";
+
+    private final ForkPlan benchmark;
+    private final ComparisonPlan plan;
+    private final ComparisonRecord record;
+    private final Question question;
+    private final List<ForkRecord> forks;
+    private final ForkPairs all;
+
+    /** The pairs that count. */
+    private final ForkPairs pairs;
+
+    private final int count;
+    private final int familySize;
+    private final int changedAt;
+    private final List<Verdict> verdicts;
+    private final boolean runsSameBytes;
+
+    /**
+     * Judges the forks of a benchmark.
+     *
+     * @param record has the verdicts of the previous look, if there was one
+     * @param familySize number of verdicts in the comparison
+     */
+    Evidence(
+            final ForkPlan benchmark,
+            final ComparisonPlan plan,
+            final ComparisonRecord record,
+            final List<ForkRecord> forks,
+            final int familySize,
+            final boolean loadsNoChange) {
+        this.benchmark = benchmark;
+        this.plan = plan;
+        this.record = record;
+        this.forks = forks;
+        this.familySize = familySize;
+        question = record.question();
+        all = ForkPairs.of(forks, record.armA().name(), record.armB().name()).stream()
+                .findFirst()
+                .orElse(new ForkPairs(benchmark.key(), List.of(), List.of(), 0, 0));
+        pairs = LateTurns.mature(all, question);
+        count = pairs.armA().size();
+        changedAt = LateTurns.changedAt(all, question);
+        verdicts = Gate.among(pairs, question, familySize);
+        runsSameBytes = (record.remarks().contains(SameBytes.UNAFFECTED) || loadsNoChange)
+                && SettingDifferences.of(all.armA(), all.armB()).others().isEmpty();
+    }
+
+    /** Returns whether the benchmark needs no more forks. */
+    boolean isKnown() {
+        if (missingPairs() > 0) {
+            return false;
+        }
+        return isHopeless()
+                || isSlower()
+                || (!needsLateTurns()
+                        && (showsOnlyNoise()
+                                || (isDue()
+                                        && hasSeenEnough()
+                                        && verdicts.stream().allMatch(this::isFinal))));
+    }
+
+    boolean isSlower() {
+        return isDue() && verdicts.stream().anyMatch(StoppingRule::provesSlower);
+    }
+
+    /** A continued comparison plans one more check: after the pairs that the previous look has advised. */
+    private boolean isDue() {
+        final int advised = record.verdicts().stream()
+                .filter(this::isOwn)
+                .mapToInt(verdict -> verdict.estimate() == null
+                        ? 0
+                        : verdict.estimate().n() + Objects.requireNonNullElse(verdict.morePairs(), 0))
+                .max()
+                .orElse(-1);
+        return StoppingRule.FORKS.isDue(count) || count == advised;
+    }
+
+    /** Few pairs can show a trend by chance, or fail to prove a speed-up. */
+    private boolean isFinal(final Verdict verdict) {
+        return StoppingRule.isDecided(verdict) && (count >= MANY_PAIRS || isPlain(verdict));
+    }
+
+    private static boolean isPlain(final Verdict verdict) {
+        final Estimate estimate = verdict.estimate();
+        return verdict.outcome().isChange()
+                || (verdict.outcome().passes()
+                        && estimate != null
+                        && estimate.effect() >= -verdict.band().change());
+    }
+
+    private boolean hasSeenEnough() {
+        return count >= MANY_PAIRS
+                || pairs.armB().stream()
+                                .mapToInt(fork -> fork.iterations().size())
+                                .sum()
+                        >= MANY_PAIRS * ForkEffort.USUAL_ITERATIONS;
+    }
+
+    /** Returns whether more forks cannot give a verdict: the sides are not comparable, or their forks always fail. */
+    private boolean isHopeless() {
+        return all.armA().isEmpty()
+                ? all.forks() >= 2 * ComparisonPlan.FEWEST_TO_PASS || Judgement.failsOnlyInOld(record, forks)
+                : SettingDifferences.of(all.armA(), all.armB()).forbidVerdict();
+    }
+
+    /** Returns whether the benchmark goes before the others: it has not run yet, or it looks changed and has too few pairs for a verdict. */
+    boolean isUrgent() {
+        return forks.isEmpty() || (Interim.looksChanged(pairs, question) && pairsToVerdict() > 0);
+    }
+
+    /** Returns how many more pairs must run before the result can count. */
+    int missingPairs() {
+        if (isHopeless()) {
+            return 0;
+        }
+        final int fewest = count > 0 && AllocationChange.looksChanged(pairs, AllocationChange.margin(record.settings()))
+                ? plan.fewestForAllocation(question)
+                : isSlower() ? count : ComparisonPlan.FEWEST_TO_PASS;
+        return Math.max(0, fewest - count);
+    }
+
+    /** Returns how many more pairs are worth running, if the comparison fails anyway. */
+    int pairsToVerdict() {
+        final boolean hasVerdict =
+                isKnown() || (!needsLateTurns() && verdicts.stream().allMatch(Evidence::isPlain));
+        return Math.max(missingPairs(), hasVerdict || count >= PAIRS_BESIDE_SLOWDOWN ? 0 : 1);
+    }
+
+    /** If both arms run the same bytes, an estimate within the margin is enough. The bytes never contradict a measurement. */
+    private boolean showsOnlyNoise() {
+        return runsSameBytes && verdicts.stream().allMatch(Evidence::isWithinMargin);
+    }
+
+    private static boolean isWithinMargin(final Verdict verdict) {
+        final Estimate estimate = verdict.estimate();
+        return estimate != null
+                && Math.max(
+                                estimate.effect(),
+                                Objects.requireNonNullElse(verdict.twin(), estimate)
+                                        .low())
+                        <= verdict.band().change();
+    }
+
+    /** A benchmark can load a changed class late. So only builds that are equal as a whole have no late state to differ in. */
+    private boolean mayChangeLate() {
+        return !(runsSameBytes && record.remarks().contains(SameBytes.UNAFFECTED));
+    }
+
+    /** Returns whether a pair should live on. */
+    boolean wantsLongPair() {
+        return benchmark.seeksSteadyState() && mayChangeLate() && changedAt == 0;
+    }
+
+    private boolean lacksLateTurns() {
+        return wantsLongPair() && !LateTurns.agree(pairs, question);
+    }
+
+    private boolean needsLateTurns() {
+        return lacksLateTurns() && !Interim.looksSlower(pairs, question);
+    }
+
+    /** Returns how many iterations the pair that lives on runs after another pair. A slowdown needs none. */
+    int lateIterations() {
+        if (!wantsLongPair() || Interim.looksSlower(pairs, question)) {
+            return 0;
+        }
+        return lacksLateTurns() ? ITERATIONS_TO_PASS : ForkEffort.USUAL_ITERATIONS;
+    }
+
+    /** Returns the plan of the next pair. If no pair lives on, one pair runs its late turns at once. */
+    ForkPlan nextPair(final boolean hasLivingPair) {
+        final ForkPlan warmed = ForkLengths.warmed(plan.fitted(benchmark, 2), forks);
+        int iterations = benchmark.iterations();
+        if (count > 0 && iterations == ForkEffort.USUAL_ITERATIONS) {
+            final boolean mayPass = !hasSeenEnough() && !Interim.looksSlower(pairs, question) && !runsSameBytes;
+            iterations = Math.max(mayPass ? ITERATIONS_TO_PASS : 0, ForkLengths.iterations(benchmark, pairs, question));
+        }
+        if (count > 1 && !hasLivingPair && needsLateTurns()) {
+            iterations =
+                    Math.max(iterations, LateTurns.iterations(benchmark.iterationMs()) + ForkEffort.USUAL_ITERATIONS);
+        }
+        return warmed.warming(Math.max(changedAt, warmed.leastWarmups()), warmed.warmupMs())
+                .measuring(iterations);
+    }
+
+    /** Describes the scores, the estimate, and what the latest check has proven. */
+    String state() {
+        if (count == 0) {
+            return changedAt > 0 ? lateChange() : "no pair has a result";
+        }
+        if (isHopeless()) {
+            return "not comparable";
+        }
+        final List<Verdict> checked = isDue()
+                ? verdicts
+                : Gate.among(pairs.range(0, StoppingRule.FORKS.latestCheck(count)), question, familySize);
+        final Verdict told = checked.stream()
+                .filter(isSlower() ? StoppingRule::provesSlower : verdict -> !StoppingRule.isDecided(verdict))
+                .findFirst()
+                .orElse(checked.get(0));
+        final String state = isSlower()
+                ? "; " + Outcome.REGRESSED
+                : isKnown()
+                        ? "; done"
+                        : told.estimate() != null && needsLateTurns() ? "; late turns must still agree" : "";
+        return Interim.scores(pairs) + ", " + Interim.change(pairs) + ":"
+                + told.key().substring(benchmark.key().length()) + " " + Interim.certain(told) + state;
+    }
+
+    private String lateChange() {
+        return String.format(
+                Locale.ROOT,
+                "the new build became slower within %.1f s of running, so only pairs that warm up for that long count",
+                changedAt * (benchmark.iterationMs() / 1e3));
+    }
+
+    private Optional<String> cut() {
+        final long followedMs =
+                all.armB().stream().mapToLong(ForkRecord::warmupMs).max().orElse(0);
+        return followedMs < benchmark.warmupMs() && !isHopeless()
+                ? Optional.of(plan.cut(benchmark, followedMs))
+                : Optional.empty();
+    }
+
+    /** Returns what the reader must know about the warm-up. */
+    List<String> remarks() {
+        return Stream.concat(cut().stream(), changedAt > 0 ? Stream.of(lateChange()) : Stream.empty())
+                .map(remark -> benchmark.key() + ": " + remark)
+                .toList();
+    }
+
+    /**
+     * Adds what the intervals cannot show: what a pass still lacks, or that both arms ran the same bytes.
+     *
+     * @param found the verdicts of all benchmarks, by key
+     * @param cause why no more forks ran
+     */
+    void complete(final Map<String, Verdict> found, final String cause) {
+        if (isHopeless()) {
+            return;
+        }
+        final String fewPairs = cause + ": missing pairs of forks=" + missingPairs();
+        if (count < StoppingRule.FORKS.fewestPairs()) {
+            for (final ForkPairs part : pairs.withMethods()) {
+                found.put(
+                        part.key(),
+                        new Verdict(
+                                part.key(),
+                                Outcome.INCONCLUSIVE,
+                                Metric.WALL_TIME,
+                                null,
+                                null,
+                                Margin.of(question),
+                                missingPairs() + 1,
+                                List.of((count == 0 ? "" : "so far " + Interim.change(part) + "; ") + fewPairs)));
+            }
+        }
+        final Optional<String> lack = cut().filter(reason -> mayChangeLate())
+                .or(() -> Optional.of(fewPairs).filter(reason -> missingPairs() > 0))
+                .or(() -> Optional.of(cause + ": the late turns of a long pair have not confirmed the result")
+                        .filter(reason -> lacksLateTurns()));
+        found.replaceAll((key, verdict) -> isOwn(verdict) ? completed(verdict, lack) : verdict);
+    }
+
+    private Verdict completed(final Verdict verdict, final Optional<String> lack) {
+        if (lack.isPresent()) {
+            // The next look needs one more pair.
+            return verdict.outcome().passes()
+                    ? verdict.overruled(Outcome.INCONCLUSIVE, lack.get()).with(missingPairs() + 1, List.of())
+                    : verdict;
+        }
+        return runsSameBytes && !verdict.outcome().passes() && isWithinMargin(verdict)
+                ? verdict.overruled(Outcome.EQUIVALENT, UNTOUCHED)
+                : verdict;
+    }
+
+    /** The key of a verdict on a percentile or a method consists of the benchmark's key, a space and that part. */
+    private boolean isOwn(final Verdict verdict) {
+        return (verdict.key() + " ").startsWith(benchmark.key() + " ");
+    }
+}

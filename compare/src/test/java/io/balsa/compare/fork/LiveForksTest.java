@@ -1,0 +1,123 @@
+package io.balsa.compare.fork;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.balsa.compare.fork.ForkSchedule.Contest;
+import io.balsa.testing.Slow;
+import io.balsa.testing.Thorough;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@link CoreBenchmark} in real pairs of forks. */
+@Slow
+class LiveForksTest {
+    private static final Path CLASSES = Path.of(System.getProperty("java.class.path"));
+
+    @TempDir
+    private Path folder;
+
+    private ForkRunner runner;
+
+    @BeforeEach
+    void prepare() {
+        runner = new ForkRunner(CLASSES, folder);
+    }
+
+    @AfterEach
+    void release() throws Exception {
+        runner.release(key -> true);
+    }
+
+    private List<ForkRecord> run(final ForkPlan plan) throws Exception {
+        final List<Arm> arms = Stream.of("8", "9")
+                .map(name -> new Arm(
+                        name,
+                        name,
+                        "unknown",
+                        CLASSES,
+                        List.of("-XX:TieredStopAtLevel=1", "-Xmx64m", "-Dcore.folder=" + folder, "-Dcore.arm=" + name),
+                        false))
+                .toList();
+        final List<ForkRecord> forks = runner.run(new Contest(plan, arms), 0, 0);
+        assertThat(forks).extracting(ForkRecord::failure).hasSize(2).containsOnlyNulls();
+        return forks;
+    }
+
+    private static void assumeCores() throws Exception {
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1
+                && new ProcessBuilder("sh", "-c", "command -v taskset").start().waitFor() == 0);
+    }
+
+    @Test
+    void shouldTakeShortTurnsOnOneCoreWhileTheJvmsSeeAll() throws Exception {
+        assumeCores();
+
+        assertThat(run(ForkPlan.parse("CoreBenchmark.count", 0, 5, 30)))
+                .allMatch(fork ->
+                        fork.turnsPerIteration() == 3 && fork.iterations().size() == 5);
+        assertThat(Set.copyOf(Files.readAllLines(folder.resolve("cores"))))
+                .singleElement()
+                .asString()
+                .matches("\\d+ " + CoreBenchmark.cores("self") + " "
+                        + Runtime.getRuntime().availableProcessors());
+    }
+
+    @Test
+    void shouldFreeTheCoreWhenABenchmarkStartsThreads() throws Exception {
+        assumeCores();
+
+        run(ForkPlan.parse("CoreBenchmark.spawn", 0, 3, 20).warming(3, 0));
+
+        assertThat(Files.readAllLines(folder.resolve("cores")))
+                .extracting(line -> line.split(" ", -1)[0])
+                .containsOnly(CoreBenchmark.cores("self"));
+    }
+
+    @Thorough
+    @Test
+    void shouldTakeLongTurnsWhenAHandOverEmptiesACache() throws Exception {
+        assertThat(run(ForkPlan.parse("CoreBenchmark.refill", 0, 5, 100).warming(18, 0)))
+                .allMatch(fork -> fork.turnsPerIteration() == 1);
+    }
+
+    @Test
+    void shouldFollowTheDeclaredWarmUpAndLiveOn() throws Exception {
+        final ForkPlan plan = ForkPlan.parse("CoreBenchmark.count", 0, 2, 10);
+        final List<Double> provisional = new ArrayList<>();
+        runner.onProvisional((running, unit, oldNs, newNs) -> provisional.add(newNs));
+        runner.keepNext(plan.key());
+
+        final ForkRecord first = run(plan.warming(1, 1_000)).get(1);
+        final ForkRecord later = runner.resume(plan.key(), 3).get(1);
+
+        assertThat(plan.declaredIn(BenchmarkLister.here()).warmupMs()).isEqualTo(6_000);
+        assertThat(first.warmup()).hasSizeGreaterThan(1);
+        assertThat(provisional).isNotEmpty().allMatch(ns -> ns > 0);
+        assertThat(later.iterations()).hasSize(5).containsSequence(first.iterations());
+        assertThat(folder.resolve("cores")).as("the tear-down").doesNotExist();
+        runner.release(plan.key()::equals);
+        assertThat(folder.resolve("cores")).content().hasLineCount(2);
+    }
+
+    @Thorough
+    @Test
+    void shouldEndTheLivingPairWhenItHoldsALock() throws Exception {
+        final ForkPlan plan = ForkPlan.parse("CoreBenchmark.lock", 0, 2, 10);
+        runner.keepNext(plan.key());
+        run(plan);
+        assertThat(runner.isLiving(plan.key())).isTrue();
+
+        run(plan);
+
+        assertThat(runner.isLiving(plan.key())).isFalse();
+    }
+}
