@@ -28,8 +28,11 @@ final class Evidence {
     /** A pass needs this many pairs, or as many iterations as they usually have. Fewer could miss rare bursts. */
     private static final int MANY_PAIRS = 12;
 
-    /** With this many iterations in each, the fewest pairs and the late turns between them are enough for a pass. */
+    /** With this many late iterations after each of the fewest pairs, the first pair becomes a long one. */
     private static final int ITERATIONS_TO_PASS = 20;
+
+    /** A long pair that agrees goes on with this many iterations after each later pair. */
+    private static final int FURTHER_LATE_ITERATIONS = 4;
 
     /** After another benchmark is proven slower, this one gets at most this many pairs for its verdict. */
     private static final int PAIRS_BESIDE_SLOWDOWN = 9;
@@ -89,11 +92,7 @@ final class Evidence {
         }
         return isHopeless()
                 || isSlower()
-                || (!needsLateTurns()
-                        && (showsOnlyNoise()
-                                || (isDue()
-                                        && hasSeenEnough()
-                                        && verdicts.stream().allMatch(this::isFinal))));
+                || (!needsLateTurns() && (showsOnlyNoise() || (hasFinalVerdicts() && missingIterations() == 0)));
     }
 
     boolean isSlower() {
@@ -125,12 +124,14 @@ final class Evidence {
                         && estimate.effect() >= -verdict.band().change());
     }
 
-    private boolean hasSeenEnough() {
-        return count >= MANY_PAIRS
-                || pairs.armB().stream()
-                                .mapToInt(fork -> fork.iterations().size())
-                                .sum()
-                        >= MANY_PAIRS * ForkEffort.USUAL_ITERATIONS;
+    private boolean hasFinalVerdicts() {
+        return isDue() && verdicts.stream().allMatch(this::isFinal);
+    }
+
+    private int missingIterations() {
+        final int seen =
+                pairs.armB().stream().mapToInt(fork -> fork.iterations().size()).sum();
+        return count >= MANY_PAIRS ? 0 : Math.max(0, MANY_PAIRS * ForkEffort.USUAL_ITERATIONS - seen);
     }
 
     /** Returns whether more forks cannot give a verdict: the sides are not comparable, or their forks always fail. */
@@ -201,7 +202,12 @@ final class Evidence {
         if (!wantsLongPair() || Interim.looksSlower(pairs, question)) {
             return 0;
         }
-        return lacksLateTurns() ? ITERATIONS_TO_PASS : ForkEffort.USUAL_ITERATIONS;
+        return lacksLateTurns() ? ITERATIONS_TO_PASS : FURTHER_LATE_ITERATIONS;
+    }
+
+    /** Returns how many iterations a pass still lacks, if it lacks no pair. They are cheapest in the pair that lives on. */
+    int finishingIterations() {
+        return wantsLongPair() && !isKnown() && missingPairs() == 0 && hasFinalVerdicts() ? missingIterations() : 0;
     }
 
     /** Returns the plan of the next pair. If no pair lives on, one pair runs its late turns at once. */
@@ -209,7 +215,10 @@ final class Evidence {
         final ForkPlan warmed = ForkLengths.warmed(plan.fitted(benchmark, 2), forks);
         int iterations = benchmark.iterations();
         if (count > 0 && iterations == ForkEffort.USUAL_ITERATIONS) {
-            final boolean mayPass = !hasSeenEnough() && !Interim.looksSlower(pairs, question) && !runsSameBytes;
+            final boolean mayPass = !hasLivingPair
+                    && missingIterations() > 0
+                    && !Interim.looksSlower(pairs, question)
+                    && !runsSameBytes;
             iterations = Math.max(mayPass ? ITERATIONS_TO_PASS : 0, ForkLengths.iterations(benchmark, pairs, question));
         }
         if (count > 1 && !hasLivingPair && needsLateTurns()) {

@@ -112,12 +112,19 @@ final class ForkSession {
             runner.keepNext(key);
         }
         run(new ForkSchedule.Contest(needs.of(benchmark, forks).nextPair(runner.isLiving(key)), contest.arms()), block);
-        final int late = needs.of(benchmark, forks).lateIterations();
-        if (!isFirst && late > 0 && runner.isLiving(key) && !runner.isTimeOver()) {
-            runner.resume(key, late).forEach(fork -> forks.set(fork.order() - firstOrder, fork));
-            Json.writeLines(file, needs.all(forks));
+        if (!isFirst) {
+            runLateTurns(key, needs.of(benchmark, forks).lateIterations(), needs);
+            runLateTurns(key, needs.of(benchmark, forks).finishingIterations(), needs);
         }
         progress.step(key + ": " + needs.of(benchmark, forks).state());
+    }
+
+    private void runLateTurns(final String key, final int iterations, final Continuation needs)
+            throws IOException, InterruptedException {
+        if (iterations > 0 && runner.isLiving(key) && !runner.isTimeOver()) {
+            runner.resume(key, iterations).forEach(fork -> forks.set(fork.order() - firstOrder, fork));
+            Json.writeLines(file, needs.all(forks));
+        }
     }
 
     /** Chooses the benchmarks of a block. If time is short, a verdict on some of them is worth more than too few pairs of all. */

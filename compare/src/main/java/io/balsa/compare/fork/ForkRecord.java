@@ -216,7 +216,7 @@ public record ForkRecord(
         return Long.parseLong(details.settings().getOrDefault(ForkNotes.WARMUP_MS, "0"));
     }
 
-    /** Returns the highest number of turns in a measured iteration. */
+    /** Returns about how many turns a measured iteration had. */
     public int turnsPerIteration() {
         final String turnMs = details.settings().get(ForkNotes.TURN_MS);
         return turnMs == null ? 1 : iterationMs / Integer.parseInt(turnMs);

@@ -171,7 +171,7 @@ final class Turns implements AutoCloseable {
         try {
             final double ns = fork.turn(next).map(TurnReport::ns).orElse(Double.NaN);
             if (fork.equals(previous) && !hasOwnThreads) {
-                length.add(fork.number, previousNs, ns);
+                length.add(fork.number, next.lengthMs(), previousNs, ns);
             }
             previous = fork;
             previousNs = ns;

@@ -41,7 +41,7 @@ final class Bursts {
     /** Returns the mean logarithm of the total times, without the waits for a processor, which other processes cause. */
     private static double undisturbed(final List<ForkRecord> forks) {
         return mean(forks.stream()
-                .mapToDouble(fork -> Metric.logOfTotal(fork, Metric::undisturbed))
+                .mapToDouble(fork -> Metric.logOfTotal(fork, 0, Metric::undisturbed))
                 .toArray());
     }
 

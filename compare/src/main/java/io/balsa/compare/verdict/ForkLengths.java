@@ -3,7 +3,9 @@ package io.balsa.compare.verdict;
 import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,6 +21,9 @@ public final class ForkLengths {
     private static final int MOST_POINTS = 200;
 
     private static final int MOST_ITERATIONS = 50;
+
+    /** Warm code changes its speed by up to this much, as when a method is compiled again. */
+    private static final double SAME_LEVEL = Math.log(1.05);
 
     /** Few pairs can agree by chance. So pairs are assumed to differ by at least this much, apart from the noise of their turns. */
     private static final double LEAST_BETWEEN_PAIRS = 0.005;
@@ -47,11 +52,17 @@ public final class ForkLengths {
         if (own.isEmpty()) {
             return plan.warming(FIRST_WARMUP, plan.warmupMs());
         }
-        final List<double[]> first = own.stream()
-                .filter(fork -> fork.block() == own.get(0).block())
-                .map(fork -> logTimes(fork, plan.iterations()))
-                .toList();
-        int needed = first.stream().mapToInt(ForkLengths::steadyFrom).max().orElseThrow();
+        final List<double[]> first = new ArrayList<>();
+        int needed = 0;
+        for (final ForkRecord fork :
+                own.stream().filter(one -> one.block() == own.get(0).block()).toList()) {
+            final double[] series = logTimes(fork, plan.iterations());
+            final List<ForkRecord> later = plan.among(forks).stream()
+                    .filter(one -> one.arm().equals(fork.arm()) && one.block() > fork.block())
+                    .toList();
+            first.add(series);
+            needed = Math.max(needed, Math.min(steadyFrom(series), usualFrom(series, later)));
+        }
         if (first.size() > 1) {
             // A change of the machine's speed hits both forks. So only their ratio can call for more than the first
             // warm-up.
@@ -71,13 +82,42 @@ public final class ForkLengths {
                 .toArray();
     }
 
+    /**
+     * Returns from when a series stays within the speeds at which later forks have ended. Those forks were warm, so the machine causes such changes.
+     * Without later forks, no speed is usual.
+     */
+    private static int usualFrom(final double[] series, final List<ForkRecord> later) {
+        final DoubleSummaryStatistics usual = later.stream()
+                .flatMapToDouble(fork -> {
+                    final double[] times = logTimes(fork, fork.iterations().size());
+                    return IntStream.range(times.length - fork.iterations().size() / 2, times.length)
+                            .mapToDouble(i -> levelAt(times, i));
+                })
+                .summaryStatistics();
+        return withReserve(1
+                + IntStream.range(0, series.length)
+                        .filter(i -> levelAt(series, i) < usual.getMin() - SAME_LEVEL
+                                || levelAt(series, i) > usual.getMax() + SAME_LEVEL)
+                        .max()
+                        .orElse(-1));
+    }
+
+    /** Returns the median of a value and the two before it, which ignores a single disturbance. */
+    private static double levelAt(final double[] series, final int index) {
+        return Median.withDefaults().evaluate(Arrays.copyOfRange(series, Math.max(0, index - 2), index + 1));
+    }
+
     /** A quarter more allows for the differences between forks. */
+    private static int withReserve(final int iterations) {
+        return 5 * iterations / 4;
+    }
+
     private static int steadyFrom(final double[] series) {
         final int step = 1 + series.length / MOST_POINTS;
         final double[] points = IntStream.range(0, series.length / step)
                 .mapToDouble(i -> Median.withDefaults().evaluate(Arrays.copyOfRange(series, i * step, (i + 1) * step)))
                 .toArray();
-        return 5 * step * WarmUp.of(points, points.length).settledAt() / 4;
+        return withReserve(step * WarmUp.of(points, points.length, SAME_LEVEL).settledAt());
     }
 
     /**

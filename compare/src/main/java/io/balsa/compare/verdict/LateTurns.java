@@ -3,9 +3,11 @@ package io.balsa.compare.verdict;
 import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.fork.ForkRecord;
 import java.util.Arrays;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
+import org.apache.commons.statistics.descriptive.Variance;
 
 /**
  * Checks that a slowdown does not begin after the usual forks have ended, as when a cache becomes full.
@@ -22,6 +24,12 @@ public final class LateTurns {
     private static final int WINDOW = 10;
     private static final double CONFIDENCE = 0.999;
 
+    /** Compiling a method again can move one pair by this much. So one pair proves only a slowdown that exceeds the margin by more. */
+    private static final double LUCK = Math.log(1.05);
+
+    /** Late turns within this many standard deviations of the other pairs agree with them. */
+    private static final double USUAL_DEVIATIONS = 2.5;
+
     private LateTurns() {}
 
     /** Returns the number of measured iterations that make a pair long. */
@@ -29,20 +37,28 @@ public final class LateTurns {
         return Math.max(2 * WINDOW, Math.min(MOST_ITERATIONS, LONG_MS / Math.max(1, iterationMs)));
     }
 
-    /** Returns whether a long pair exists, and its late turns leave the estimate within the margin. */
+    /** Returns whether a long pair exists, and its late turns show no slowdown that the other pairs lack. */
     public static boolean agree(final ForkPairs pairs, final Question question) {
         final int latest = longPairs(pairs).max().orElse(-1);
         return latest >= 0
-                && pairs.withMethods().stream()
-                        .noneMatch(part -> windows(part, latest).anyMatch(ratios -> {
-                            final double late = Median.withDefaults().evaluate(ratios.late);
-                            return Math.min(
-                                            late,
-                                            Interim.effect(part)
-                                                    + late
-                                                    - Median.withDefaults().evaluate(ratios.early))
-                                    > question.margin();
-                        }));
+                && pairs.withMethods().stream().allMatch(part -> windows(part, latest)
+                        .allMatch(ratios -> agree(part, latest, ratios, question.margin())));
+    }
+
+    private static boolean agree(final ForkPairs part, final int pair, final Windows ratios, final double margin) {
+        final double[] all = part.logRatios(Metric.choose(part.armA(), part.armB()));
+        final double[] others = IntStream.range(0, all.length)
+                .filter(i -> i != pair)
+                .mapToDouble(i -> all[i])
+                .toArray();
+        final double deviation =
+                others.length == 0 ? 0 : Math.sqrt(Variance.of(others).getAsDouble());
+        final double effect = Interim.effect(part);
+        final double limit = Math.max(margin, Math.min(margin + LUCK, effect + USUAL_DEVIATIONS * deviation));
+        final double late = Median.withDefaults().evaluate(ratios.late);
+        final double shift = late - Median.withDefaults().evaluate(ratios.early);
+        return (late <= limit || effect + shift <= margin)
+                && Math.min(ratios.lateTotal, effect + ratios.lateTotal - late) <= margin + LUCK;
     }
 
     /** Returns after how many iterations, with those of the warm-up, a long pair has proven a slowdown; 0 if none has. */
@@ -52,10 +68,10 @@ public final class LateTurns {
                         .flatMap(part -> windows(part, pair))
                         .anyMatch(ratios -> RankSum.of(ratios.early, ratios.late, CONFIDENCE)
                                                 .low()
-                                        > question.margin() / 2
+                                        > LUCK
                                 && Estimate.ofPairs(ratios.late, Question.CONFIDENCE)
                                                 .low()
-                                        > question.margin()))
+                                        > question.margin() + LUCK))
                 .mapToObj(pairs.armB()::get)
                 .mapToInt(fork -> fork.warmup().size() + fork.iterations().size() - WINDOW)
                 .findFirst()
@@ -95,7 +111,13 @@ public final class LateTurns {
         final double[] early;
         final double[] late;
 
-        Windows(final double[] ratios) {
+        /** The ratio of the total times in the later half, which includes bursts. */
+        final double lateTotal;
+
+        Windows(final ForkRecord old, final ForkRecord young, final ToDoubleFunction<ForkRecord.Iteration> cost) {
+            final double[] ratios = Metric.logRatios(old, young, cost);
+            lateTotal =
+                    Metric.logOfTotal(young, ratios.length / 2, cost) - Metric.logOfTotal(old, ratios.length / 2, cost);
             early = Arrays.copyOf(ratios, WINDOW);
             late = Arrays.copyOfRange(ratios, ratios.length - WINDOW, ratios.length);
         }
@@ -107,9 +129,9 @@ public final class LateTurns {
             return Stream.empty();
         }
         final boolean computes = Metric.choose(part.armA(), part.armB()) == Metric.PROCESSOR_TIME;
-        return Stream.of(new Windows(Metric.logRatios(
+        return Stream.of(new Windows(
                 part.armA().get(pair),
                 part.armB().get(pair),
-                computes ? Metric::undisturbed : ForkRecord.Iteration::time)));
+                computes ? Metric::undisturbed : ForkRecord.Iteration::time));
     }
 }

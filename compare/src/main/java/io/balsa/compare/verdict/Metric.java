@@ -119,17 +119,18 @@ public enum Metric implements Quantity {
     @Override
     public double logOf(final ForkRecord fork) {
         if (this == TOTAL_TIME) {
-            return logOfTotal(fork, this::of);
+            return logOfTotal(fork, 0, this::of);
         }
         return Math.log(Median.withDefaults()
                 .evaluate(fork.iterations().stream().mapToDouble(this::of).toArray()));
     }
 
-    /** Returns the logarithm of a cost per operation, over all operations of a fork. */
-    static double logOfTotal(final ForkRecord fork, final ToDoubleFunction<ForkRecord.Iteration> perOperation) {
+    /** Returns the logarithm of a cost per operation, over all operations of a fork from one iteration on. */
+    static double logOfTotal(
+            final ForkRecord fork, final int from, final ToDoubleFunction<ForkRecord.Iteration> perOperation) {
         double cost = 0;
         double operations = 0;
-        for (int i = 0; i < fork.iterations().size(); i++) {
+        for (int i = from; i < fork.iterations().size(); i++) {
             cost += fork.operations(i)
                     * perOperation.applyAsDouble(fork.iterations().get(i));
             operations += fork.operations(i);

@@ -49,6 +49,11 @@ public record WarmUp(Kind kind, int settledAt) {
      * @param unmeasured number of iterations before the measurement
      */
     public static WarmUp of(final double[] logTimes, final int unmeasured) {
+        return of(logTimes, unmeasured, SAME_LEVEL);
+    }
+
+    /** Classifies a series in which levels that differ by less than {@code sameLevel} count as equal. */
+    static WarmUp of(final double[] logTimes, final int unmeasured, final double sameLevel) {
         final List<Integer> starts = new ArrayList<>(List.of(0));
         starts.addAll(ChangePoints.of(logTimes));
         final double[] levels = new double[starts.size()];
@@ -58,7 +63,7 @@ public record WarmUp(Kind kind, int settledAt) {
         }
         int settled = levels.length - 1;
         final double last = levels[settled];
-        while (settled > 0 && Math.abs(levels[settled - 1] - last) < SAME_LEVEL) {
+        while (settled > 0 && Math.abs(levels[settled - 1] - last) < sameLevel) {
             settled--;
         }
         final int settledAt = starts.get(settled);
@@ -69,7 +74,7 @@ public record WarmUp(Kind kind, int settledAt) {
             return new WarmUp(Kind.NOT_SETTLED, settledAt);
         }
         for (int i = 0; i < settled; i++) {
-            if (levels[i] < last - SAME_LEVEL) {
+            if (levels[i] < last - sameLevel) {
                 return new WarmUp(Kind.SLOWED_DOWN, settledAt);
             }
         }

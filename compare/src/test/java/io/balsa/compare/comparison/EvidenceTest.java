@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,7 @@ class EvidenceTest {
 
         assertThat(Standing.of(compare(FLAT, FLAT))).isEqualTo(Standing.PASS);
         assertThat(warmups()).containsExactly(18, 6, 6, 6);
-        assertThat(forks).filteredOn(fork -> fork.iterations().size() == 70).hasSize(2);
+        assertThat(forks).filteredOn(fork -> fork.iterations().size() >= 70).hasSize(2);
     }
 
     @ParameterizedTest
@@ -61,11 +62,26 @@ class EvidenceTest {
     }
 
     @Test
+    void shouldNotPassWhenBurstsBeginLate() {
+        assertThat(Standing.of(compare(FLAT, age -> age > 50 && age % 4 == 0 ? 1_000 : 100)))
+                .isEqualTo(Standing.CANNOT_TELL);
+    }
+
+    @Test
+    void shouldShortenTheWarmUpOnceWarmForksHaveShownTheSameChangesOfSpeed() {
+        final IntToDoubleFunction machine = age -> age % 12 < 6 ? 100 : 150;
+
+        compare(machine, machine);
+
+        assertThat(warmups()).containsExactly(18, 18, 6, 6);
+    }
+
+    @Test
     void shouldNotPassWhenTheTimeEndsWhileLateTurnsDisagree() {
         mostPairs = 4;
 
         final Verdict verdict =
-                compare(FLAT, age -> age < 82 ? 100 : 120).verdicts().get(0);
+                compare(FLAT, age -> age < 102 ? 100 : 120).verdicts().get(0);
 
         assertThat(verdict.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
         assertThat(verdict.reasons().get(0)).contains("late turns");
@@ -136,11 +152,14 @@ class EvidenceTest {
         for (int block = 0; block < mostPairs && !needs.open(forks).isEmpty(); block++) {
             final ForkPlan next = needs.of(benchmark, forks).nextPair(livesOn);
             forks.addAll(List.of(fork(block, "A", next, old), fork(block, "B", next, young)));
-            final int late = needs.of(benchmark, forks).lateIterations();
-            if (block > 0 && livesOn && late > 0) {
-                first = first.measuring(first.iterations() + late);
-                forks.set(0, fork(0, "A", first, old));
-                forks.set(1, fork(0, "B", first, young));
+            for (final ToIntFunction<Evidence> step :
+                    List.<ToIntFunction<Evidence>>of(Evidence::lateIterations, Evidence::finishingIterations)) {
+                final int late = step.applyAsInt(needs.of(benchmark, forks));
+                if (block > 0 && livesOn && late > 0) {
+                    first = first.measuring(first.iterations() + late);
+                    forks.set(0, fork(0, "A", first, old));
+                    forks.set(1, fork(0, "B", first, young));
+                }
             }
         }
         return needs.completed(Judgement.of(BEGUN, forks, NoiseHistory.NONE), forks);

@@ -28,8 +28,9 @@ class TurnLengthTest {
 
     @ParameterizedTest
     @CsvSource({
-        "A.a, 1e6, oneThread, 10",
-        "A.a, 1.1e6, oneThread, 1",
+        "A.a, 2e6, oneThread, 10",
+        "A.a, 5e6, oneThread, 4",
+        "A.a, 11e6, oneThread, 1",
         "A.a, 50, ownThreads, 1",
         "A.a, 50, oneThread fixtures, 1",
         "A.a, 50, oneThread counter.hits, 1",
@@ -42,12 +43,12 @@ class TurnLengthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.01, 10", "1.1, 1", "0.9, 1"})
-    void shouldUseLongTurnsWhenAHandOverChangesTheSpeedOfOneArm(final double factor, final int expected) {
+    @CsvSource({"1.01, 10", "1.09, 3", "1.3, 1", "0.8, 1"})
+    void shouldUseLongerTurnsWhenAHandOverChangesTheSpeedOfOneArm(final double factor, final int expected) {
         final Random random = new Random(1);
         for (int count = 0; count < 60; count++) {
-            length.add(0, 100 + 8 * random.nextGaussian(), 100);
-            length.add(1, 100 * factor + 8 * random.nextGaussian(), 100);
+            length.add(0, 10, 100 + 2 * random.nextGaussian(), 100);
+            length.add(1, 10, 100 * factor + 2 * random.nextGaussian(), 100);
         }
 
         assertThat(turns("A.a", 100, "oneThread")).isEqualTo(expected);
