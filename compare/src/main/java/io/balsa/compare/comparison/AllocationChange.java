@@ -3,14 +3,13 @@ package io.balsa.compare.comparison;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Outcome;
-import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.RankSum;
 import io.balsa.compare.verdict.TimedCost;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Median;
 
@@ -77,15 +76,7 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
         if (Math.abs(bytesB - bytesA) <= enough) {
             return new AllocationChange(key, bytesA, bytesB, Outcome.EQUIVALENT);
         }
-        if (isMore(
-                less,
-                more,
-                Math.max(
-                        enough,
-                        JITTER_BYTES
-                                * more.get(0).turnsPerIteration()
-                                / more.get(0).operations(0)),
-                confidence)) {
+        if (isMore(less, more, withJitter(enough, more), confidence)) {
             if (TimedCost.explains(Math.abs(bytesB - bytesA), less, more, ForkRecord.Iteration::allocatedBytes)) {
                 return new AllocationChange(key, bytesA, bytesB, isHigher ? Outcome.REGRESSED : Outcome.IMPROVED);
             }
@@ -97,21 +88,35 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
         return new AllocationChange(key, bytesA, bytesB, Outcome.INCONCLUSIVE);
     }
 
-    /** Returns whether the bytes differ by more than the margin, with or without proof. */
+    /** Returns whether more pairs may prove a change: the bytes differ by more than the margin, also without those of JMH. */
     static boolean looksChanged(final ForkPairs pairs, final double margin) {
-        return of(pairs.key(), pairs.armA(), pairs.armB(), margin, Question.CONFIDENCE, new ArrayList<>())
-                        .outcome()
-                != Outcome.EQUIVALENT;
+        final double enough = Math.max(LEAST_BYTES, margin * median(own(pairs.armA(), 0)));
+        final boolean isHigher = median(own(pairs.armB(), 0)) > median(own(pairs.armA(), 0));
+        final List<ForkRecord> less = isHigher ? pairs.armA() : pairs.armB();
+        final List<ForkRecord> more = isHigher ? pairs.armB() : pairs.armA();
+        return DoubleStream.of(0, harness(less))
+                .allMatch(bytes -> median(own(more, bytes)) - median(own(less, bytes)) > withJitter(enough, more));
+    }
+
+    private static double withJitter(final double bytes, final List<ForkRecord> forks) {
+        return Math.max(
+                bytes,
+                JITTER_BYTES * forks.get(0).turnsPerIteration() / forks.get(0).operations(0));
+    }
+
+    /** Returns the most that JMH can have allocated in an iteration. */
+    private static double harness(final List<ForkRecord> forks) {
+        return Math.min(
+                MOST_OF_HARNESS,
+                median(forks.stream()
+                        .mapToDouble(AllocationChange::perIteration)
+                        .toArray()));
     }
 
     private static boolean isMore(
             final List<ForkRecord> before, final List<ForkRecord> after, final double enough, final double confidence) {
         final ToDoubleFunction<ForkRecord.Iteration> all = ForkRecord.Iteration::allocatedBytes;
-        final double harness = Math.min(
-                MOST_OF_HARNESS,
-                median(before.stream()
-                        .mapToDouble(AllocationChange::perIteration)
-                        .toArray()));
+        final double harness = harness(before);
         return isMore(values(before, all), values(after, all), enough, confidence)
                 && isMore(own(before, harness), own(after, harness), enough, confidence)
                 && ForkPairs.methods(before, after).stream()

@@ -151,6 +151,9 @@ final class Evidence {
         if (isHopeless()) {
             return 0;
         }
+        if (followedMs() < plan.fitted(benchmark, 2).warmupMs()) {
+            return ComparisonPlan.FEWEST_TO_PASS; // This look has time for more warm-up than the earlier pairs had.
+        }
         final int fewest = count > 0 && AllocationChange.looksChanged(pairs, AllocationChange.margin(record.settings()))
                 ? plan.fewestForAllocation(question)
                 : isSlower() ? count : ComparisonPlan.FEWEST_TO_PASS;
@@ -260,11 +263,13 @@ final class Evidence {
                 changedAt * (benchmark.iterationMs() / 1e3));
     }
 
+    private long followedMs() {
+        return all.armB().stream().mapToLong(ForkRecord::warmupMs).max().orElse(0);
+    }
+
     private Optional<String> cut() {
-        final long followedMs =
-                all.armB().stream().mapToLong(ForkRecord::warmupMs).max().orElse(0);
-        return followedMs < benchmark.warmupMs() && !isHopeless()
-                ? Optional.of(plan.cut(benchmark, followedMs))
+        return followedMs() < benchmark.warmupMs() && !isHopeless()
+                ? Optional.of(plan.cut(benchmark, followedMs()))
                 : Optional.empty();
     }
 
@@ -301,14 +306,17 @@ final class Evidence {
                                 List.of((count == 0 ? "" : "so far " + Interim.change(part) + "; ") + fewPairs)));
             }
         }
-        final Optional<String> lack = cut().filter(reason -> mayChangeLate())
-                .or(() -> Optional.of(fewPairs).filter(reason -> missingPairs() > 0))
+        final Optional<String> lack = Optional.of(fewPairs)
+                .filter(reason -> missingPairs() > 0)
                 .or(() -> Optional.of(cause + ": the late turns of a long pair have not confirmed the result")
                         .filter(reason -> lacksLateTurns()));
         found.replaceAll((key, verdict) -> isOwn(verdict) ? completed(verdict, lack) : verdict);
     }
 
     private Verdict completed(final Verdict verdict, final Optional<String> lack) {
+        if (cut().isPresent() && mayChangeLate() && verdict.outcome() != Outcome.REGRESSED && count > 0) {
+            return verdict.overruled(Outcome.UNSTABLE, cut().orElseThrow());
+        }
         if (lack.isPresent()) {
             // The next look needs one more pair.
             return verdict.outcome().passes()

@@ -173,6 +173,26 @@ class ContinuationTest {
         assertThat(Standing.of(needs.completed(judged(forks), forks))).isEqualTo(alone);
     }
 
+    /** An iteration of A has 100 operations. So 10 bytes in each can be those of JMH, which half as many operations share in B. */
+    @ParameterizedTest
+    @CsvSource({"20, 0", "900, 1"})
+    void shouldGoOnAfterAProvenSlowdownOnlyToProveMoreAllocation(final double bytes, final int open) {
+        final List<ForkRecord> forks = SampleForks.pairs(3, 2).stream()
+                .map(fork -> {
+                    final double ns = 1e4 * fork.iterations().get(0).time();
+                    return SampleForks.fork(
+                            fork.block(),
+                            fork.arm(),
+                            fork.benchmark(),
+                            new ForkRecord.Iteration(
+                                    ns, ns, fork.arm().equals("A") ? 10 : bytes, 0, null, null, 0, null),
+                            Map.of());
+                })
+                .toList();
+
+        assertThat(new Continuation(BEGUN, plan("Log.append")).open(forks)).hasSize(open);
+    }
+
     /** With this warm-up, no late turns are needed. */
     private static ForkPlan benchmark(final String text) {
         return ForkPlan.parse(text, 4, 20, 100);

@@ -138,6 +138,19 @@ class EvidenceTest {
         assertThat(forks.get(forks.size() - 1).iterations()).hasSizeBetween(least, most);
     }
 
+    @Test
+    void shouldFollowACutWarmUpWhenContinuedWithMoreTime() {
+        final IntToDoubleFunction late = age -> age < 400 ? 100 : 400;
+        benchmark = benchmark.warming(0, 50_000);
+        seconds = 60;
+        assertThat(compare(FLAT, late).verdicts().get(0).reasons().get(0)).contains("raise --minutes");
+        seconds = 600;
+        livesOn = false;
+
+        assertThat(Standing.of(compare(FLAT, late))).isEqualTo(Standing.REGRESSED);
+        assertThat(warmups()).hasSize(4 + 3).contains(500);
+    }
+
     private List<Integer> warmups() {
         return forks.stream()
                 .filter(fork -> fork.arm().equals("B"))
@@ -149,7 +162,9 @@ class EvidenceTest {
         final Continuation needs =
                 new Continuation(BEGUN, new ComparisonPlan(List.of(benchmark), seconds, Question.DEFAULT, Map.of()));
         ForkPlan first = needs.of(benchmark, forks).nextPair(false);
-        for (int block = 0; block < mostPairs && !needs.open(forks).isEmpty(); block++) {
+        for (int block = forks.size() / 2;
+                block < mostPairs && !needs.open(forks).isEmpty();
+                block++) {
             final ForkPlan next = needs.of(benchmark, forks).nextPair(livesOn);
             forks.addAll(List.of(fork(block, "A", next, old), fork(block, "B", next, young)));
             for (final ToIntFunction<Evidence> step :
