@@ -26,7 +26,7 @@ public final class ForkLengths {
     private static final double SAME_LEVEL = Math.log(1.05);
 
     /** Few pairs can agree by chance. So pairs are assumed to differ by at least this much, apart from the noise of their turns. */
-    private static final double LEAST_BETWEEN_PAIRS = 0.005;
+    private static final double LEAST_BETWEEN_PAIRS = 0.015;
 
     /** A pair whose turns add less noise than this share of the margin needs no more of them. */
     private static final double ENOUGH_OF_MARGIN = 0.2;
