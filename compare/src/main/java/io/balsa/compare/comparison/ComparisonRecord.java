@@ -1,6 +1,9 @@
 package io.balsa.compare.comparison;
 
 import io.balsa.compare.environment.Environment;
+import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.LateTurns;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Verdict;
 import java.util.ArrayList;
@@ -58,6 +61,21 @@ public record ComparisonRecord(
         return verdicts.isEmpty()
                 && problems.isEmpty()
                 && remarks.stream().anyMatch(remark -> remark.contains(NOT_COMPARED));
+    }
+
+    /** Leaves out the pairs that later ones with a longer warm-up have replaced, so that scores and verdicts cover the same forks. */
+    public List<ForkRecord> counted(final List<ForkRecord> forks) {
+        final List<ForkRecord> counted = new ArrayList<>(forks);
+        if (kind != Kind.BASELINE) {
+            for (final ForkPairs pairs : ForkPairs.of(forks, armA.name(), armB.name())) {
+                final int mature = LateTurns.mature(pairs, question).armA().size();
+                final ForkPairs replaced =
+                        pairs.range(0, mature == 0 ? 0 : pairs.armA().size() - mature);
+                counted.removeAll(replaced.armA());
+                counted.removeAll(replaced.armB());
+            }
+        }
+        return counted;
     }
 
     /** Returns a copy in which {@code question} is replaced. */

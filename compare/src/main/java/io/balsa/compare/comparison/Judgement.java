@@ -60,7 +60,7 @@ public final class Judgement {
         if (begun.kind() != Kind.BASELINE) {
             remarks.addAll(Sleeps.remarks(ForkPairs.of(forks, armA, armB)));
         }
-        final List<AllocationChange> allocations = allocations(forks, armA, armB, begun, remarks);
+        final List<AllocationChange> allocations = allocations(begun.counted(forks), armA, armB, begun, remarks);
         return begun.remarking(remarks)
                 .judged(
                         seconds(begun, all),

@@ -66,7 +66,7 @@ public final class HistoryRecorder {
      * @return the history file
      */
     public Path addComparison(final ComparisonDirectory directory, final ComparisonRecord found) throws IOException {
-        final List<ForkRecord> all = directory.readForks();
+        final List<ForkRecord> all = found.counted(directory.readForks());
         final Map<Environment, List<ForkRecord>> forks = new LinkedHashMap<>();
         for (final ArmRecord arm : List.of(found.armA(), found.armB())) {
             if (!arm.environment().dirty()) {

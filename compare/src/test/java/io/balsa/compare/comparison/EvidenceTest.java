@@ -59,6 +59,7 @@ class EvidenceTest {
 
         assertThat(verdict.outcome()).isEqualTo(Outcome.REGRESSED);
         assertThat(Math.exp(verdict.estimate().effect())).isBetween(3.9, 4.1);
+        assertThat(BEGUN.counted(forks)).hasSize(2 * verdict.estimate().n());
     }
 
     @Test

@@ -44,7 +44,7 @@ public record SavedComparison(
                 .filter(fork -> fork.arm().equals(armA) || fork.arm().equals(armB))
                 .toList();
         return new SavedComparison(
-                directory, record, benchmarksOf(record, forks), forks.size(), FlameLinks.in(directory));
+                directory, record, benchmarksOf(record, record.counted(forks)), forks.size(), FlameLinks.in(directory));
     }
 
     /** Returns whether the arms are clusters, see {@link Starts}. */
