@@ -95,6 +95,21 @@ public enum Metric implements Quantity {
         return computed + Math.min(queued / time, Math.max(0, 1 - computed));
     }
 
+    /** Returns the wall time of one thread without its waits for a processor, which other processes cause. */
+    static double undisturbed(final ForkRecord.Iteration iteration) {
+        return Math.max(iteration.cpu(), iteration.time() - Objects.requireNonNullElse(iteration.queued(), 0.0));
+    }
+
+    /** Returns the logarithm of {@code other / one} for each measured iteration that both forks have. */
+    static double[] logRatios(
+            final ForkRecord one, final ForkRecord other, final ToDoubleFunction<ForkRecord.Iteration> cost) {
+        return IntStream.range(
+                        0, Math.min(one.iterations().size(), other.iterations().size()))
+                .mapToDouble(i -> Math.log(cost.applyAsDouble(other.iterations().get(i))
+                        / cost.applyAsDouble(one.iterations().get(i))))
+                .toArray();
+    }
+
     /** Returns the other metric. */
     public Metric twin() {
         return this == WALL_TIME ? PROCESSOR_TIME : WALL_TIME;
@@ -104,17 +119,18 @@ public enum Metric implements Quantity {
     @Override
     public double logOf(final ForkRecord fork) {
         if (this == TOTAL_TIME) {
-            return logOfTotal(fork, this::of);
+            return logOfTotal(fork, 0, this::of);
         }
         return Math.log(Median.withDefaults()
                 .evaluate(fork.iterations().stream().mapToDouble(this::of).toArray()));
     }
 
-    /** Returns the logarithm of a cost per operation, over all operations of a fork. */
-    static double logOfTotal(final ForkRecord fork, final ToDoubleFunction<ForkRecord.Iteration> perOperation) {
+    /** Returns the logarithm of a cost per operation, over all operations of a fork from one iteration on. */
+    static double logOfTotal(
+            final ForkRecord fork, final int from, final ToDoubleFunction<ForkRecord.Iteration> perOperation) {
         double cost = 0;
         double operations = 0;
-        for (int i = 0; i < fork.iterations().size(); i++) {
+        for (int i = from; i < fork.iterations().size(); i++) {
             cost += fork.operations(i)
                     * perOperation.applyAsDouble(fork.iterations().get(i));
             operations += fork.operations(i);
@@ -133,11 +149,7 @@ public enum Metric implements Quantity {
         if (this == TOTAL_TIME || rounds != other.iterations().size()) {
             return logOf(other) - logOf(one);
         }
-        return Median.withDefaults()
-                .evaluate(IntStream.range(0, rounds)
-                        .mapToDouble(round -> Math.log(of(other.iterations().get(round))
-                                / of(one.iterations().get(round))))
-                        .toArray());
+        return Median.withDefaults().evaluate(logRatios(one, other, this::of));
     }
 
     @Override
