@@ -30,6 +30,11 @@ final class KeptMemory {
     private final LongSupplier declaredBytes;
     private final long lookBytes;
     private long mostFreeBytes;
+    /** The most that a collection has left free during a shortage. */
+    private long provenFreeBytes;
+    /** Whether the memory has fallen further since then, or by just what the entries have allocated. */
+    private boolean isKeeping;
+
     private long reading;
     /** What the entries have allocated. The next two fields are values of this count. */
     private long takenBytes;
@@ -81,7 +86,15 @@ final class KeptMemory {
             return Supply.SCARCE;
         }
         lastCollection = takenBytes;
-        return collector.test(() -> look() != Supply.SHORT) ? Supply.ENOUGH : Supply.SHORT;
+        if (collector.test(() -> look() != Supply.SHORT)) {
+            return Supply.ENOUGH;
+        }
+        // The program may have taken the memory while the entries made only garbage. Then it does not fall any further.
+        final long freeBytes = area.freeBytes().getAsLong();
+        provenFreeBytes = Math.max(provenFreeBytes, freeBytes);
+        isKeeping |= provenFreeBytes - freeBytes >= lookBytes
+                || Math.abs(mostFreeBytes - freeBytes - takenBytes) < lookBytes;
+        return isKeeping || freeBytes <= area.shortBytes() / 2 ? Supply.SHORT : Supply.SCARCE;
     }
 
     /** Ends a shortage if other users have freed memory. Any thread may call this. */

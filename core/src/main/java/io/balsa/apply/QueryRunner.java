@@ -290,9 +290,13 @@ final class QueryRunner {
             final int offset,
             final int length) {
         final boolean isTimed = shares.isEnding();
-        if (isTimed && shares.isUsedUp(connectionId) && memory.mayDefer(connectionId)) {
-            reply.request(connectionId, correlationId, ResponseStatus.WINDOW_EXCEEDED, 0);
-            return;
+        if (isTimed && shares.isUsedUp(connectionId)) {
+            if (memory.mayDefer(connectionId)) {
+                reply.request(connectionId, correlationId, ResponseStatus.WINDOW_EXCEEDED, 0);
+                return;
+            }
+            // A client of an earlier release may never let the queue become empty.
+            shares.restart();
         }
         final long startNs = isTimed ? limit.nowNs() : 0;
         final ResponseBuffer response = calls.response();

@@ -206,7 +206,7 @@ public final class ClientConfig {
      * on requests that are about to fail.
      */
     long leastLeftNs() {
-        return Math.min(requestTimeoutNs / 2, Duration.ofMillis(500).toNanos());
+        return Math.min(requestTimeoutNs / 10 * 9, Duration.ofMillis(500).toNanos());
     }
 
     long connectTimeoutNs() {

@@ -32,8 +32,13 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     /** Notices of a backlog extend the default timeout of a query for this many times its length. */
     private static final int BACKLOG_TIMEOUTS = 2;
-    /** Long polls may fill a window that a node has cut. So it doubles after each such time without a deferral. */
+    /**
+     * Long polls may fill the window. If a node has cut it, it doubles after each such time without a reply. If long answers have cut it,
+     * the sent queries then stop counting.
+     */
     private static final long WIDEN_NS = 200_000_000L;
+    /** An answered query behind a long poll still takes a slot of 24 bytes. */
+    private static final int MOST_SLOTS = 1 << 20;
 
     private final ClientConfig config;
     private final ReplyHandler handler;
@@ -124,8 +129,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         final boolean isPlain = mode == ReadMode.LINEARIZABLE || way.isFirstRelease();
         final int frameLength =
                 (isPlain ? RequestEncoder.QUERY_HEAD_LENGTH : RequestEncoder.RELAXED_QUERY_HEAD_LENGTH) + length;
-        // Answered queries behind a long poll count only with their bytes.
-        final int at = requests.claim(frameLength, size() < config.maxOutstanding() ? Integer.MAX_VALUE : 0);
+        final int at = requests.claim(frameLength, size() < config.maxOutstanding() ? MOST_SLOTS : 0);
         if (at == OutstandingRequests.FULL) {
             return PipelinedClient.WINDOW_FULL;
         }
@@ -183,9 +187,15 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
             }
             tell(late, ResponseStatus.OUTCOME_UNKNOWN, NOTHING, 0, 0);
         }
-        if (window.holdsBack(size()) && Math.abs(nowNs - resizedNs) >= WIDEN_NS) {
+        if (!isHeldBack) {
             resizedNs = nowNs;
-            window.widen();
+        } else if (Math.abs(nowNs - resizedNs) >= WIDEN_NS) {
+            resizedNs = nowNs;
+            if (window.holdsBack(size())) {
+                window.widen();
+            } else {
+                requests.park();
+            }
         }
     }
 
@@ -200,7 +210,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         if (way == null || isWayNew) {
             return;
         }
-        final int mostSent = window.size();
+        final int mostSent = window.size() + requests.parkedCount();
         do {
             final int count = requests.pump(way.line, mostSent);
             if (way == reader) {
@@ -429,6 +439,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
                     isProblemLogged = false;
                 }
                 window.onAnswer(bodyLength);
+                resizedNs = from.nowNs();
                 if (sequence == requests.oldest()) {
                     oldestSinceNs = from.nowNs();
                     onProgress(from.nowNs());

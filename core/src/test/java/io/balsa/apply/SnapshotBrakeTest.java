@@ -49,6 +49,18 @@ class SnapshotBrakeTest {
         assertThat(collections).isLessThanOrEqualTo(mostCollections);
     }
 
+    @Test
+    void shouldNotHoldWhenTheProgramHasGrownWhileTheEntriesMadeGarbage() {
+        final SnapshotBrake brake = open(5000);
+
+        for (int i = 0; i < 1000; i++) {
+            live = i < 100 ? 5000 : 8300;
+            apply(brake, 0, 100);
+        }
+
+        assertThat(brake.hasHeld()).isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource({"5000, 0, 0", "5000, 0, 100", "5000, 1000, 0", "5000, 1000, 100", "9000, 0, 0", "9000, 1000, 100"})
     void shouldHoldInTimeButNotEarlier(final int start, final int harmlessEntries, final int entryGarbage) {

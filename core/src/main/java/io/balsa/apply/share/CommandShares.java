@@ -33,6 +33,8 @@ public final class CommandShares {
     /** The state machine works on one command while the next is committed. */
     private static final int LEAST_COUNT = 2;
 
+    private static final int MANY_SESSIONS = 16;
+
     private final long term;
     private final long firstIndex;
     private final NanoClock clock;
@@ -44,6 +46,8 @@ public final class CommandShares {
     private double budgetNs;
     /** The work of all sessions. */
     private double workNs;
+
+    private int busyCount;
 
     /** The session of the last {@link #whyWait}. */
     private Allowance asking = group;
@@ -76,6 +80,11 @@ public final class CommandShares {
         return term;
     }
 
+    /** Returns the number of sessions with unapplied commands. */
+    public int busyCount() {
+        return busyCount;
+    }
+
     /** Returns why the next command of a session does not fit, or null. If it is then appended, call {@link #onAppended}. */
     public @Nullable WaitReason whyWait(final long sessionId, final long nowNs) {
         final long roundNs = commit.lengthNs(nowNs) + Math.min(pauseNs, MOST_PAUSE_NS);
@@ -93,8 +102,10 @@ public final class CommandShares {
             return null;
         }
         // If few commands are slow, most of many sessions look cheap. The mean of the group has seen more commands.
-        final double freeNs = budgetNs - (2 * asking.workNs() > workNs ? workNs : Math.max(workNs, group.workNs()));
-        if (asking.workNs() >= Math.max(2 * freeNs, LEAST_SHARE_NS * part)) {
+        final double shareNs = busyCount < MANY_SESSIONS
+                ? Math.max(2 * (budgetNs - workNs), budgetNs / (busyCount + 0.5))
+                : Math.max(2 * (budgetNs - Math.max(workNs, group.workNs())), LEAST_SHARE_NS * part);
+        if (asking.workNs() + asking.costNs / 2 >= shareNs) {
             return WaitReason.SHARE;
         }
         final long leastCount = periodNs / UNTRUSTED_NS;
@@ -117,6 +128,7 @@ public final class CommandShares {
     }
 
     public void onAppended(final long index, final long nowNs) {
+        busyCount += asking.count == 0 ? 1 : 0;
         asking.onTaken();
         group.onTaken();
         workNs += asking.costNs;
@@ -170,6 +182,7 @@ public final class CommandShares {
             own.onApplied(runCount, spentNs, budgetNs);
             group.onApplied(runCount, spentNs, budgetNs);
             workNs = group.count == 0 ? 0 : othersNs + own.workNs();
+            busyCount -= own.count == 0 ? 1 : 0;
             batchNs += spentNs;
             runCount = 0;
         }

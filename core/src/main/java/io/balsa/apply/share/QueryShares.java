@@ -32,8 +32,7 @@ public final class QueryShares {
 
     public void endTurn() {
         if (!areQueriesLeft) {
-            queuedNs = 0;
-            spentNs.clear();
+            restart();
         }
         areQueriesLeft = false;
     }
@@ -45,6 +44,12 @@ public final class QueryShares {
 
     public boolean isUsedUp(final long connectionId) {
         return spentNs.get(connectionId) >= SLICE_NS;
+    }
+
+    /** Gives all connections their time back. */
+    public void restart() {
+        queuedNs = 0;
+        spentNs.clear();
     }
 
     public void onAnswered(final long connectionId, final long queryNs) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   position    head                                         tail          frames in a ring of bytes, none wraps
  * </pre>
  *
- * <p>Answers may arrive in any order. Memory is freed in order, starting with the oldest request. A request is "in doubt" if a node may
+ * <p>Answers may arrive in any order. Memory is freed in order, unless answered frames fill half of it. A request is "in doubt" if a node may
  * have executed it, or may still do so. A request may be sent several times, on different connections. If the current node rejects a
  * request, a node on an earlier connection may still have executed it. So this class records "in doubt" separately for the current
  * connection and for earlier connections.
@@ -74,6 +74,11 @@ public final class OutstandingRequests {
     private long next;
     private int unanswered;
     private int sentCount;
+    private int parkedCount;
+    private long parkedUntil;
+    /** The length of the answered frames behind the oldest unanswered one. */
+    private int passedBytes;
+
     private long tailPosition;
     private boolean isPostponed;
     private long earliestDeadlineNs;
@@ -128,6 +133,18 @@ public final class OutstandingRequests {
     /** Returns the number of unanswered requests that were sent on a connection that is still open. */
     public int sentCount() {
         return sentCount;
+    }
+
+    /** Marks the requests that were sent so far as long polls. A deferral or a lost connection removes all marks. */
+    public void park() {
+        for (parkedUntil = Math.max(parkedUntil, oldest); parkedUntil < nextToSend; parkedUntil++) {
+            parkedCount += isUnanswered(parkedUntil) ? 1 : 0;
+        }
+    }
+
+    /** Returns the number of unanswered requests that {@link #park} has marked. */
+    public int parkedCount() {
+        return parkedCount;
     }
 
     /** Returns the number of consecutive unanswered requests, starting with the oldest one. */
@@ -189,27 +206,36 @@ public final class OutstandingRequests {
         }
         final long headPosition = oldest == next ? position : slots[slot(oldest) + POSITION];
         if (frameLength > capacity || position + frameLength - headPosition > capacity) {
-            if (capacity >= retainedBytes) {
+            if (capacity < retainedBytes) {
+                buffer.wrap(pack((int) Math.min(retainedBytes, 2L * Math.max(capacity, frameLength))));
+            } else if (passedBytes > capacity / 2) {
+                buffer.putBytes(0, pack((int) (tailPosition - headPosition) - passedBytes));
+            } else {
                 return FULL;
             }
-            growBytes((int) Math.min(retainedBytes, 2L * Math.max(capacity, frameLength)));
             return claim(frameLength, window);
         }
         slots[slot(next) + POSITION] = position;
         return offset;
     }
 
-    private void growBytes(final int capacityBytes) {
-        final byte[] larger = new byte[capacityBytes];
+    /** Moves the unanswered frames to the start of a new array. */
+    private byte[] pack(final int capacityBytes) {
+        final byte[] packed = new byte[capacityBytes];
         int position = 0;
         for (long sequence = oldest; sequence < next; sequence++) {
             final int slot = slot(sequence);
-            buffer.getBytes(offset(slot), larger, position, (int) slots[slot + STATE]);
+            if (has(slot, ANSWERED)) {
+                shorten(sequence, 0);
+            } else {
+                buffer.getBytes(offset(slot), packed, position, length(sequence));
+            }
             slots[slot + POSITION] = position;
-            position += (int) slots[slot + STATE];
+            position += length(sequence);
         }
         tailPosition = position;
-        buffer.wrap(larger);
+        passedBytes = 0;
+        return packed;
     }
 
     /** Doubles the slots, or shrinks them while none is in use. On a full heap, nothing changes. */
@@ -332,7 +358,13 @@ public final class OutstandingRequests {
                 slots[slot + STATE] &= ~(SENT | IN_DOUBT_HERE);
             }
         }
-        nextToSend = oldest;
+        sendAgainFrom(oldest);
+    }
+
+    private void sendAgainFrom(final long sequence) {
+        nextToSend = Math.min(nextToSend, sequence);
+        parkedUntil = 0;
+        parkedCount = 0;
     }
 
     public boolean isUnanswered(final long sequence) {
@@ -354,7 +386,7 @@ public final class OutstandingRequests {
         final int slot = slot(sequence);
         sentCount -= has(slot, SENT) ? 1 : 0;
         slots[slot + STATE] &= ~(SENT | IN_DOUBT_HERE);
-        nextToSend = Math.min(nextToSend, sequence);
+        sendAgainFrom(sequence);
     }
 
     /**
@@ -369,8 +401,10 @@ public final class OutstandingRequests {
         slots[slot(sequence) + STATE] |= ANSWERED;
         unanswered--;
         sentCount -= has(slot(sequence), SENT) ? 1 : 0;
+        parkedCount -= sequence < parkedUntil ? 1 : 0;
+        passedBytes += length(sequence);
         while (oldest < next && has(slot(oldest), ANSWERED)) {
-            oldest++;
+            passedBytes -= length(oldest++);
         }
         nextToSend = Math.max(nextToSend, oldest);
         return true;

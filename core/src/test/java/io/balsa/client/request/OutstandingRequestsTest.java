@@ -184,7 +184,7 @@ class OutstandingRequestsTest {
                 }
                 case 3 -> tested.rewind(out);
                 default -> {
-                    final long sequence = tested.oldest() + random.nextInt(4);
+                    final long sequence = i % 1000 < 500 ? tested.oldest() + random.nextInt(4) : tested.next() - 1;
                     assertThat(tested.onAnswered(sequence)).isEqualTo(model.remove(sequence) != null);
                 }
             }

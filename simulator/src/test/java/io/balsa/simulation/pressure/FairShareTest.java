@@ -63,8 +63,24 @@ class FairShareTest {
     }
 
     @Test
-    void shouldAnswerMoreThanAWindowOfQueriesBesideALongPoll() {
+    void shouldAnswerQueriesBesideLongPollsAfterLongAnswersHaveCutTheWindow() {
         start(Front.NODE, 0);
+        cluster.leader().answerBytes = 60_000;
+        modest.queries.send(100, number -> 0);
+        cluster.run(1);
+        modest.polls.mostOpen = 100;
+        modest.polls.send(GREEDY, number -> LoadedMember.POLLS);
+
+        cluster.run(5);
+
+        assertThat(modest.queries.longestMs()).isLessThan(500);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {16, 2000})
+    void shouldAnswerMoreThanAWindowOfQueriesBesideALongPoll(final int lengthBytes) {
+        start(Front.NODE, 0);
+        modest.request.wrap(new byte[lengthBytes]);
         modest.polls.send(0.1, number -> LoadedMember.POLLS);
         modest.queries.send(5000, number -> 0);
 
@@ -89,16 +105,54 @@ class FairShareTest {
         assertThat(modest.queries.longestMs()).isLessThan(100);
     }
 
-    @Test
-    void shouldGiveGreedyClientsTheSameTime() {
-        final List<LoadedCaller> greedy = start(Front.NODE, 2);
-        greedy.get(0).commands.send(GREEDY, number -> SLOW_NS);
-        greedy.get(1).commands.send(GREEDY, number -> SLOW_NS / 50);
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4, 12})
+    void shouldGiveGreedyClientsTheSameTime(final int count) {
+        final List<LoadedCaller> greedy = start(Front.NODE, count);
+        greedy.forEach(caller -> {
+            final long workNs = greedy.indexOf(caller) % 2 == 0 ? SLOW_NS : SLOW_NS / 50;
+            caller.commands.send(GREEDY, number -> workNs);
+        });
+
+        cluster.run(5 * count / 2);
+
+        assertThat(greedy.stream().map(caller -> caller.commands.workedNs / 1e9))
+                .allMatch(seconds -> seconds >= 2.0 && seconds <= 3.0);
+    }
+
+    /** The shortest timeout is below the leader's budget and patience together, so some answers come too late. */
+    @ParameterizedTest
+    @CsvSource({"200, 3.8", "300, 4.5", "1000, 4.5"})
+    void shouldAnswerInTimeUnderOverloadWithAShortTimeout(final int timeoutMs, final double leastSeconds) {
+        start(Front.NODE, 0);
+        final LoadedCaller limited = cluster.open(ClientConfig.builder().requestTimeout(Duration.ofMillis(timeoutMs)));
+        cluster.run(1);
+        limited.commands.send(300, number -> SLOW_NS);
+        cluster.run(2);
 
         cluster.run(5);
 
-        assertThat(greedy)
-                .allSatisfy(caller -> assertThat(caller.commands.workedNs / 1e9).isBetween(2.0, 3.0));
+        assertThat(cluster.workedSeconds()).isGreaterThan(leastSeconds);
+        limited.failures.keySet().removeAll(List.of(ResponseStatus.NOT_LEADER, ResponseStatus.OUTCOME_UNKNOWN));
+    }
+
+    @Test
+    void shouldNeitherDeferAnOldReaderNorStarveOthersBesideIt() {
+        final LoadedCaller old = start(Front.NODE, 1).get(0);
+        old.queries.mostOpen = 30;
+        old.queries.send(GREEDY, number -> SLOW_NS);
+        final long[] oldId = {0};
+        cluster.leader().replica().replica().applier().memory().useDeferrals(id -> {
+            oldId[0] = oldId[0] == 0 ? id : oldId[0];
+            return id != oldId[0];
+        });
+        cluster.run(1);
+        modest.queries.send(10, number -> SLOW_NS);
+
+        cluster.run(8);
+
+        assertThat(modest.queries.longestMs()).isLessThan(1000);
+        assertThat(longWaits(old.client.metrics())).isEmpty();
     }
 
     @Test

@@ -44,6 +44,8 @@ final class LoadedMember implements StateMachine {
     /** What it takes for each command of the batch. */
     long flushNs;
 
+    int answerBytes;
+
     private final Long2LongHashMap lastNumbers = new Long2LongHashMap(0);
     private final SimScheduler scheduler;
     private final SimClock clock;
@@ -156,6 +158,7 @@ final class LoadedMember implements StateMachine {
         final long workNs = query.getLong(offset + WORK_OFFSET);
         if (workNs >= 0) {
             clock.spend(workNs);
+            response.length(answerBytes);
         } else {
             response.later(workNs == POLLS ? task -> scheduler.after(POLL_NS, task) : task -> {}, late -> {});
         }

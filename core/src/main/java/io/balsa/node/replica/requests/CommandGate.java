@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * hand-overs would wait too.
  *
  * <p>A command first waits in the ring, which costs nothing. When the ring has been held for {@link #PATIENCE_NS}, the leader defers the
- * surplus of greedy sessions instead, so that other requests pass.
+ * surplus of greedy sessions instead, so that other requests pass. Among several busy sessions it does so at once, because the ring would
+ * favour the one that sends most.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -34,6 +35,8 @@ public final class CommandGate implements Part {
     private long turnNs;
     /** The time since the last turn without a reason. */
     private long heldNs;
+    /** Whether a session has exceeded its share in that time, while another was busy. */
+    private boolean isContended;
 
     public CommandGate(final Raft raft, final ApplyAgent apply, final FollowerLag followers, final Agenda agenda) {
         this.raft = raft;
@@ -45,6 +48,7 @@ public final class CommandGate implements Part {
     void beginTurn(final long nowNs) {
         final long elapsedNs = Math.max(0, nowNs - turnNs);
         heldNs = reason == null ? 0 : heldNs + elapsedNs;
+        isContended &= reason != null;
         if (reason != null) {
             apply.memory().waits().add(reason, elapsedNs);
             apply.backlog().onHeldBack(heldNs);
@@ -62,6 +66,7 @@ public final class CommandGate implements Part {
         }
         final CommandShares shares = apply.shares(raft.term(), raft.lastIndex());
         final WaitReason ofShare = shares == null ? null : shares.whyWait(sessionId, turnNs);
+        isContended |= shares != null && ofShare == WaitReason.SHARE && shares.busyCount() > 1;
         return ofShare == null && ReplyRoom.mustWait(state.sessions(), raft.lastIndex() - apply.appliedIndex())
                 ? WaitReason.REPLIES
                 : ofShare;
@@ -73,7 +78,7 @@ public final class CommandGate implements Part {
 
     /** Returns whether a surplus goes back to its client. A client of an earlier release would take that for a failure. */
     boolean defers(final long connectionId) {
-        return heldNs >= PATIENCE_NS && apply.memory().mayDefer(connectionId);
+        return (isContended || heldNs >= PATIENCE_NS) && apply.memory().mayDefer(connectionId);
     }
 
     /** Records why a request waits. Returns false, which leaves a request in the ring. */
