@@ -60,6 +60,12 @@ class RangeStoreTest {
         });
     }
 
+    @Test
+    void shouldNameTheWaitsOfItsClient() {
+        assertThat(store.metrics())
+                .anyMatch(metric -> metric.name().equals("balsa_client_wait_deferred_seconds_total"));
+    }
+
     /** Runs a transaction whose first run is overtaken by another client's write. Returns the number of its runs. */
     private static int runsWhenOvertaken(final Consumer<Transaction> read, final String overtakenKey) {
         final AtomicInteger runs = new AtomicInteger();

@@ -34,6 +34,8 @@ public final class CommandShares {
     private static final int LEAST_COUNT = 2;
 
     private static final int MANY_SESSIONS = 16;
+    /** Many sessions would fill the whole budget, although two thirds keep the state machine busy. */
+    private static final double MANY_PART = 0.8;
 
     private final long term;
     private final long firstIndex;
@@ -104,7 +106,7 @@ public final class CommandShares {
         // If few commands are slow, most of many sessions look cheap. The mean of the group has seen more commands.
         final double shareNs = busyCount < MANY_SESSIONS
                 ? Math.max(2 * (budgetNs - workNs), budgetNs / (busyCount + 0.5))
-                : Math.max(2 * (budgetNs - Math.max(workNs, group.workNs())), LEAST_SHARE_NS * part);
+                : Math.max(2 * (MANY_PART * budgetNs - Math.max(workNs, group.workNs())), LEAST_SHARE_NS * part);
         if (asking.workNs() + asking.costNs / 2 >= shareNs) {
             return WaitReason.SHARE;
         }

@@ -158,7 +158,7 @@ public record HostTables(HostSurvey survey) {
         return lines;
     }
 
-    public String json() {
+    public String json(final List<String> waits) {
         final ObjectNode all = JsonNodeFactory.instance.objectNode();
         final ArrayNode hosts = all.putArray("hosts");
         final HostNotes notes = new HostNotes(survey);
@@ -177,6 +177,7 @@ public record HostTables(HostSurvey survey) {
                                 .sum())
                 .put("uptimeMs", host.uptimeMs()));
         survey.silentHosts().forEach(all.putArray("silentHosts")::add);
+        waits.forEach(all.putArray("waits")::add);
         survey.unseenGroups().keySet().forEach(all.putArray("unseenGroups")::add);
         final ArrayNode groups = all.putArray("groups");
         survey.groups().forEach((id, replicas) -> {

@@ -199,10 +199,11 @@ public final class ClusterProgram {
                 : members(addresses).surveyRunning();
         if (survey.isOfHosts()) {
             final HostTables tables = new HostTables(members(addresses).surveyHosts());
-            (isJson ? List.of(tables.json()) : tables.status(terminalWidth())).forEach(out::println);
-            if (!isJson) {
-                ClusterSurvey.waitsOf(tables.survey()).forEach(out::println);
-            }
+            final List<String> waits = ClusterSurvey.waitsOf(tables.survey());
+            (isJson
+                            ? Stream.of(tables.json(waits))
+                            : Stream.concat(tables.status(terminalWidth()).stream(), waits.stream()))
+                    .forEach(out::println);
             if (isCheck) {
                 StatusCheck.checkHosts(tables.survey(), null);
             }
