@@ -118,7 +118,9 @@ class ProjectLayoutsTest {
         benchmark("src/main", "Renamed", "");
         final String version = Files.readString(Path.of("pom.xml")).split("</?version>", -1)[1];
 
-        final Standing standing = new CompareVerb(folder, Recipe.ofOwnMaven(List.of(), version)).run("--base=HEAD");
+        final Standing standing = new CompareVerb(
+                        folder, Recipe.ofOwnMaven(List.of("-Dmaven.ext.class.path=own.jar"), version))
+                .run("--base=HEAD");
 
         assertThat(standing).isEqualTo(Standing.CANNOT_TELL);
         assertThat(project.latest(".").read().remarks()).anyMatch(one -> one.matches(".*not compared.*Renamed.work"));

@@ -1,5 +1,7 @@
 package io.balsa.compare.build;
 
+import io.balsa.compare.platform.ForeignText;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -7,9 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Offers the jar of this program to Maven as its plugin, without installing it. A small extension of Maven finds it there. */
 public final class OwnPlugin {
@@ -19,10 +25,42 @@ public final class OwnPlugin {
     /** Only Maven can load this class. */
     private static final String READER = "io.balsa.compare.maven.PluginReader";
 
+    private static final String EXTENSIONS = "maven.ext.class.path=";
+    private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|[^\\s\"]+)+");
+
     private OwnPlugin() {}
 
-    /** Writes the extension into a folder, and returns Maven's flags for it. */
-    static List<String> flags(final Path scratch, final String version) throws IOException {
+    /** Returns the user's own class path of extensions. Each source overrules those before it, as in Maven. */
+    static Optional<String> extensionsOf(
+            final Path project, final Map<String, String> environment, final List<String> options) throws IOException {
+        final Path folder = Stream.iterate(project.toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .map(parent -> parent.resolve(".mvn"))
+                .filter(Files::isDirectory)
+                .findFirst()
+                .orElse(project.resolve(".mvn"));
+        final String settings = String.join(
+                " ",
+                textOf(folder.resolve("jvm.config")),
+                environment.getOrDefault("MAVEN_OPTS", ""),
+                textOf(folder.resolve("maven.config")),
+                environment.getOrDefault("MAVEN_ARGS", ""));
+        return Stream.concat(
+                        WORD.matcher(settings).results().map(word -> word.group()
+                                .replace("\"", "")),
+                        options.stream())
+                .map(word -> word.replaceFirst("^(-D|--define=)", ""))
+                .filter(word -> word.startsWith(EXTENSIONS))
+                .map(word -> word.substring(EXTENSIONS.length()))
+                .reduce((earlier, later) -> later);
+    }
+
+    private static String textOf(final Path file) throws IOException {
+        return Files.isRegularFile(file) ? ForeignText.read(file).replaceAll("(?m)^#.*", "") : "";
+    }
+
+    /** Writes the extension into a folder, and returns Maven's flags for it. They must follow the user's options. */
+    static List<String> flags(final Path project, final List<String> options, final Path scratch, final String version)
+            throws IOException {
         final Path extension = scratch.resolve("extension.jar");
         final String reader = READER.replace('.', '/') + ".class";
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(extension));
@@ -46,7 +84,10 @@ public final class OwnPlugin {
                 .getLocation()
                 .toString()));
         return List.of(
-                "-Dmaven.ext.class.path=" + extension,
+                "-D" + EXTENSIONS + extension
+                        + extensionsOf(project, System.getenv(), options)
+                                .map(File.pathSeparator::concat)
+                                .orElse(""),
                 "-D" + PREFIX + "version=" + version,
                 "-D" + PREFIX + "pom=" + pom,
                 "-D" + PREFIX + "jar=" + own);

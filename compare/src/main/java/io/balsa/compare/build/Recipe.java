@@ -47,17 +47,18 @@ public final class Recipe {
      * @param version the version of this plugin
      */
     public static Recipe ofMaven(final List<String> maven, final String version) {
-        return ofMaven(maven, version, (project, scratch) -> maven.subList(0, 1));
+        return ofMaven(maven, version, (project, scratch) -> maven);
     }
 
     /** Returns the recipe for a Maven project if Maven has not started this program. It uses the project's wrapper, and supplies the plugin. */
     public static Recipe ofOwnMaven(final List<String> options, final String version) {
         final String maven = OperatingSystem.CURRENT.maven();
         return ofMaven(
-                Stream.concat(Stream.of(maven), options.stream()).toList(),
-                version,
-                (project, scratch) -> Stream.concat(
-                                Stream.of(wrapperOr(maven, project)), OwnPlugin.flags(scratch, version).stream())
+                Stream.concat(Stream.of(maven), options.stream()).toList(), version, (project, scratch) -> Stream.of(
+                                List.of(wrapperOr(maven, project)),
+                                options,
+                                OwnPlugin.flags(project, options, scratch, version))
+                        .flatMap(List::stream)
                         .toList());
     }
 
@@ -85,7 +86,6 @@ public final class Recipe {
                 .toList();
         return new Recipe(List.of("package", choices.toString()), (project, scratch, process) -> {
             final List<String> command = new ArrayList<>(launcher.in(project, scratch));
-            command.addAll(maven.subList(1, maven.size()));
             if (maven.stream().noneMatch(word -> word.matches("-pl|-f|--(projects|file).*"))) {
                 MavenReactor.withLibraries(project).ifPresent(pom -> command.addAll(List.of("-f", pom.toString())));
             }
