@@ -134,11 +134,12 @@ final class Evidence {
         return count >= MANY_PAIRS ? 0 : Math.max(0, MANY_PAIRS * ForkEffort.USUAL_ITERATIONS - seen);
     }
 
-    /** Returns whether more forks cannot give a verdict: the sides are not comparable, or their forks always fail. */
+    /** Returns whether more forks cannot give a verdict: the sides are not comparable, or most of their pairs fail. */
     private boolean isHopeless() {
         return all.armA().isEmpty()
                 ? all.forks() >= 2 * ComparisonPlan.FEWEST_TO_PASS || Judgement.failsOnlyInOld(record, forks)
-                : SettingDifferences.of(all.armA(), all.armB()).forbidVerdict();
+                : all.failed() >= ComparisonPlan.FEWEST_TO_PASS + all.armA().size()
+                        || SettingDifferences.of(all.armA(), all.armB()).forbidVerdict();
     }
 
     /** Returns whether the benchmark goes before the others: it has not run yet, or it looks changed and has too few pairs for a verdict. */
@@ -247,13 +248,19 @@ final class Evidence {
                 .filter(isSlower() ? StoppingRule::provesSlower : verdict -> !StoppingRule.isDecided(verdict))
                 .findFirst()
                 .orElse(checked.get(0));
+        if (all.failed() > 0) {
+            return Interim.scores(pairs) + ", " + Interim.change(pairs) + ": failed forks=" + all.failed();
+        }
         final String state = isSlower()
                 ? "; " + Outcome.REGRESSED
                 : isKnown()
                         ? "; done"
                         : told.estimate() != null && needsLateTurns() ? "; late turns must still agree" : "";
         return Interim.scores(pairs) + ", " + Interim.change(pairs) + ":"
-                + told.key().substring(benchmark.key().length()) + " " + Interim.certain(told) + state;
+                + (showsOnlyNoise() && isKnown() && !StoppingRule.isDecided(told)
+                        ? " " + UNTOUCHED
+                        : Interim.certain(told, pairs))
+                + state;
     }
 
     private String lateChange() {

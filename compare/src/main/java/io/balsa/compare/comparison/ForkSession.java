@@ -13,8 +13,10 @@ import io.balsa.compare.verdict.Interim;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Runs blocks of forks and saves each fork as soon as it ends.
@@ -47,6 +49,12 @@ final class ForkSession {
         this.firstOrder = firstOrder;
         this.firstBlock = firstBlock;
         this.progress = progress;
+        final Set<String> told = new HashSet<>();
+        runner.onFailure(fork -> {
+            if (told.add(fork.order() + " " + fork.failure())) {
+                progress.result("FAILED: arm " + fork.arm() + ", " + fork.key() + ": " + fork.failure());
+            }
+        });
     }
 
     /**
@@ -75,6 +83,9 @@ final class ForkSession {
      */
     void run(final ForkSchedule schedule, final Continuation needs, final ComparisonPlan plan)
             throws IOException, InterruptedException {
+        if (plan.benchmarks().isEmpty()) {
+            return;
+        }
         runner.limit(plan.secondsAtMost() - progress.elapsedSeconds());
         progress.endingBy(plan.secondsAtMost()).phase("starting the first forks", 0);
         runner.onProvisional((benchmark, unit, oldNs, newNs) -> {
@@ -99,6 +110,7 @@ final class ForkSession {
             }
         } finally {
             runner.release(key -> true);
+            replace(runner.lateFailures(), needs);
         }
     }
 
@@ -116,13 +128,23 @@ final class ForkSession {
             runLateTurns(key, needs.of(benchmark, forks).lateIterations(), needs);
             runLateTurns(key, needs.of(benchmark, forks).finishingIterations(), needs);
         }
-        progress.step(key + ": " + needs.of(benchmark, forks).state());
+        replace(runner.lateFailures(), needs);
+        if (!runner.isTimeOver()) {
+            progress.step(key + ": " + needs.of(benchmark, forks).state());
+        }
     }
 
     private void runLateTurns(final String key, final int iterations, final Continuation needs)
             throws IOException, InterruptedException {
         if (iterations > 0 && runner.isLiving(key) && !runner.isTimeOver()) {
-            runner.resume(key, iterations).forEach(fork -> forks.set(fork.order() - firstOrder, fork));
+            replace(runner.resume(key, iterations), needs);
+        }
+    }
+
+    /** Saves newer records of forks that have lived on. */
+    private void replace(final List<ForkRecord> newer, final Continuation needs) throws IOException {
+        newer.forEach(fork -> forks.replaceAll(known -> known.order() == fork.order() ? fork : known));
+        if (!newer.isEmpty()) {
             Json.writeLines(file, needs.all(forks));
         }
     }
@@ -158,9 +180,6 @@ final class ForkSession {
         for (final ForkRecord fork : runner.run(contest, firstBlock + block, firstOrder + forks.size())) {
             ForkFile.append(file, fork);
             forks.add(fork);
-            if (fork.failure() != null) {
-                progress.result("FAILED: arm " + fork.arm() + ", " + fork.key() + ": " + fork.failure());
-            }
         }
         // If only the old build hangs, and always has, the change may be the repair.
         final String old = contest.arms().get(0).name();

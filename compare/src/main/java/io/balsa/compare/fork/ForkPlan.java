@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  * @param iterationMs length of each iteration in ms
  * @param addedWarmups further unmeasured iterations of this fork
  * @param warmupMs minimum length of the warm-up, because the project declares one; otherwise 0
+ * @param warmupIterationMs length of an iteration of the declared warm-up; otherwise 0
  */
 public record ForkPlan(
         String benchmark,
@@ -30,7 +31,8 @@ public record ForkPlan(
         int iterations,
         int iterationMs,
         int addedWarmups,
-        long warmupMs) {
+        long warmupMs,
+        long warmupIterationMs) {
     /** Creates the plan that the options request. */
     public ForkPlan(
             final String benchmark,
@@ -39,7 +41,7 @@ public record ForkPlan(
             final int warmupIterations,
             final int iterations,
             final int iterationMs) {
-        this(benchmark, parameters, mode, warmupIterations, iterations, iterationMs, 0, 0);
+        this(benchmark, parameters, mode, warmupIterations, iterations, iterationMs, 0, 0, 0);
     }
 
     /** What is measured. */
@@ -170,11 +172,20 @@ public record ForkPlan(
 
     /** Returns the plan with the longest warm-up that these builds declare for the benchmark. JMH itself follows that of single shots. */
     public ForkPlan declaredIn(final List<JmhBenchmark> listed) {
-        final long declaredMs = listed.stream()
-                .filter(one -> one.isCalled(benchmark) && mode != Mode.SINGLE_SHOT)
-                .mapToLong(JmhBenchmark::warmupMs)
-                .reduce(warmupMs, Math::max);
-        return warming(leastWarmups(), declaredMs);
+        return listed.stream()
+                .filter(one -> one.isCalled(benchmark) && mode != Mode.SINGLE_SHOT && one.warmupMs() > warmupMs)
+                .max(Comparator.comparingLong(JmhBenchmark::warmupMs))
+                .map(one -> new ForkPlan(
+                        benchmark,
+                        parameters,
+                        mode,
+                        warmupIterations,
+                        iterations,
+                        iterationMs,
+                        addedWarmups,
+                        one.warmupMs(),
+                        one.eachWarmupMs()))
+                .orElse(this);
     }
 
     /** Returns a copy whose warm-up lasts at least this long. The minimum of the options still holds. */
@@ -187,12 +198,22 @@ public record ForkPlan(
                 iterations,
                 iterationMs,
                 Math.max(0, count - warmupIterations),
-                lengthMs);
+                lengthMs,
+                warmupIterationMs);
     }
 
     /** Returns a copy with another number of measured iterations. */
     public ForkPlan measuring(final int count) {
-        return new ForkPlan(benchmark, parameters, mode, warmupIterations, count, iterationMs, addedWarmups, warmupMs);
+        return new ForkPlan(
+                benchmark,
+                parameters,
+                mode,
+                warmupIterations,
+                count,
+                iterationMs,
+                addedWarmups,
+                warmupMs,
+                warmupIterationMs);
     }
 
     /** Returns the minimum number of unmeasured iterations of this fork. */
@@ -207,7 +228,15 @@ public record ForkPlan(
 
     ForkPlan in(final Mode other) {
         return new ForkPlan(
-                benchmark, parameters, other, warmupIterations, iterations, iterationMs, addedWarmups, warmupMs);
+                benchmark,
+                parameters,
+                other,
+                warmupIterations,
+                iterations,
+                iterationMs,
+                addedWarmups,
+                warmupMs,
+                warmupIterationMs);
     }
 
     /** Returns the number of iterations to which the warm-up may be extended; 0 if it is never extended. */

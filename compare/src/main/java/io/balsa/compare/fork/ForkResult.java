@@ -2,6 +2,7 @@ package io.balsa.compare.fork;
 
 import io.balsa.compare.fork.ForkDetails.Fixtures;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,17 @@ final class ForkResult {
                     : lengthMs;
         }
         times.add(round(latest.ns()));
+    }
+
+    /** Counts the latest iteration of the warm-up as several, so that the number of iterations still gives the age of the fork. */
+    void countAs(final int iterations) {
+        times.addAll(Collections.nCopies(iterations - 1, round(latest.ns())));
+    }
+
+    /** Returns whether the fixtures of the latest iteration have added more than half of its length. */
+    boolean hasSlowFixtures(final int iterationMs) {
+        return latest.fixtures() != Fixtures.NONE
+                && latest.get(TurnReport.LENGTH) > 1.5 * iterationMs + callNs() / NS_PER_MS;
     }
 
     /** Returns the latest whole iteration. Before the first one, it has no figures. */

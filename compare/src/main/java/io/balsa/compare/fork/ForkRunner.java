@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,9 @@ public final class ForkRunner {
     /** The benchmarks whose next forks should live on. */
     private final Set<String> toKeep = new HashSet<>();
 
+    private final List<ForkRecord> lateFailures = new ArrayList<>();
+
+    private Consumer<ForkRecord> failureListener = fork -> {};
     private Provisional provisional = (plan, unit, oldNs, newNs) -> {};
     private ClassLog.@Nullable Listener listener;
     private boolean hung;
@@ -143,7 +147,7 @@ public final class ForkRunner {
     /**
      * Gives more iterations to the forks that live on.
      *
-     * @return their records, with all iterations; none if they have failed, which the long pause may have caused
+     * @return their records, with all iterations; none if one has failed, see {@link #lateFailures}
      */
     public List<ForkRecord> resume(final String key, final int iterations) throws IOException, InterruptedException {
         final LiveForks forks = Objects.requireNonNull(living.get(key));
@@ -160,9 +164,39 @@ public final class ForkRunner {
     public void release(final Predicate<String> keys) throws IOException, InterruptedException {
         for (final String key : living.keySet().stream().filter(keys).toList()) {
             try (LiveForks forks = Objects.requireNonNull(living.remove(key))) {
+                final boolean hasFailed = !forks.isAlive();
                 forks.resume(1, false);
+                // The time limit kills the forks that ran last.
+                if (!isTimeOver || !running.equals(forks.processes())) {
+                    final List<ForkRecord> failed = report(forks.records(command, null));
+                    if (!hasFailed
+                            || forks.hasHung()
+                            || failed.size() < forks.processes().size()) {
+                        lateFailures.addAll(failed);
+                    }
+                }
             }
         }
+    }
+
+    /**
+     * Returns the forks that have failed after their first records, which these replace. Late turns that fail in all arms do not count, because
+     * the long pause can let a timeout expire.
+     */
+    public List<ForkRecord> lateFailures() {
+        return List.copyOf(lateFailures);
+    }
+
+    /** Reports each later fork that fails, even if it is repeated. */
+    public void onFailure(final Consumer<ForkRecord> failed) {
+        failureListener = failed;
+    }
+
+    private List<ForkRecord> report(final List<ForkRecord> forks) {
+        final List<ForkRecord> failed =
+                forks.stream().filter(fork -> fork.failure() != null).toList();
+        failed.forEach(failureListener);
+        return failed;
     }
 
     private boolean hasRoom() {
@@ -208,10 +242,7 @@ public final class ForkRunner {
         final boolean hungTogether = hung;
         final List<ForkRecord> alone = runApart(contest, block, order, attempt);
         // The failure must also be repeatable. Otherwise this attempt would hide a build that fails only sometimes.
-        if (firstFailure(alone).isPresent()
-                || (!hungTogether
-                        && firstFailure(run(contest, block, order, List.of(), List.of()))
-                                .isEmpty())) {
+        if (firstFailure(alone).isPresent() || (!hungTogether && !fails(contest, block, order))) {
             hung = hungTogether;
             return together;
         }
@@ -220,20 +251,40 @@ public final class ForkRunner {
         return alone;
     }
 
-    /** The forks that live on may hold a file or a port. So they end if other forks fail twice beside them. */
+    /** The forks that live on may hold a file or a port. So they end if other forks fail twice beside them, and those forks are repeated. */
     private List<ForkRecord> runBesideLiving(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
         final List<ForkRecord> beside = run(contest, block, order, List.of(), List.of());
-        if (living.isEmpty()
-                || isTimeOver
-                || firstFailure(beside).isEmpty()
-                || (!hung
-                        && firstFailure(run(contest, block, order, List.of(), List.of()))
-                                .isEmpty())) {
+        final Optional<String> failure = firstFailure(beside);
+        final boolean hungBeside = hung;
+        if (living.isEmpty() || isTimeOver || failure.isEmpty() || !(hung || fails(contest, block, order))) {
             return beside;
         }
         release(key -> true);
-        return run(contest, block, order, List.of(), List.of());
+        final String key = contest.plan().key();
+        // A lock usually stops all arms. Any other failure must return beside the repeated pair, or the build is flaky.
+        if (hungBeside || !haveAllFailed(beside)) {
+            keepNext(key);
+        }
+        final String remark = "a pair was repeated, because it failed while an earlier pair lived on: "
+                + failure.get().split(" \\| ", 2)[0];
+        final List<ForkRecord> repeated = run(contest, block, order, List.of(), List.of(remark));
+        if (!isLiving(key)) {
+            return repeated;
+        }
+        final boolean isLocked = fails(contest, block, order);
+        release(key::equals);
+        hung = hungBeside && !isLocked;
+        return isLocked ? repeated : beside;
+    }
+
+    private boolean fails(final Contest contest, final int block, final int order)
+            throws IOException, InterruptedException {
+        return firstFailure(run(contest, block, order, List.of(), List.of())).isPresent();
+    }
+
+    private static boolean haveAllFailed(final List<ForkRecord> forks) {
+        return forks.stream().allMatch(fork -> fork.failure() != null);
     }
 
     private List<ForkRecord> runApart(final Contest contest, final int block, final int order, final Apart how)
@@ -299,7 +350,6 @@ public final class ForkRunner {
 
     /** Deletes the log of the last fork that ran with a profiler. */
     public void deleteScratch() throws IOException {
-
         OperatingSystem.CURRENT.delete(log());
     }
 
@@ -332,6 +382,9 @@ public final class ForkRunner {
                 living.put(plan.key(), forks);
             }
             final List<ForkRecord> records = forks.records(command, listener);
+            if (!isTimeOver) {
+                report(records);
+            }
             release(key -> key.equals(plan.key()) && !hasRoom());
             return records;
         } finally {
@@ -353,6 +406,6 @@ public final class ForkRunner {
 
     private int patienceMs(final ForkPlan plan) {
         final Duration more = plan.mode() == ForkPlan.Mode.SINGLE_SHOT ? SHOT_PATIENCE : morePatience;
-        return (int) (MS_PER_SECOND * PATIENCE * plan.seconds() + more.toMillis());
+        return (int) (MS_PER_SECOND * PATIENCE * plan.seconds() + plan.warmupIterationMs() + more.toMillis());
     }
 }

@@ -40,10 +40,13 @@ public record JmhBenchmark(
         if (warmupIterations == UNDECLARED && warmupIterationMs == UNDECLARED) {
             return 0;
         }
-        return (warmupIterations == UNDECLARED ? Defaults.WARMUP_ITERATIONS : warmupIterations)
-                * (warmupIterationMs == UNDECLARED
-                        ? Defaults.WARMUP_TIME.convertTo(TimeUnit.MILLISECONDS)
-                        : warmupIterationMs);
+        return (warmupIterations == UNDECLARED ? Defaults.WARMUP_ITERATIONS : warmupIterations) * eachWarmupMs();
+    }
+
+    long eachWarmupMs() {
+        return warmupIterationMs == UNDECLARED
+                ? Defaults.WARMUP_TIME.convertTo(TimeUnit.MILLISECONDS)
+                : warmupIterationMs;
     }
 
     /** Returns whether this benchmark has a name, which may lack the package or its first parts. */

@@ -113,11 +113,15 @@ final class LiveForks implements AutoCloseable {
     }
 
     private void warmUp(final ForkPlan plan) throws IOException, InterruptedException {
-        while (iterations < plan.leastWarmups()) {
-            iterate(plan.leastWarmups() - iterations, false, false);
-        }
-        while (turns.waiting().stream().anyMatch(fork -> fork.result.warmedMs() < plan.warmupMs())) {
-            iterate(Integer.MAX_VALUE, false, false);
+        for (int left = missingWarmups(plan); left > 0; left = missingWarmups(plan)) {
+            final int joined = (int) Math.min(left, plan.warmupIterationMs() / plan.iterationMs());
+            if (joined > 1
+                    && iterations >= ForkEffort.USUAL_WARMUP
+                    && turns.waiting().stream().anyMatch(fork -> fork.result.hasSlowFixtures(plan.iterationMs()))) {
+                warmJoined(joined);
+            } else {
+                iterate(left, false, false);
+            }
         }
         while (plan.mostWarmups() > 0 && !unsettled().isEmpty()) {
             if (iterations >= plan.mostWarmups()) {
@@ -127,6 +131,22 @@ final class LiveForks implements AutoCloseable {
                 return;
             }
             iterate(plan.mostWarmups() - iterations, false, false);
+        }
+    }
+
+    private int missingWarmups(final ForkPlan plan) {
+        return turns.waiting().stream()
+                .mapToInt(fork -> (int) Math.ceil((plan.warmupMs() - fork.result.warmedMs()) / plan.iterationMs()))
+                .reduce(plan.leastWarmups() - iterations, Math::max);
+    }
+
+    /** In short iterations, a slow setup would run far more often than the project has declared. */
+    private void warmJoined(final int count) throws IOException, InterruptedException {
+        try {
+            turns.warmJoined(count);
+            iterations += count;
+        } catch (final Turns.SilentForkException e) {
+            onSilence(e);
         }
     }
 

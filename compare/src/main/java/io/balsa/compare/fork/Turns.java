@@ -162,6 +162,15 @@ final class Turns implements AutoCloseable {
         return inRow;
     }
 
+    /** Lets each fork warm up for the length of several iterations, with the fixtures of one. */
+    void warmJoined(final int count) throws IOException {
+        for (final Seat fork : order.next(waiting())) {
+            previous = null;
+            turn(fork, new TurnOrder(count * plan.iterationMs(), false, true, false));
+            fork.result.countAs(count);
+        }
+    }
+
     private void turn(final Seat fork, final TurnOrder next) throws IOException {
         for (final Seat other : seats) {
             if (!other.equals(fork) && mustStop(other.result.latest(), next)) {

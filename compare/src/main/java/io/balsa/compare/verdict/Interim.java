@@ -7,6 +7,9 @@ import org.apache.commons.statistics.descriptive.Median;
 public final class Interim {
     static final String UNCERTAIN = "nothing is certain yet";
 
+    /** The scores are means of wall times. An estimate that differs from their change by more than this names its metric. */
+    private static final double SAME_CHANGE = 0.02;
+
     private Interim() {}
 
     /** Returns whether the estimate is beyond the margin, in either direction. */
@@ -28,7 +31,14 @@ public final class Interim {
     /** Returns the estimate: {@code +1.2%, 2 pairs}. There must be a pair. */
     public static String change(final ForkPairs pairs) {
         final int count = pairs.armA().size();
-        return Percent.ofScore(effect(pairs), JmhScore.of(pairs.armB()).unit().isRate()) + ", " + count
+        final double effect = effect(pairs);
+        final JmhScore score = JmhScore.of(pairs.armB());
+        final boolean isRate = score.unit().isRate();
+        final double ofScores = (isRate ? -1 : 1) * Math.log(score.mean(pairs.armB()) / score.mean(pairs.armA()));
+        final String name = Math.abs(effect - ofScores) > SAME_CHANGE
+                ? "typical " + Metric.choose(pairs.armA(), pairs.armB()) + " "
+                : "";
+        return name + Percent.ofScore(effect, isRate && name.isEmpty()) + ", " + count
                 + (count == 1 ? " pair" : " pairs");
     }
 
@@ -51,6 +61,21 @@ public final class Interim {
         return estimate.low() > 0 && estimate.effect() > checked.band().change()
                 ? "slower by at least " + Percent.unsigned(estimate.low())
                 : "not slower by more than " + Percent.unsigned(estimate.high());
+    }
+
+    /** Like {@link #certain(Verdict)}, after a space and the name of the figure. Withholds a bound that the pairs since the check contradict. */
+    public static String certain(final Verdict checked, final ForkPairs pairs) {
+        final String figure = checked.key().substring(pairs.key().length())
+                + (checked.metric() == Metric.choose(pairs.armA(), pairs.armB())
+                                || !checked.key().equals(pairs.key())
+                        ? ""
+                        : " " + checked.metric());
+        final Estimate estimate = checked.estimate();
+        final boolean isOutdated = figure.isEmpty()
+                && estimate != null
+                && estimate.n() < pairs.armA().size()
+                && (effect(pairs) > estimate.high() || effect(pairs) < estimate.low());
+        return estimate == null || isOutdated ? " " + UNCERTAIN : figure + " " + certain(checked);
     }
 
     /** Returns the median of the pairs; NaN without any. */

@@ -173,6 +173,32 @@ class ContinuationTest {
         assertThat(Standing.of(needs.completed(judged(forks), forks))).isEqualTo(alone);
     }
 
+    @Test
+    void shouldGiveUpWhenAllPairsButTheFirstFail() {
+        final List<ForkRecord> forks = SampleForks.pairs(6, 1).stream()
+                .map(fork -> SampleForks.fork(
+                        fork.block(),
+                        fork.arm(),
+                        100,
+                        fork.block() > 0 && fork.arm().equals("B") ? "a bug" : null))
+                .toList();
+        final Continuation needs = new Continuation(BEGUN, plan("Log.append"));
+
+        assertThat(needs.open(forks)).isEmpty();
+        assertThat(Standing.of(needs.completed(judged(forks), forks))).isEqualTo(Standing.INVALID);
+    }
+
+    @Test
+    void shouldWithholdABoundThatLaterPairsContradict() {
+        final List<ForkRecord> forks = around(1, 0, 12);
+        forks.addAll(around(1.3, 12, 11));
+
+        assertThat(new Continuation(BEGUN, plan("Log.append"))
+                        .of(benchmark("Log.append"), forks)
+                        .state())
+                .endsWith("+1.4%, 23 pairs: nothing is certain yet");
+    }
+
     /** An iteration of A has 100 operations. So 10 bytes in each can be those of JMH, which half as many operations share in B. */
     @ParameterizedTest
     @CsvSource({"20, 0", "900, 1"})

@@ -63,6 +63,15 @@ class EvidenceTest {
     }
 
     @Test
+    void shouldNameTheTotalTimeWhenOnlyBurstsAreSlower() {
+        compare(FLAT, age -> age % 5 == 0 ? 1_000 : 100);
+        final ComparisonPlan plan = new ComparisonPlan(List.of(benchmark), seconds, Question.DEFAULT, Map.of());
+
+        assertThat(new Continuation(BEGUN, plan).of(benchmark, forks).state())
+                .contains("ns/op, typical processor time ", ": total time slower by at least");
+    }
+
+    @Test
     void shouldNotPassWhenBurstsBeginLate() {
         assertThat(Standing.of(compare(FLAT, age -> age > 50 && age % 4 == 0 ? 1_000 : 100)))
                 .isEqualTo(Standing.CANNOT_TELL);

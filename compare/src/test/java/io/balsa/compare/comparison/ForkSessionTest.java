@@ -4,23 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.Question;
 import io.balsa.testing.Thorough;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Thorough
 class ForkSessionTest {
     private static final Path CLASSES = Path.of(System.getProperty("java.class.path"));
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
     @TempDir
     private Path directory;
@@ -57,18 +69,54 @@ class ForkSessionTest {
         assertThat(session.forks()).extracting(ForkPairs::measured).containsExactly(false, true);
     }
 
+    @ParameterizedTest
+    @CsvSource({"none, 1end, B", "none, 1late, B", "none, [23]start, B", "1late, 1late, ''"})
+    void shouldSaveFailuresOfAndBesideTheLivingPairUnlessItsPauseBreaksBothArms(
+            final String old, final String young, final String failed) throws Exception {
+        final ForkPlan plan = ForkPlan.parse("FailingBenchmark.pause", 6, 40, 3);
+
+        compare(List.of(new Contest(plan, List.of(arm("A", "-Dfails=" + old), arm("B", "-Dfails=" + young)))));
+
+        assertThat(ForkFile.read(directory.resolve("forks.ndjson")).stream()
+                        .filter(fork -> fork.failure() != null)
+                        .map(ForkRecord::arm)
+                        .collect(Collectors.joining()))
+                .isEqualTo(failed);
+        assertThat(printed.toString(StandardCharsets.UTF_8)).contains("FAILED: arm B", "planted");
+    }
+
+    @Test
+    void shouldAnnounceNoForksWhenNothingIsCompared() throws Exception {
+        compare(List.of());
+
+        assertThat(printed.size()).isZero();
+    }
+
+    private void compare(final List<Contest> contests) throws Exception {
+        final Question question = Question.ofPercent(1_000);
+        final ComparisonPlan plan =
+                new ComparisonPlan(contests.stream().map(Contest::plan).toList(), 300, question, Map.of());
+        final ComparisonRecord begun =
+                SampleForks.begun(ComparisonRecord.Kind.BRANCHES, 3).asking(question);
+        session().run(new ForkSchedule(contests, 1), new Continuation(begun, plan), plan);
+    }
+
     private ForkSession session() {
         return new ForkSession(
                 new ForkRunner(CLASSES, directory, Duration.ZERO),
                 directory.resolve("forks.ndjson"),
                 0,
                 0,
-                new Progress(System.out, false, System::nanoTime, 0).silent());
+                new Progress(new PrintStream(printed, true, StandardCharsets.UTF_8), false, System::nanoTime, 0));
     }
 
     private Arm arm(final String name, final String flag) {
-        final List<String> flags =
-                List.of("-Xmx64m", "-Dturns.name=" + name, "-Dturns.notes=" + directory.resolve("notes.txt"), flag);
+        final List<String> flags = List.of(
+                "-Xmx64m",
+                "-XX:TieredStopAtLevel=1",
+                "-Dturns.name=" + name,
+                "-Dturns.notes=" + directory.resolve("notes.txt"),
+                flag);
         return new Arm(name, name, "unknown", CLASSES, flags, false);
     }
 }

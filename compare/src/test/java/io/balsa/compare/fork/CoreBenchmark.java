@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
@@ -19,7 +20,7 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
-/** Benchmarks without fixtures per iteration. At the end of its trial, a fork writes on which cores it may run into the folder {@code -Dcore.folder}. */
+/** Benchmarks for real pairs. At the end of its trial, a fork writes on which cores it may run into the folder {@code -Dcore.folder}. */
 @State(Scope.Thread)
 @Warmup(iterations = 3, time = 2)
 public class CoreBenchmark {
@@ -59,6 +60,26 @@ public class CoreBenchmark {
         return calls++;
     }
 
+    /** Writes the length of each iteration in ms. */
+    @State(Scope.Thread)
+    public static class SlowSetup {
+        @Setup(Level.Iteration)
+        public void prepare(final IterationParams iteration) throws IOException {
+            LockSupport.parkNanos(30_000_000);
+            Files.writeString(
+                    Path.of(System.getProperty("core.folder"), "lengths"),
+                    iteration.getTime().convertTo(TimeUnit.MILLISECONDS) + "\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        }
+    }
+
+    @Benchmark
+    @Warmup(iterations = 3, time = 300, timeUnit = TimeUnit.MILLISECONDS)
+    public int prepared(final SlowSetup setup) {
+        return calls++;
+    }
+
     /** Stands for a cache that the other fork empties. */
     @Benchmark
     public void refill() {
@@ -73,6 +94,13 @@ public class CoreBenchmark {
     public void lock() throws IOException {
         if (lock == null) {
             lock = Objects.requireNonNull(shared.tryLock(Integer.getInteger("core.arm"), 1, false), "locked");
+        }
+    }
+
+    @Benchmark
+    public void lockInNewArm() throws IOException {
+        if (Integer.getInteger("core.arm") == 9) {
+            lock();
         }
     }
 

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@link CoreBenchmark} in real pairs of forks. */
 @Slow
@@ -108,15 +110,31 @@ class LiveForksTest {
         assertThat(folder.resolve("cores")).content().hasLineCount(2);
     }
 
+    @ParameterizedTest
+    @CsvSource({"18, 900", "90, 0"})
+    void shouldWarmUpInDeclaredIterationsWhenTheirSetupIsSlow(final int count, final long lengthMs) throws Exception {
+        final ForkPlan plan = ForkPlan.parse("CoreBenchmark.prepared", 0, 2, 10).declaredIn(BenchmarkLister.here());
+
+        assertThat(run(plan.warming(count, lengthMs)))
+                .allMatch(fork -> fork.warmup().size() > 60);
+        assertThat(Files.readAllLines(folder.resolve("lengths")))
+                .contains("300")
+                .hasSizeLessThan(2 * 25);
+    }
+
     @Thorough
-    @Test
-    void shouldEndTheLivingPairWhenItHoldsALock() throws Exception {
-        final ForkPlan plan = ForkPlan.parse("CoreBenchmark.lock", 0, 2, 10);
+    @ParameterizedTest
+    @CsvSource({"lock", "lockInNewArm"})
+    void shouldEndTheLivingPairWhenItHoldsALock(final String method) throws Exception {
+        final ForkPlan plan = ForkPlan.parse("CoreBenchmark." + method, 0, 2, 10);
         runner.keepNext(plan.key());
         run(plan);
         assertThat(runner.isLiving(plan.key())).isTrue();
 
-        run(plan);
+        assertThat(run(plan).get(0).details().remarks())
+                .singleElement()
+                .asString()
+                .contains("repeated", "locked");
 
         assertThat(runner.isLiving(plan.key())).isFalse();
     }
