@@ -138,7 +138,7 @@ public enum BenchSetting {
                     + "WholeClusterBenchmark.commit{size=3, payloadBytes=256, batch=16}@sample"),
     /**
      * Minimum number of unmeasured iterations in each fork (benchmark JVM) of a comparison. The warm-up goes on until compilation and speed
-     * have settled in both arms, at most twelve times as long.
+     * have settled in both arms, at most 24 times as long.
      */
     COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.NUMBER, "6"),
     /** Regular expression for the benchmarks that get four times that minimum; empty for none. */

@@ -98,8 +98,8 @@ public record ForkPlan(
         }
     }
 
-    /** A warm-up that does not settle ends after this multiple of its minimum length. */
-    public static final int LONGEST_WARMUP = 12;
+    /** A warm-up that does not settle ends after this multiple of its minimum length. On few cores, a large program compiles for over ten seconds. */
+    public static final int LONGEST_WARMUP = 24;
 
     private static final Pattern TEXT = Pattern.compile("(\\w+\\.\\w+)(?:\\{([^{}]+)})?(@sample|@shot|)");
 

@@ -148,6 +148,16 @@ class EvidenceTest {
         assertThat(forks.get(forks.size() - 1).iterations()).hasSizeBetween(least, most);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Log.append, 10", "Log.append@sample, 40"})
+    void shouldTakeMoreSamplesAfterALongWarmUp(final String name, final int iterations) {
+        benchmark = ForkPlan.parse(name, 72, 10, 100);
+
+        compare(FLAT, FLAT);
+
+        assertThat(forks.get(forks.size() - 1).iterations()).hasSize(iterations);
+    }
+
     @Test
     void shouldFollowACutWarmUpWhenContinuedWithMoreTime() {
         final IntToDoubleFunction late = age -> age < 400 ? 100 : 400;
