@@ -65,6 +65,9 @@ public final class ForkRunner {
 
     private final List<ForkRecord> lateFailures = new ArrayList<>();
 
+    /** Counts if the time ends before a repetition has explained the failure. */
+    private List<ForkRecord> failedBesideLiving = List.of();
+
     private Consumer<ForkRecord> failureListener = fork -> {};
     private Provisional provisional = (plan, unit, oldNs, newNs) -> {};
     private ClassLog.@Nullable Listener listener;
@@ -110,18 +113,19 @@ public final class ForkRunner {
      *
      * @param block number of the block
      * @param order position of the first of these forks in the comparison
-     * @return one record per arm, in the order of the arms; none if the {@link #limit} was reached
+     * @return one record per arm, in the order of the arms; none if the {@link #limit} was reached, unless a failure came first
      * @throws IOException if a JVM cannot start or a file cannot be written
      * @throws InterruptedException if the thread is interrupted; the forks are killed
      */
     public List<ForkRecord> run(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
+        failedBesideLiving = List.of();
         command.listAhead(contest.arms());
         final ForkPlan plan =
                 command.inOwnMode(contest.arms().get(contest.arms().size() - 1), contest.plan());
         final List<ForkRecord> records =
                 isTimeOver() ? List.of() : runTogetherOrApart(new Contest(plan, contest.arms()), block, order);
-        return isTimeOver() ? List.of() : records;
+        return isTimeOver() ? failedBesideLiving : records;
     }
 
     /** Reports the classes of all later forks to a listener. */
@@ -382,8 +386,8 @@ public final class ForkRunner {
                 living.put(plan.key(), forks);
             }
             final List<ForkRecord> records = forks.records(command, listener);
-            if (!isTimeOver) {
-                report(records);
+            if (!isTimeOver && !report(records).isEmpty() && !living.isEmpty()) {
+                failedBesideLiving = records;
             }
             release(key -> key.equals(plan.key()) && !hasRoom());
             return records;

@@ -154,7 +154,8 @@ public final class ForkLengths {
         final double room = Math.max(question.margin(), Math.abs(Interim.effect(pairs) - question.margin()));
         final double best =
                 Math.min(Math.sqrt(startIterations * within / between), within / Math.pow(ENOUGH_OF_MARGIN * room, 2));
-        // The noise of percentiles is unknown per iteration. They need many samples, which cost little after a long start.
+        // The noise of percentiles is unknown per iteration. They need many samples, which cost little after a long
+        // start.
         final double least = plan.mode() == ForkPlan.Mode.SAMPLE ? startIterations / 2 : 0;
         // The order of the turns is balanced after an even number of rounds.
         return Math.max(plan.iterations(), 2 * (int) (Math.min(MOST_ITERATIONS, Math.max(least, best)) / 2));

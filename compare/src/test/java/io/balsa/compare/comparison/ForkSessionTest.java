@@ -86,6 +86,22 @@ class ForkSessionTest {
     }
 
     @Test
+    void shouldKeepAFailureWhenTheTimeEndsDuringItsRepetition() throws Exception {
+        final Contest contest = new Contest(
+                ForkPlan.parse("FailingBenchmark.pause", 0, 2, 3),
+                List.of(arm("A", "-Dfails=none"), arm("B", "-Dfails=[23]start")));
+        final ForkRunner runner = new ForkRunner(CLASSES, directory);
+        runner.keepNext(contest.plan().key());
+        runner.run(contest, 0, 0);
+        runner.onFailure(fork -> runner.limit(0));
+
+        final List<ForkRecord> forks = runner.run(contest, 1, 2);
+        runner.release(key -> true);
+
+        assertThat(forks).extracting(ForkPairs::measured).containsExactly(true, false);
+    }
+
+    @Test
     void shouldAnnounceNoForksWhenNothingIsCompared() throws Exception {
         compare(List.of());
 
