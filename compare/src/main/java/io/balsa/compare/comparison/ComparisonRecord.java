@@ -56,11 +56,14 @@ public record ComparisonRecord(
     /** A part of each remark about benchmarks that only one build can run. */
     public static final String NOT_COMPARED = "not compared, because ";
 
-    /** Returns whether no benchmark runs in both builds, although the new build works. */
+    /** Returns whether no benchmark runs in both builds, and no fork of the new build has failed. */
     public boolean lacksCommonBenchmarks() {
-        return verdicts.isEmpty()
-                && problems.isEmpty()
-                && remarks.stream().anyMatch(remark -> remark.contains(NOT_COMPARED));
+        return verdicts.isEmpty() && problems.isEmpty() && !notCompared().isEmpty();
+    }
+
+    /** Returns the remarks about benchmarks that only one build can run. */
+    public List<String> notCompared() {
+        return remarks.stream().filter(remark -> remark.contains(NOT_COMPARED)).toList();
     }
 
     /** Leaves out the pairs that later ones with a longer warm-up have replaced, so that scores and verdicts cover the same forks. */

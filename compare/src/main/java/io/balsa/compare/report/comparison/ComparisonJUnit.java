@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a comparison for a build server, with one test case per verdict.
  *
- * <p>A regression of time or allocation is a failure. An undecided verdict is a skipped test, with the reason. Each problem of the
+ * <p>A regression of time or allocation is a failure. An undecided verdict, or a benchmark of only one build, is a skipped test, with the reason. Each problem of the
  * comparison is an error.
  */
 public final class ComparisonJUnit {
@@ -55,6 +55,9 @@ public final class ComparisonJUnit {
         }
         for (final String problem : comparison.record().problems()) {
             cases.add(new Case("comparison", Words.gist(problem), 0, Result.ERROR, problem, ""));
+        }
+        for (final String remark : comparison.record().notCompared()) {
+            cases.add(new Case("comparison", Words.gist(remark), 0, Result.SKIPPED, remark, ""));
         }
         return cases;
     }

@@ -68,7 +68,8 @@ public record Summary(Standing standing, String answer, String counts, String wo
         }
         final String times = words.isEmpty()
                 ? "nothing was compared"
-                : String.join(", ", words) + " of " + record.verdicts().size();
+                : String.join(", ", words) + " of " + record.verdicts().size()
+                        + (record.notCompared().isEmpty() ? "" : "; other benchmarks were not compared");
         final long more = allocations(record, Outcome.REGRESSED).count();
         final long less = allocations(record, Outcome.IMPROVED).count();
         return times

@@ -7,20 +7,25 @@ import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
+import io.balsa.compare.comparison.Judgement;
+import io.balsa.compare.comparison.SampleForks;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Metric;
+import io.balsa.compare.verdict.NoiseHistory;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Verdict;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SummaryTest {
     private static final Environment ENVIRONMENT = new Environment(
@@ -41,6 +46,20 @@ class SummaryTest {
             List.of(),
             "c",
             false);
+
+    @Test
+    void shouldSayInTheVerdictAndTheTestResultsThatBenchmarksWereLeftOut(@TempDir final Path folder)
+            throws IOException {
+        final ComparisonRecord record = Judgement.of(
+                SampleForks.begun(ComparisonRecord.Kind.BRANCHES, 3)
+                        .remarking(List.of(ComparisonRecord.NOT_COMPARED + "it is new: One.b")),
+                SampleForks.pairs(4, 1),
+                NoiseHistory.NONE);
+        final SavedComparison comparison = new SavedComparison(folder, record, List.of(), 8, List.of());
+
+        assertThat(Summary.of(comparison).counts()).endsWith("of 1; other benchmarks were not compared");
+        assertThat(ComparisonJUnit.write(comparison)).content().contains("skipped=\"1\"", "One.b");
+    }
 
     @Test
     void shouldBeRegressedWhenAnyBenchmarkIsAndOthersAreUnknown() {
