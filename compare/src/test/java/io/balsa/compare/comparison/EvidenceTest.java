@@ -63,6 +63,15 @@ class EvidenceTest {
     }
 
     @Test
+    void shouldNameTheTotalTimeWhenOnlyBurstsAreSlower() {
+        compare(FLAT, age -> age % 5 == 0 ? 1_000 : 100);
+        final ComparisonPlan plan = new ComparisonPlan(List.of(benchmark), seconds, Question.DEFAULT, Map.of());
+
+        assertThat(new Continuation(BEGUN, plan).of(benchmark, forks).state())
+                .contains("ns/op, typical processor time ", ": total time slower by at least");
+    }
+
+    @Test
     void shouldNotPassWhenBurstsBeginLate() {
         assertThat(Standing.of(compare(FLAT, age -> age > 50 && age % 4 == 0 ? 1_000 : 100)))
                 .isEqualTo(Standing.CANNOT_TELL);
@@ -137,6 +146,16 @@ class EvidenceTest {
         compare(FLAT, FLAT);
 
         assertThat(forks.get(forks.size() - 1).iterations()).hasSizeBetween(least, most);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Log.append, 10", "Log.append@sample, 40"})
+    void shouldTakeMoreSamplesAfterALongWarmUp(final String name, final int iterations) {
+        benchmark = ForkPlan.parse(name, 72, 10, 100);
+
+        compare(FLAT, FLAT);
+
+        assertThat(forks.get(forks.size() - 1).iterations()).hasSize(iterations);
     }
 
     @Test
