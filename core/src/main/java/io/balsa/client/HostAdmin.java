@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -187,7 +189,7 @@ public final class HostAdmin {
             chosen.forEach(
                     hostId -> calls.change(survey, hostId, HostCall.of(Operation.REMOVE, firstGroupId, 0, List.of())));
             int removed = 0;
-            for (final HostStatus host : survey.hosts().values()) {
+            for (final HostStatus host : survey.withEnded().hosts().values()) {
                 if (chosen.contains(host.hostId())) {
                     final List<HostCall> removals = hostIds.length == 0
                             ? dissolutions
@@ -220,8 +222,9 @@ public final class HostAdmin {
 
     /** Fails unless the hosts that answer show where each group is, or that it was removed. It may have moved to the others. */
     private static void checkNotHidden(final HostCalls calls, final HostSurvey survey, final IntStream groupIds) {
-        final int[] unseenIds =
-                groupIds.filter(id -> !isFound(survey.groups().get(id))).toArray();
+        final int[] unseenIds = groupIds.filter(id ->
+                        !isFound(survey.groups().get(id)) && !survey.inventory().hasEnded(id))
+                .toArray();
         final List<String> missing = unseenIds.length == 0 ? List.of() : calls.missingHosts(survey);
         for (int i = 0; i < unseenIds.length && !missing.isEmpty(); i++) {
             final HostCall call = Standing.call(unseenIds[i]);
@@ -248,8 +251,12 @@ public final class HostAdmin {
 
     /** Also a host without a replica gets these calls, because a split or a move may be about to create one. */
     private static List<HostCall> dissolutions(final HostSurvey survey) {
-        return callsFor(Operation.REMOVE, survey.groups().keySet().stream().mapToInt(id -> id), List.of()).stream()
-                .map(call -> call.with(survey.groups().tailMap(call.groupId()).values().stream()
+        // An interrupted removal has left replicas of ended groups.
+        final SortedMap<Integer, List<ReplicaReport>> groups =
+                new TreeMap<>(survey.withEnded().groups());
+        survey.unseenGroups().keySet().forEach(id -> groups.put(id, List.of()));
+        return callsFor(Operation.REMOVE, groups.keySet().stream().mapToInt(id -> id), List.of()).stream()
+                .map(call -> call.with(groups.tailMap(call.groupId()).values().stream()
                         .limit(call.count())
                         .map(HostAdmin::originOf)
                         .toList()))

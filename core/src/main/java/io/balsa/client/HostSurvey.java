@@ -27,6 +27,7 @@ public final class HostSurvey {
 
     private final SortedMap<Integer, HostStatus> hosts = new TreeMap<>();
     private final SortedMap<Integer, List<ReplicaReport>> groups = new TreeMap<>();
+    private final List<HostStatus> reports;
     private final List<String> silent;
     private final SortedMap<Integer, List<Integer>> unseen = new TreeMap<>();
     private final Inventory inventory;
@@ -55,9 +56,19 @@ public final class HostSurvey {
         this.inventory = inventory;
         this.keeperIds = keeperIds;
         for (final HostStatus host : reports) {
-            hosts.put(host.hostId(), host);
             host.replicas().forEach(replica -> groups.computeIfAbsent(replica.groupId(), id -> new ArrayList<>())
                     .add(replica));
+        }
+        // A host without an inventory cannot say that its replica belongs to a later group.
+        groups.entrySet()
+                .removeIf(group -> inventory.hasEnded(group.getKey())
+                        && group.getValue().stream().allMatch(replica -> keeperIds.contains(replica.hostId())));
+        this.reports = List.copyOf(reports);
+        for (final HostStatus host : reports) {
+            final List<ReplicaReport> living = host.replicas().stream()
+                    .filter(replica -> groups.containsKey(replica.groupId()))
+                    .toList();
+            hosts.put(host.hostId(), host.with(host.address(), living));
         }
         groups.replaceAll(
                 (id, replicas) -> replicas.stream().sorted(BEST_INFORMED_FIRST).toList());
@@ -74,6 +85,11 @@ public final class HostSurvey {
         unseen.entrySet()
                 .removeIf(group -> !earlier.unseen.containsKey(group.getKey()) && answersAny(group.getValue()));
         return this;
+    }
+
+    /** Returns a survey that also has the replicas that are left of ended groups. */
+    HostSurvey withEnded() {
+        return new HostSurvey(reports, silent);
     }
 
     boolean answersAny(final List<Integer> hostIds) {
@@ -111,7 +127,7 @@ public final class HostSurvey {
         return Collections.unmodifiableSortedMap(unseen);
     }
 
-    /** Returns the replicas by group id. The first replica of each list is the leader, or else the one with the highest term. */
+    /** Returns the replicas by group id, without ended groups. The first replica of each list is the leader, or else the one with the highest term. */
     public SortedMap<Integer, List<ReplicaReport>> groups() {
         return Collections.unmodifiableSortedMap(groups);
     }

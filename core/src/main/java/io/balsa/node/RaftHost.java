@@ -144,13 +144,29 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Stops this host's replica of a group, and deletes its data. Neither a late message nor a restart brings it back. If the group goes on
-     * elsewhere, first remove this host from its members. The call has no effect if the host does not have the group. So to end a
-     * group while replicas may be moving, use {@link io.balsa.client.HostAdmin#remove}.
+     * elsewhere, first remove this host from its members. The call has no effect if the host does not have the group. For a
+     * whole group, use {@link #end}.
      *
      * @return completes when the removal is durable, and the state machine is closed
      */
     public CompletableFuture<Void> remove(final int groupId) {
         return parts.groups().remove(groupId);
+    }
+
+    /**
+     * Ends a group for good, and deletes this host's replica. The cluster no longer expects the group on any host, even on one that is down or
+     * has lost its disk. Call it on a host that has the group. Other hosts then delete their replicas if they have {@code admin.users} or
+     * placement; otherwise call it on each.
+     *
+     * @return completes like {@link #remove}
+     */
+    public CompletableFuture<Void> end(final int groupId) {
+        return parts.groups().end(groupId);
+    }
+
+    /** @hidden the range store ends the merged ranges among the groups that any host has or had */
+    public int[] recordedGroups() {
+        return parts.groups().recordedIds();
     }
 
     /** Returns the ids of the groups on this host, sorted, including those whose replica has failed. */

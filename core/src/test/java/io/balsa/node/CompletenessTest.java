@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cluster remembers its hosts and groups, and the tools compare what they see with that. */
@@ -87,6 +88,59 @@ class CompletenessTest extends CountingHosts {
         Spin.join(hosts.host(2).remove(7));
 
         assertThat(run(0, "status --check")).contains("groups: 1, ");
+    }
+
+    @Thorough
+    @ParameterizedTest(name = "emptied={0}, admin.users={1}")
+    @CsvSource({"true, *", "false, *", "true, ''", "false, ''"})
+    void shouldForgetAGroupThatEndsWhileItsHostIsDown(final boolean isEmptied, final String adminUsers) {
+        start(3, settings -> settings.adminUsers(adminUsers));
+        hosts.create(IntStream.of(0), 1);
+        hosts.create(IntStream.of(7), 1, 2, 3);
+        addToAll(1);
+        Spin.until(() -> machine(3, 7).count == 1);
+        awaitKnown(1, 3, 7);
+        hosts.stop(3);
+
+        Spin.join(hosts.host(1).end(7));
+        restart(1);
+        final RaftHost back = isEmptied ? startEmpty(3) : hosts.start(3);
+        add(1, 0);
+
+        Spin.poll(() -> hosts.inventory(3).hasEnded(7));
+        assertThat(run(0, "status --check")).contains("groups: 1, ");
+        backups().create(folder());
+        Spin.until(() -> back.groups().length == (isEmptied || !adminUsers.isEmpty() ? 0 : 1));
+        if (isEmptied) {
+            assertThatThrownBy(() -> Spin.join(back.create(7, 1, 2, 3))).hasMessageContaining("was removed");
+        }
+    }
+
+    @Test
+    @Thorough
+    void shouldMissALostGroupWhoseIdHasEndedBefore() {
+        startApart(0);
+        backups().create(folder());
+        admin().remove(7, 1);
+        backups().restore(folder().resolve("group-7.snapshot"), 7, 2);
+        awaitKnown(1, 2, 7);
+
+        hosts.stop(2);
+        startEmpty(2);
+
+        assertThat(run(1, "status --check")).contains("group 7: no replica found");
+    }
+
+    @Test
+    @Thorough
+    void shouldEnterAReplicaAgainWhenNoHostProvesThatItsLogHasEnded() {
+        startApart(0);
+
+        Spin.join(hosts.host(1).end(7));
+
+        awaitKnown(1, 2, 7);
+        assertThat(hosts.inventory(1).endOf(7)).isPositive();
+        assertThat(add(2, 7)).isEqualTo(2);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.collections.Hashing;
@@ -22,7 +23,11 @@ import org.agrona.collections.Hashing;
  *
  * <pre>
  *   | hostId 4 | counter 4 | key 4 | ...      the key is a group id, -1 for a drain, or -2 minus a group id for a move
+ *   | -life 4  | span 8            | ...      the {@link IdSpans} of the groups that have ended in this life
  * </pre>
+ *
+ * <p>The <em>end</em> of a group replaces all its rows. A split or a restore may use the id again. So each <em>life</em> of an id has its own
+ * range of counters, and an end replaces only the rows of its life and of earlier ones.
  *
  * <p>Threading: immutable. A method that changes nothing returns the same object.
  */
@@ -32,6 +37,8 @@ public final class Inventory {
     public static final int DRAINED = -1;
 
     private static final int ROW_BYTES = Integer.BYTES + Long.BYTES;
+    private static final int LIFE_COUNTERS = 1 << 16;
+    private static final int LAST_LIFE = Integer.MAX_VALUE / LIFE_COUNTERS;
     private static final long[] NO_ROWS = {};
 
     /** The sorted rows of each host, with the key in the upper half. */
@@ -80,12 +87,68 @@ public final class Inventory {
     private int counterOf(final int hostId, final int key) {
         final long[] ofHost = rowsOf(hostId);
         final int at = -Arrays.binarySearch(ofHost, pair(key, 0)) - 1;
-        return at >= 0 && at < ofHost.length && keyOf(ofHost[at]) == key ? (int) ofHost[at] : 0;
+        return at >= 0 && at < ofHost.length && keyOf(ofHost[at]) == key ? (int) ofHost[at] : endOf(groupOf(key));
+    }
+
+    /** Returns the counter up to which the rows of a group are replaced; 0 if no group with this id has ended. */
+    public int endOf(final int groupId) {
+        if (groupId != DRAINED) {
+            for (final Map.Entry<Integer, long[]> life : rows.headMap(0).entrySet()) {
+                if (IdSpans.covers(life.getValue(), IdSpans.of(groupId))) {
+                    return -life.getKey() * LIFE_COUNTERS;
+                }
+            }
+        }
+        return 0;
+    }
+
+    /** Returns whether a group has ended, and no host holds a later one with its id. */
+    public boolean hasEnded(final int groupId) {
+        return endOf(groupId) > 0 && holdersOf(groupId).findAny().isEmpty();
+    }
+
+    /** Records that groups have ended. */
+    public Inventory withEnded(final IntStream groupIds) {
+        final SortedMap<Integer, long[]> ends = new TreeMap<>();
+        groupIds.boxed()
+                .collect(Collectors.groupingBy(this::lifeOf))
+                .forEach((life, ids) ->
+                        ends.put(-life, ids.stream().mapToLong(IdSpans::of).toArray()));
+        return merge(new Inventory(ends));
+    }
+
+    private int lifeOf(final int groupId) {
+        final int counter = hostIds().map(id -> counterOf(id, groupId)).reduce(endOf(groupId), Math::max);
+        return Math.min(LAST_LIFE, (counter - 1) / LIFE_COUNTERS + 1);
+    }
+
+    private boolean isReplaced(final long row) {
+        return (int) row <= endOf(groupOf(keyOf(row)));
+    }
+
+    /** Returns the calls that clear the rows of ended groups in another copy. An earlier release knows no ends. */
+    public List<HostCall> correctionsOf(final Inventory other) {
+        final SortedMap<Integer, long[]> cleared = new TreeMap<>();
+        other.hostIds()
+                .forEach(id -> cleared.put(
+                        id,
+                        LongStream.of(other.rowsOf(id))
+                                .filter(row -> (row & 1) == 1 && isReplaced(row))
+                                .map(row -> pair(keyOf(row), endOf(groupOf(keyOf(row)))))
+                                .toArray()));
+        return new Inventory(cleared).callsFor(EMPTY);
+    }
+
+    /** Returns the groups that have a row, set or not. */
+    public IntStream groupIds() {
+        return hostIds()
+                .flatMap(id -> LongStream.of(rowsOf(id)).filter(row -> row >= 0).mapToInt(Inventory::keyOf))
+                .distinct();
     }
 
     /** Returns the hosts that have a row. */
     public IntStream hostIds() {
-        return rows.keySet().stream().mapToInt(id -> id);
+        return rows.tailMap(0).keySet().stream().mapToInt(id -> id);
     }
 
     public boolean isEmpty() {
@@ -96,7 +159,7 @@ public final class Inventory {
         return counterOf(hostId, key) % 2 == 1;
     }
 
-    /** Returns whether a host has held a replica, and holds it no longer. */
+    /** Returns whether a host holds no replica, and has held one or knows that the group has ended. */
     public boolean hasReleased(final int hostId, final int groupId) {
         return counterOf(hostId, groupId) > 0 && !isSet(hostId, groupId);
     }
@@ -145,10 +208,19 @@ public final class Inventory {
 
     public Inventory merge(final Inventory other) {
         final SortedMap<Integer, long[]> merged = new TreeMap<>(rows);
-        other.hostIds()
-                .filter(id -> other.newerThan(this, id).findAny().isPresent())
-                .forEach(id -> merged.put(id, merge(rowsOf(id), other.rowsOf(id))));
-        return merged.equals(rows) ? this : new Inventory(merged);
+        final Inventory next = new Inventory(merged);
+        for (final int id : other.rows.keySet()) {
+            final long[] news = other.newerThan(this, id).toArray();
+            if (news.length > 0) {
+                merged.put(id, id < 0 ? IdSpans.union(rowsOf(id), news) : merge(rowsOf(id), news));
+            }
+        }
+        if (!next.hasSameEnds(this)) {
+            merged.tailMap(0).replaceAll((id, ofHost) -> LongStream.of(ofHost)
+                    .filter(row -> !next.isReplaced(row))
+                    .toArray());
+        }
+        return merged.equals(rows) ? this : next;
     }
 
     private static long[] merge(final long[] one, final long[] other) {
@@ -165,21 +237,35 @@ public final class Inventory {
     private LongStream newerThan(final Inventory older, final int hostId) {
         return hasSameRows(older, hostId)
                 ? LongStream.empty()
-                : LongStream.of(rowsOf(hostId)).filter(row -> (int) row > older.counterOf(hostId, keyOf(row)));
+                : LongStream.of(rowsOf(hostId))
+                        .filter(row -> hostId < 0
+                                ? !IdSpans.covers(older.rowsOf(hostId), row)
+                                : (int) row > older.counterOf(hostId, keyOf(row)));
     }
 
     public boolean hasSameRows(final Inventory other, final int hostId) {
         return Arrays.equals(rowsOf(hostId), other.rowsOf(hostId));
     }
 
-    /** Returns the groups whose rows of a host have changed since an older copy. */
-    public IntStream changedGroups(final int hostId, final Inventory older) {
-        return newerThan(older, hostId).mapToInt(row -> groupOf(keyOf(row))).filter(key -> key != DRAINED);
+    /** Returns false if an end was added since an older version of this copy. */
+    public boolean hasSameEnds(final Inventory older) {
+        return rows.headMap(0).equals(older.rows.headMap(0));
     }
 
-    /** Returns only the rows of one host. Both copies share them. */
+    /** Returns the groups whose rows of a host have changed or ended since an older copy. */
+    public IntStream changedGroups(final int hostId, final Inventory older) {
+        final LongStream ended = LongStream.of(hasSameEnds(older) ? NO_ROWS : older.rowsOf(hostId))
+                .filter(this::isReplaced);
+        return LongStream.concat(ended, newerThan(older, hostId))
+                .mapToInt(row -> groupOf(keyOf(row)))
+                .filter(key -> key != DRAINED);
+    }
+
+    /** Returns only the ends, and the rows of one host. Both copies share them. */
     public Inventory only(final int hostId) {
-        return new Inventory(new TreeMap<>(Map.of(hostId, rowsOf(hostId))));
+        final SortedMap<Integer, long[]> part = new TreeMap<>(rows.headMap(0));
+        part.put(hostId, rowsOf(hostId));
+        return new Inventory(part);
     }
 
     /** Returns the calls that bring an older copy up to date. */
@@ -197,11 +283,19 @@ public final class Inventory {
 
     /** Returns the call that reads a range of groups from another copy. It has a digest for each host, so equal rows do not travel. */
     public HostCall firstCall(final int firstId, final int lastId) {
-        final List<Long> digests = hostIds()
+        final List<Long> digests = rows.keySet().stream()
                 .limit(HostCall.MAX_COUNT)
-                .mapToObj(id -> digestOf(id, firstId, lastId))
+                .map(id -> digestOf(id, firstId, lastId))
                 .toList();
-        return new HostCall(HostCall.Operation.INVENTORY, firstId, digests.size(), 0, lastId, 0, List.of(), digests);
+        return new HostCall(
+                HostCall.Operation.INVENTORY,
+                firstId,
+                digests.size(),
+                Integer.MIN_VALUE,
+                lastId,
+                0,
+                List.of(),
+                digests);
     }
 
     /** Returns the call for the page after this one, which must not be empty. */
@@ -237,8 +331,9 @@ public final class Inventory {
 
     private LongStream range(final int hostId, final int firstId, final int lastId) {
         return LongStream.of(rowsOf(hostId))
-                .filter(row ->
-                        keyOf(row) == DRAINED || (groupOf(keyOf(row)) >= firstId && groupOf(keyOf(row)) <= lastId));
+                .filter(row -> hostId < 0
+                        ? IdSpans.overlaps(row, firstId, lastId)
+                        : keyOf(row) == DRAINED || (groupOf(keyOf(row)) >= firstId && groupOf(keyOf(row)) <= lastId));
     }
 
     private long digestOf(final int hostId, final int firstId, final int lastId) {

@@ -103,7 +103,7 @@ public final class GroupHost {
                             calls,
                             groups.holdings().inventory()));
             final Readiness readiness = new Readiness(host, groups, calls);
-            loops.get(0).tickAlso(groups.holdings().inventory()::tick);
+            loops.get(0).tickAlso(groups.holdings()::tick);
             loops.get(0).tickAlso(new GoneHosts(host, groups, desk::isDrained)::tick);
             loops.get(0).tickAlso(readiness::tick);
             resources.add(environment.openMonitoringPort(

@@ -73,10 +73,10 @@ record GroupPages(Host host, Groups groups, Readiness readiness, List<Metric> me
         }
         final String lack = readiness.whyNot();
         final long lost = readiness.lostIds().count();
-        final long count = groups.all().filter(group -> !group.isOutsider()).count() + lost;
+        final long count = groups.living().filter(group -> !group.isOutsider()).count() + lost;
         final long failed =
-                groups.all().filter(group -> group.failure() != null).count();
-        final long leaderless = groups.all().filter(HostedGroup::lacksLeader).count() + lost;
+                groups.living().filter(group -> group.failure() != null).count();
+        final long leaderless = groups.living().filter(HostedGroup::lacksLeader).count() + lost;
         final String counts =
                 ": groups=" + count + ", without leader=" + leaderless + ", failed=" + failed + obstacles();
         if (2 * (failed + leaderless) > count) {

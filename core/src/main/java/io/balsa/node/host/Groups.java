@@ -469,7 +469,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
     HostedGroup newGroup(final int groupId, final Membership firstMembers) {
         final PublishedStatus published =
                 new PublishedStatus(host.config(), host.environment().clock());
-        return new HostedGroup(groupId, firstMembers, loopOf(groupId), published, view.apply(published));
+        final HostedGroup group =
+                new HostedGroup(groupId, firstMembers, loopOf(groupId), published, view.apply(published));
+        group.outlivedEnd = isOpen() ? holdings.inventory().get().endOf(groupId) : 0;
+        return group;
     }
 
     @Override
@@ -496,18 +499,41 @@ public final class Groups implements GroupAdmin, AutoCloseable {
      * @param origin number of the origin of the group's log, 0 if it has none
      */
     CompletableFuture<Void> dissolve(final int groupId, final long origin) {
-        return inTurn(groupId, () -> dissolveNow(groupId, origin));
+        // A split may have taken the id since the caller's survey.
+        return inTurn(
+                groupId,
+                () -> isOtherChild(groupId, origin)
+                        ? CompletableFuture.completedFuture(null)
+                        : holdings.end(groupId, () -> dissolveNow(groupId, origin)));
+    }
+
+    /** Like {@link #dissolve}, for the log that this host has or had. Without one, it only records the end. */
+    public CompletableFuture<Void> end(final int groupId) {
+        return inTurn(
+                groupId,
+                () -> holdings.end(groupId, () -> {
+                    final long marked = loopOf(groupId).log().originOf(groupId);
+                    final HostedGroup group = listed.get(groupId);
+                    return group == null && marked == 0
+                            ? CompletableFuture.completedFuture(null)
+                            : dissolveNow(groupId, group != null && marked == 0 ? group.origin() : marked);
+                }));
+    }
+
+    /** Returns the groups that any host has or had, except the ended ones. */
+    public int[] recordedIds() {
+        return holdings.inventory().get().groupIds().toArray();
+    }
+
+    private boolean isOtherChild(final int groupId, final long origin) {
+        final Origin own = loopOf(groupId).log().originMarkOf(groupId).origin();
+        return own.number() != origin && Descent.of(own) != null;
     }
 
     /** Only inside an operation of the group. */
     CompletableFuture<Void> dissolveNow(final int groupId, final long origin) {
         final GroupLoop loop = loopOf(groupId);
         final HostedGroup group = listed.get(groupId);
-        final Origin own = loop.log().originMarkOf(groupId).origin();
-        if (own.number() != origin && Descent.of(own) != null) {
-            // A split has taken the id since the caller's survey.
-            return CompletableFuture.completedFuture(null);
-        }
         return (group == null ? CompletableFuture.<Void>completedFuture(null) : delete(group))
                 .thenComposeAsync(
                         none -> {
@@ -636,8 +662,13 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         return listed.values().stream();
     }
 
+    /** Returns the groups that count for probes and alerts. */
+    Stream<HostedGroup> living() {
+        return all().filter(group -> !group.hasEnded);
+    }
+
     Stream<Replica> running() {
-        return all().filter(HostedGroup::isRunning).map(HostedGroup::replica).filter(Objects::nonNull);
+        return living().filter(HostedGroup::isRunning).map(HostedGroup::replica).filter(Objects::nonNull);
     }
 
     /** Returns a sum that includes the removed groups, so that it never falls. */

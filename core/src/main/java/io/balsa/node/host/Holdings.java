@@ -5,18 +5,32 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.node.placement.InventoryExchange;
 import io.balsa.node.placement.InventoryFile;
 import io.balsa.node.placement.PeerCalls;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Keeps this host's rows of the {@link Inventory} true. A stored replica sets its row, and a tombstone clears it. A row without either stands
  * for a <em>lost</em> replica.
  *
+ * <p>The end of a group names only its id, so it deletes nothing. A replica with that id waits for a tombstone that names its log, or for its
+ * service. Without either, it may belong to another group, and sets its row again.
+ *
  * <p>Threading: any thread, unless a method says otherwise.
  */
 final class Holdings {
+    private static final long DOUBT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private record Doubt(int groupId, int end, long sinceNs) {}
+
+    private final Queue<Doubt> doubts = new ConcurrentLinkedQueue<>();
+    private final NanoClock clock;
     private final AtomicBoolean hasFoundLoss = new AtomicBoolean();
     private final int nodeId;
     private final Groups groups;
@@ -25,6 +39,7 @@ final class Holdings {
     Holdings(final Host host, final Groups groups, final PeerCalls calls, final Executor worker) {
         nodeId = host.config().nodeId();
         this.groups = groups;
+        clock = host.environment().clock();
         inventory = new InventoryExchange(
                 host.config(),
                 host.closing(new InventoryFile(
@@ -66,11 +81,58 @@ final class Holdings {
         if (groups.loopOf(groupId).log().isRemoved(groupId)) {
             inventory.onReplica(groupId, false);
         } else if (group != null) {
-            inventory.onReplica(groupId, true);
-            checkMove(group);
+            check(group);
         } else if (isListed(groupId)) {
             hasFoundLoss.set(true);
         }
+    }
+
+    private void check(final HostedGroup group) {
+        final Inventory known = inventory.get();
+        final int end = known.endOf(group.id);
+        group.hasEnded = group.isDissolved || (end > group.outlivedEnd && known.hasEnded(group.id));
+        if (group.isDissolved) {
+            inventory.onReplica(group.id, false);
+        } else if (group.hasEnded) {
+            doubts.add(new Doubt(group.id, end, clock.nanoTime()));
+        } else {
+            group.outlivedEnd = end;
+            inventory.onReplica(group.id, true);
+            checkMove(group);
+        }
+    }
+
+    /** Only on the first loop. */
+    void tick(final long nowNs) {
+        inventory.tick(nowNs);
+        while (!doubts.isEmpty() && Math.abs(nowNs - doubts.element().sinceNs) >= DOUBT_NS) {
+            final Doubt doubt = doubts.remove();
+            groups.loopOf(doubt.groupId).execute(() -> {
+                final HostedGroup group = groups.find(doubt.groupId);
+                if (group != null) {
+                    group.outlivedEnd = Math.max(group.outlivedEnd, doubt.end);
+                    check(doubt.groupId);
+                }
+            });
+        }
+    }
+
+    /**
+     * Records the end of a group, and tells the other hosts before they can miss a replica.
+     *
+     * @param removal runs after that, on the loop of the group
+     */
+    CompletableFuture<Void> end(final int groupId, final Supplier<CompletableFuture<Void>> removal) {
+        inventory.onEnded(groupId);
+        return CompletableFuture.runAsync(inventory::exchange, groups.loops().get(0))
+                .thenComposeAsync(
+                        none -> {
+                            check(groupId);
+                            return removal.get();
+                        },
+                        groups.loopOf(groupId))
+                // A removal must work on a full disk. The file is then written later.
+                .thenCompose(none -> inventory.whenDurable().exceptionally(error -> null));
     }
 
     private void checkMove(final HostedGroup group) {

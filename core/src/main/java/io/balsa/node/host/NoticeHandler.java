@@ -38,7 +38,7 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
                 && !Origin.replaces(invitation.origin(), log.originOf(invitation.groupId()));
     }
 
-    /** Without these settings, only the host's own process and its splits may add a replica. */
+    /** Without these settings, only the host's own process and its splits may add or remove a replica. */
     private boolean isOpenToOthers() {
         return !config.adminUsers().isEmpty() || config.isOn(NodeSetting.PLACEMENT);
     }
@@ -63,15 +63,17 @@ record NoticeHandler(Groups groups, Children children, NodeConfig config) implem
         return groups.find(groupId) != null;
     }
 
-    /** Without {@code admin.users}, only the host's own process may remove a replica. */
     @Override
     public void onDissolved(final int groupId, final long origin) {
-        if (!config.adminUsers().isEmpty()
-                && groupId >= 0
-                && (groups.find(groupId) != null || groups.isChanging(groupId))) {
+        if (groupId >= 0 && (groups.find(groupId) != null || groups.isChanging(groupId))) {
             final CompletableFuture<Void> unused = groups.inTurn(groupId, () -> {
                 final HostedGroup group = groups.find(groupId);
                 if (group == null || !DeletionGuard.isDissolved(group, origin)) {
+                    return CompletableFuture.completedFuture(null);
+                }
+                if (!isOpenToOthers()) {
+                    // An empty replica without an origin may still join a later group with this id.
+                    group.isDissolved = group.origin() != 0;
                     return CompletableFuture.completedFuture(null);
                 }
                 groups.loopOf(groupId).events().enter(groupId);

@@ -169,6 +169,11 @@ final class Readiness {
     }
 
     private String unknown(final List<Integer> hostIds) {
+        if (inventory.missesCluster()) {
+            return "the host has no data, and waits for a host that knows the groups: nodeId=" + config.nodeId()
+                    + ", cluster.exists=1, awaited hosts=" + hostIds
+                    + "; start the hosts that have data. For a new or restored cluster, remove the setting";
+        }
         return "the host cannot know yet which replicas it should have: nodeId=" + config.nodeId() + ", awaited hosts="
                 + hostIds + "; start these hosts. If they were removed, name running hosts in the setting members";
     }
@@ -177,6 +182,9 @@ final class Readiness {
     private boolean lacks(final int groupId, final @Nullable Place told, final Contacts now) {
         final HostedGroup group = groups.find(groupId);
         if (group != null && group.isRunning() && NodePages.hasCaughtUp(config, group.published)) {
+            return false;
+        }
+        if (group != null ? group.hasEnded : inventory.get().hasEnded(groupId)) {
             return false;
         }
         final Place place = told == null && group != null && group.published.get(Figure.LEADER_ID) != 0

@@ -97,10 +97,7 @@ final class RemoteAdmin implements HostDesk {
         return switch (call.operation()) {
             case STANDING, INVENTORY -> obey(call, PeerCalls.MAX_ANSWER_BYTES, () -> 0);
             case LED_GROUPS -> ok(LedGroups.page(groups, config.nodeId(), callerId, call.groupId()));
-            case RECORD -> {
-                inventory.merge(Inventory.of(call));
-                yield CompletableFuture.completedFuture(DONE);
-            }
+            case RECORD -> ok(inventory.onNews(callerId, Inventory.of(call)));
             default -> answerPlacement(callerId, call);
         };
     }

@@ -19,11 +19,14 @@ import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Keeps the {@link Inventory} equal on all hosts. A host reads the whole copy of each host that it begins to reach. From then on, that host
- * sends the changes of its own rows.
+ * sends the changes of its own rows, and all ends of groups.
  *
  * <p>Threading: the first loop, unless a method says otherwise. Sends and allocates only after a change.
  */
 public final class InventoryExchange {
+    /** The answer to news. That of a release without ends is empty. */
+    private static final byte[] KNOWS_ENDS = {1};
+
     private record Change(int key, boolean isSet) {}
 
     private static final class Peer {
@@ -36,6 +39,7 @@ public final class InventoryExchange {
 
     private final Int2ObjectHashMap<Peer> peers = new Int2ObjectHashMap<>();
     private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
+    private final Queue<Integer> endedIds = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Void> whenInformed = new CompletableFuture<>();
     private final int nodeId;
     private final InventoryFile file;
@@ -79,6 +83,11 @@ public final class InventoryExchange {
         changes.add(new Change(groupId, isHeld));
     }
 
+    /** Reports that a group has ended on all hosts. Any thread may call this. */
+    public void onEnded(final int groupId) {
+        endedIds.add(groupId);
+    }
+
     /** Reports whether a move has chosen this host's replica, which is no voter yet. Any thread may call this. */
     public void onMove(final int groupId, final boolean isForMove) {
         Inventory.moveKey(groupId).ifPresent(key -> changes.add(new Change(key, isForMove)));
@@ -96,6 +105,9 @@ public final class InventoryExchange {
             final IntStream ended = grown == get() ? IntStream.empty() : IntStream.of(Inventory.DRAINED);
             set(grown.with(nodeId, IntStream.concat(ended, keysWith(last, false)), false));
         }
+        if (!endedIds.isEmpty()) {
+            set(get().withEnded(IntStream.generate(endedIds::remove).limit(endedIds.size())));
+        }
         return get();
     }
 
@@ -104,7 +116,7 @@ public final class InventoryExchange {
     }
 
     private void set(final Inventory next) {
-        own = next.hasSameRows(own, nodeId) ? own : next.only(nodeId);
+        own = next.hasSameRows(own, nodeId) && next.hasSameEnds(own) ? own : next.only(nodeId);
         file.set(next);
     }
 
@@ -112,6 +124,17 @@ public final class InventoryExchange {
         final Inventory before = current();
         set(before.merge(other));
         get().changedGroups(nodeId, before).forEach(review);
+    }
+
+    /** Handles the news of another host, and returns the answer. */
+    public byte[] onNews(final int hostId, final Inventory news) {
+        final CompletableFuture<byte[]> unused = mergeFrom(hostId, news);
+        return KNOWS_ENDS;
+    }
+
+    private CompletableFuture<byte[]> mergeFrom(final int hostId, final Inventory other) {
+        merge(other);
+        return send(hostId, get().correctionsOf(other));
     }
 
     public CompletableFuture<Void> whenDurable() {
@@ -173,28 +196,40 @@ public final class InventoryExchange {
             peer.isBusy = true;
             final CompletableFuture<Void> step = peer.isRead
                     ? tell(hostId, peer)
-                    : read(hostId, get().firstCall(0, Integer.MAX_VALUE))
-                            .thenRun(() -> peer.isRead = true)
-                            .thenRun(this::checkInformed);
+                    : read(hostId).thenRun(() -> peer.isRead = true).thenRun(this::checkInformed);
             // The next tick repeats a step that has failed.
             final CompletableFuture<Void> unused = step.whenComplete((none, error) -> peer.isBusy = false);
         }
     }
 
-    private CompletableFuture<Void> read(final int hostId, final HostCall call) {
-        return calls.call(hostId, call).thenApply(Inventory::decode).thenCompose(page -> {
-            merge(page);
-            return page.isEmpty() ? CompletableFuture.completedFuture(null) : read(hostId, page.nextCall(call));
-        });
+    private CompletableFuture<Void> read(final int hostId) {
+        return read(hostId, get().firstCall(0, Integer.MAX_VALUE));
     }
 
+    private CompletableFuture<Void> read(final int hostId, final HostCall call) {
+        return calls.call(hostId, call)
+                .thenApply(Inventory::decode)
+                .thenCompose(page -> page.isEmpty()
+                        ? CompletableFuture.completedFuture(null)
+                        : mergeFrom(hostId, page).thenCompose(answer -> read(hostId, page.nextCall(call))));
+    }
+
+    /** A host that knows no ends is read again, which corrects its rows. */
     private CompletableFuture<Void> tell(final int hostId, final Peer peer) {
         final Inventory told = own;
-        final List<HostCall> news = told.callsFor(peer.told);
-        CompletableFuture<?> sent = CompletableFuture.completedFuture(null);
+        return send(hostId, told.callsFor(peer.told))
+                .thenCompose(answer -> answer.length > 0 || told.hasSameEnds(peer.told)
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        : read(hostId))
+                .thenRun(() -> peer.told = told);
+    }
+
+    /** Returns the last answer. */
+    private CompletableFuture<byte[]> send(final int hostId, final List<HostCall> news) {
+        CompletableFuture<byte[]> sent = CompletableFuture.completedFuture(KNOWS_ENDS);
         for (final HostCall call : news) {
             sent = sent.thenCompose(answer -> calls.call(hostId, call));
         }
-        return sent.thenRun(() -> peer.told = told);
+        return sent;
     }
 }

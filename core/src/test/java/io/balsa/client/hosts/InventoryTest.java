@@ -39,6 +39,51 @@ class InventoryTest {
         assertThat(IntStream.range(0, 9).filter(id -> part.isForMove(1, id))).containsExactly(7);
     }
 
+    @Test
+    void shouldReplaceAllRowsOfAnEndedGroupButNotThoseOfALaterOne() {
+        final Inventory held =
+                Inventory.EMPTY.with(1, IntStream.of(6, 7, Inventory.moveKey(7).orElseThrow()), true);
+        final Inventory ended = Inventory.EMPTY.withEnded(IntStream.of(7, Integer.MAX_VALUE));
+        final Inventory reused = ended.with(2, IntStream.of(7), true);
+
+        assertThat(held.merge(ended).encode()).isEqualTo(ended.merge(held).encode());
+        assertThat(held.merge(ended).groupIds()).containsExactly(6);
+        assertThat(held.merge(ended).isForMove(1, 7)).isFalse();
+        assertThat(held.merge(ended).changedGroups(1, held)).containsOnly(7);
+        assertThat(IntStream.of(6, 7, 8, Integer.MAX_VALUE).filter(ended::hasEnded))
+                .containsExactly(7, Integer.MAX_VALUE);
+        assertThat(ended.withEnded(IntStream.of(7))).isSameAs(ended);
+        assertThat(held.merge(reused).merge(ended).holdersOf(7)).containsExactly(2);
+        assertThat(reused.hasEnded(7)).isFalse();
+        assertThat(reused.withEnded(IntStream.of(7)).merge(reused).hasEnded(7)).isTrue();
+    }
+
+    @Test
+    void shouldKeepOneSpanForConsecutiveEnds() {
+        Inventory inventory = Inventory.EMPTY.with(1, IntStream.range(0, 100_000), true);
+        for (final int rest : new int[] {1, 0}) {
+            inventory = inventory.withEnded(IntStream.range(0, 50_000).map(i -> 2 * i + rest));
+        }
+
+        assertThat(inventory.encode()).hasSize(12);
+        assertThat(ask(inventory, Inventory.EMPTY.firstCall(5, 5)).hasEnded(5)).isTrue();
+    }
+
+    @Test
+    void shouldClearTheRowsOfACopyThatKnowsNoEnds() {
+        final Inventory old = Inventory.EMPTY.with(1, IntStream.of(6, 7), true);
+        final Inventory ended = old.withEnded(IntStream.of(7));
+
+        final Inventory corrected =
+                ended.correctionsOf(old).stream().map(Inventory::of).reduce(old, Inventory::merge);
+
+        assertThat(corrected.groupsOf(1)).containsExactly(6);
+        assertThat(ended.correctionsOf(corrected)).isEmpty();
+        assertThat(ended.merge(corrected)).isSameAs(ended);
+        assertThat(ended.merge(corrected.with(1, IntStream.of(7), true)).holdersOf(7))
+                .containsExactly(1);
+    }
+
     @Slow
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3})
@@ -74,7 +119,9 @@ class InventoryTest {
     private static Inventory randomOf(final Random random) {
         Inventory inventory = Inventory.EMPTY;
         for (int i = 0; i < 9; i++) {
-            inventory = inventory.with(1 + i % 3, random.ints(1500, -1000, 3000), i / 3 != 1);
+            inventory = inventory
+                    .with(1 + i % 3, random.ints(1500, -1000, 3000), i / 3 != 1)
+                    .withEnded(random.ints(200, 0, 3000));
         }
         return inventory;
     }

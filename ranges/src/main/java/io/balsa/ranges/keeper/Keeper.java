@@ -15,7 +15,6 @@ import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.range.Range;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +66,11 @@ public final class Keeper {
         @Nullable
         Range range(int groupId);
 
-        /** Deletes the host's replica of a group. */
-        CompletableFuture<?> remove(int groupId);
+        /** Returns the groups that any host has or had, and whose end is not recorded. */
+        int[] recordedGroups();
+
+        /** Records the end of a group, and deletes the host's replica. */
+        CompletableFuture<?> end(int groupId);
     }
 
     private final Groups groups;
@@ -198,16 +201,22 @@ public final class Keeper {
                 .thenApply(in -> RegisterWork.read(in, groups.nanoTime()));
     }
 
-    /** Each host removes its own replicas of merged ranges, so this needs no rights on other hosts, and covers a host that was down. */
+    /**
+     * Each host ends its own merged ranges, so this needs no rights on other hosts, and covers a host that was down. The leader of the register
+     * also ends those that no running host has.
+     */
     private CompletableFuture<?> removeEnded(final int[] groupIds) {
-        final List<Integer> asked =
-                new ArrayList<>(Arrays.stream(groupIds).boxed().toList());
+        final int[] otherIds = host.leads(Route.REGISTER_GROUP) ? host.recordedGroups() : new int[0];
+        final List<Integer> asked = new ArrayList<>(IntStream.concat(IntStream.of(groupIds), IntStream.of(otherIds))
+                .distinct()
+                .boxed()
+                .toList());
         Collections.rotate(asked, (int) groups.random());
         return chores.register()
                 .query(Out.of(RegisterOperation.ENDED)
                         .list(asked.subList(0, Math.min(asked.size(), MAX_ASKED_GROUPS)), Out::integer))
-                .thenCompose(in -> Futures.all(
-                        in.list(In::integer).stream().map(host::remove).toList()));
+                .thenCompose(in ->
+                        Futures.all(in.list(In::integer).stream().map(host::end).toList()));
     }
 
     /** Each chore is tried again. Faults of the cluster are expected, and the status of the hosts shows them. */

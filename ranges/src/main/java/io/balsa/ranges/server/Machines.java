@@ -84,8 +84,13 @@ public final class Machines {
             }
 
             @Override
-            public CompletableFuture<?> remove(final int groupId) {
-                return host.remove(groupId);
+            public int[] recordedGroups() {
+                return host.recordedGroups();
+            }
+
+            @Override
+            public CompletableFuture<?> end(final int groupId) {
+                return host.end(groupId);
             }
         };
     }

@@ -322,10 +322,15 @@ final class HostsRun implements SimHosts {
         }
 
         @Override
-        public CompletableFuture<?> remove(final int groupId) {
+        public int[] recordedGroups() {
+            return host(hostId).recordedGroups();
+        }
+
+        @Override
+        public CompletableFuture<?> end(final int groupId) {
             // The future of a host that dies never completes, and a real keeper would die with it.
             if (host(hostId) != null) {
-                Futures.ignore(host(hostId).remove(groupId));
+                Futures.ignore(host(hostId).end(groupId));
             }
             return Futures.done();
         }

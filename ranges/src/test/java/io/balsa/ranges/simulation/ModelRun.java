@@ -230,7 +230,12 @@ final class ModelRun {
         }
 
         @Override
-        public CompletableFuture<?> remove(final int groupId) {
+        public int[] recordedGroups() {
+            return groups();
+        }
+
+        @Override
+        public CompletableFuture<?> end(final int groupId) {
             overseer.judge.require(
                     !overseer.serving().containsKey(groupId),
                     Invariant.ONE_OWNER,
