@@ -44,6 +44,7 @@ final class HostConnection extends MemberConnection {
 
     private long writeNumber = ROOT;
     private long usedNs;
+    private long hostClusterId;
 
     /** Why the last attempt failed. Until an attempt succeeds, new channels fail at once, so that no group waits for a dead host. */
     private @Nullable IOException failure;
@@ -116,6 +117,10 @@ final class HostConnection extends MemberConnection {
     /** Connects, or passes the received messages to their channels. */
     @Override
     void poll(final long currentNs) {
+        if (isUp() && !wiring.cluster().admits(hostClusterId)) {
+            onMembersChanged(List.of());
+            fail(wiring.cluster().mismatch(hostClusterId), currentNs);
+        }
         super.poll(currentNs);
         if (isPausing() && failure == null) {
             onLost();
@@ -165,6 +170,12 @@ final class HostConnection extends MemberConnection {
         for (final ClientChannel channel : channels.values()) {
             channel.onHostBack(host, nowNs());
         }
+    }
+
+    /** Only a group that serves the client chooses its cluster. This host may be all that is left of a cluster that a restore has replaced. */
+    @Override
+    void onCluster(final long clusterId) {
+        hostClusterId = clusterId;
     }
 
     @Override

@@ -124,6 +124,11 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
         return true;
     }
 
+    /** Called with the cluster of a suitable node. */
+    void onCluster(final long clusterId) {
+        wiring.cluster().onServed(clusterId);
+    }
+
     /** Called when the node reports other members than before. */
     void onMembersChanged(final List<MemberAddress> otherMembers) {}
 
@@ -265,10 +270,10 @@ abstract class MemberConnection implements NodeLine.Receiver, AutoCloseable {
         if (!accepts(welcome)) {
             return;
         }
-        if (!wiring.cluster().onMet(welcome.clusterId())) {
-            throw new IOException("is not in the same cluster as the first node that served this client: clusterId="
-                    + welcome.clusterId() + ", first=" + wiring.cluster().id());
+        if (!wiring.cluster().admits(welcome.clusterId())) {
+            throw new IOException(wiring.cluster().mismatch(welcome.clusterId()));
         }
+        onCluster(welcome.clusterId());
         phase = Phase.UP;
         found++;
         search.onWelcomed();
