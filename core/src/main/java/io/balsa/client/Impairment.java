@@ -28,10 +28,10 @@ public record Impairment(Cause cause, long durationMs) {
         /** A sync has taken longer than {@code sync.stall.ms}, and the disk has not been quick since then. */
         STALLED_DISK("the disk does not answer"),
         /**
-         * The state machine of this leader rejects writes. Only a {@link ReplicaReport} has this cause, without a duration. The replica still
-         * reads and deletes, and keeps its role.
+         * The state machine of this leader rejects writes. Only a {@link ReplicaReport} has this cause, without a duration. The replica keeps
+         * its role. It still reads and deletes, except during the restore of a range store.
          */
-        FULL_STATE("rejects writes, because its state is full or has an alarm");
+        FULL_STATE("rejects writes, because its state is full or has an alarm, or its restore is unfinished");
 
         private final String text;
 

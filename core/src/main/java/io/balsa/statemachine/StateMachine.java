@@ -188,6 +188,16 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
+     * Returns why the state refuses all ordinary clients, or an empty text. Probes, metrics and the status report it like a full state. Any
+     * thread may call this.
+     *
+     * @hidden only the range store uses it
+     */
+    default String whyNoClients() {
+        return "";
+    }
+
+    /**
      * Returns a hash of the whole state, to compare replicas. It must be equal on all nodes that have applied the same
      * commands. The method may take a long time. {@link StateHash} helps to compute it. The default of 0 means that the
      * state cannot be compared.

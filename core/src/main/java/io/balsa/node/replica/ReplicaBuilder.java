@@ -357,7 +357,15 @@ public final class ReplicaBuilder {
                         adminRequests,
                         new StrandedReads(reads, host.networkCounters(), waitTicks),
                         new MissingLeader(nodeId, waitTicks, features::isConnected),
-                        new WriteObstacles(config, raft, seat.status(), gracefulStop, reports, requests, stateGuard),
+                        new WriteObstacles(
+                                config,
+                                raft,
+                                seat.status(),
+                                gracefulStop,
+                                reports,
+                                requests,
+                                stateGuard,
+                                starting.machine::whyNoClients),
                         seat.status()));
         agenda.add(
                 Topic.SUCCESSION, new Succession(config, handOver, features, fitness, apply, requests, gracefulStop));

@@ -12,6 +12,7 @@ import io.balsa.node.settings.PartSettings;
 import io.balsa.node.status.PublishedStatus;
 import io.balsa.statemachine.StateGuard;
 import io.balsa.statemachine.StateMemory;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ final class WriteObstacles implements PublishedStatus.Obstacles {
     private final PeerReports reports;
     private final ClientRequests requests;
     private final @Nullable StateGuard guard;
+    private final Supplier<String> whyNoClients;
     private final int nodeId;
     private final int patienceTicks;
     private final int commandBytes;
@@ -41,13 +43,15 @@ final class WriteObstacles implements PublishedStatus.Obstacles {
             final GracefulStop gracefulStop,
             final PeerReports reports,
             final ClientRequests requests,
-            final @Nullable StateGuard guard) {
+            final @Nullable StateGuard guard,
+            final Supplier<String> whyNoClients) {
         this.raft = raft;
         this.status = status;
         this.gracefulStop = gracefulStop;
         this.reports = reports;
         this.requests = requests;
         this.guard = guard;
+        this.whyNoClients = whyNoClients;
         nodeId = config.nodeId();
         patienceTicks = PartSettings.leaderWaitTicks(config);
         commandBytes = config.getInt(NodeSetting.MAX_COMMAND_BYTES);
@@ -107,6 +111,10 @@ final class WriteObstacles implements PublishedStatus.Obstacles {
     }
 
     private String reasonOfState() {
+        final String refusal = whyNoClients.get();
+        if (!refusal.isEmpty()) {
+            return refusal;
+        }
         if (guard != null) {
             return guard.whyNoWrites(commandBytes);
         }

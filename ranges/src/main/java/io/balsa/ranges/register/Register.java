@@ -45,7 +45,7 @@ public final class Register implements TimedStateMachine {
     private Directory directory = new Directory();
     private long storeId = Format.NO_STORE;
     /** The restore that has closed the store to other clients. */
-    private @Nullable Restore unfinished;
+    private volatile @Nullable Restore unfinished;
 
     @Override
     public int commandVersion() {
@@ -55,6 +55,11 @@ public final class Register implements TimedStateMachine {
     @Override
     public String whyNoBackup() {
         return Format.NO_GROUP_BACKUP;
+    }
+
+    @Override
+    public String whyNoClients() {
+        return unfinished == null ? "" : Restore.UNFINISHED;
     }
 
     @Override
