@@ -70,6 +70,23 @@ class NodeMonitoringTest {
         }
     }
 
+    @Test
+    void shouldNameTheSettingThatKeepsANewClusterFromStarting() {
+        final NodeConfig config = NodeConfig.builder()
+                .clusterId(7)
+                .nodeId(1)
+                .members(new Member(1, "127.0.0.1", Ports.free(), Ports.free()))
+                .dataDirectory(directory)
+                .set(NodeSetting.SEGMENT_BYTES, 1 << 20)
+                .set(NodeSetting.MONITORING_PORT, port)
+                .set(NodeSetting.CLUSTER_EXISTS, 1)
+                .build();
+        try (RaftNode node = RaftNode.launch(config, new NearlyFull())) {
+            assertThat(get("/readyz")).startsWith("HTTP/1.1 503 ").contains("cluster.exists=1");
+            assertThat(node.status().leaderId()).isZero();
+        }
+    }
+
     @Thorough
     @Test
     void shouldNotBeReadyWhenTheOtherMembersAreMissing() {
@@ -83,7 +100,10 @@ class NodeMonitoringTest {
             cluster.stop(3);
 
             Spin.until(() -> !get("/readyz").startsWith(OK));
-            assertThat(get("/readyz")).startsWith("HTTP/1.1 503 ").contains("the node knows no leader: term=");
+            assertThat(get("/readyz"))
+                    .startsWith("HTTP/1.1 503 ")
+                    .contains("the node knows no leader: term=")
+                    .doesNotContain("cluster.exists");
             assertThat(get("/livez")).startsWith(OK);
         }
     }

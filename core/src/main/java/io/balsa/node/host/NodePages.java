@@ -110,7 +110,10 @@ public final class NodePages {
             return blockedPage(blocked, blockedNs);
         }
         if (status.get(Figure.LEADER_ID) == 0) {
-            return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.get(Figure.TERM));
+            final String advice = config.isOn(NodeSetting.CLUSTER_EXISTS) && status.get(Figure.LAST_INDEX) == 0
+                    ? ", cluster.exists=1; the node has no data, so start the members that have. For a new cluster, remove the setting"
+                    : "";
+            return HttpPage.plain(UNAVAILABLE, "the node knows no leader: term=" + status.get(Figure.TERM) + advice);
         }
         if (isRejoining(status)) {
             return HttpPage.plain(

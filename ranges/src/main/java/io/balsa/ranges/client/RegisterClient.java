@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The requests of a client to the register. Threading: any thread. */
 public final class RegisterClient {
+    public static final String NO_REGISTER = "no host has the register of a range store; start all first hosts of a"
+            + " new store, without the setting cluster.exists, or a majority of the register's hosts";
+
     /** A release waits this long for a commit that takes it along. It must arrive well before a keeper finishes the commit again. */
     private static final long RELEASE_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -77,9 +80,7 @@ public final class RegisterClient {
                 return CompletableFuture.failedFuture(error);
             }
             if (groups.nanoTime() - startNs > groups.timeoutNs()) {
-                throw new NoLeaderException(
-                        "no host has the register of a range store; start all first hosts of a new store,"
-                                + " or a majority of the register's hosts (" + error.getMessage() + ")");
+                throw new NoLeaderException(NO_REGISTER + " (" + error.getMessage() + ")");
             }
             return groups.pause(FOUNDING_PAUSE_NS).thenCompose(none -> send(request, startNs));
         });

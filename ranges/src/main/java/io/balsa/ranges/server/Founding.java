@@ -4,6 +4,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.HostAdmin;
 import io.balsa.client.HostSurvey;
 import io.balsa.monitoring.Logs;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftHost;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.protocol.Route;
@@ -24,6 +25,7 @@ public final class Founding {
     private final RaftHost host;
     private final int[] founders;
     private boolean isDone;
+    private boolean hasWarned;
     private int loggedAnswers = -1;
 
     public Founding(final RaftHost host) {
@@ -47,6 +49,17 @@ public final class Founding {
             return true;
         }
         final HostSurvey survey = HostAdmin.of(ClientConfig.of(host)).survey();
+        if (survey.groups().isEmpty() && host.config().isOn(NodeSetting.CLUSTER_EXISTS)) {
+            if (!hasWarned) {
+                hasWarned = true;
+                LOG.log(
+                        Level.WARNING,
+                        "the host has no data, and waits for a host with ranges: nodeId="
+                                + host.config().nodeId()
+                                + ", cluster.exists=1; start the other hosts. For a new store, remove the setting");
+            }
+            return false;
+        }
         final int[] unused =
                 IntStream.of(lacking).filter(id -> isUnused(survey, id)).toArray();
         if (unused.length > 0 && !survey.silentHosts().isEmpty()) {

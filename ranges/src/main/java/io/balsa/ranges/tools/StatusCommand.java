@@ -12,6 +12,7 @@ import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.ranges.RangeStatus;
 import io.balsa.ranges.RangeStore;
+import io.balsa.ranges.client.RegisterClient;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Pin;
 import io.balsa.ranges.protocol.Route;
@@ -57,7 +58,9 @@ final class StatusCommand implements Runnable {
         final HostSurvey before = HostAdmin.of(config).survey();
         List<RangeStatus> ranges = List.of();
         List<Pin> pins = List.of();
-        String problem = "the register has no leader; start a majority of its hosts, or all hosts of a new store";
+        String problem = before.groups().isEmpty() && before.unseenGroups().isEmpty()
+                ? RegisterClient.NO_REGISTER
+                : "the register has no leader; start a majority of its hosts, or all hosts of a new store";
         if (leaderOf(before, Route.REGISTER_GROUP) != 0) {
             try (RangeStore store = RangeStore.open(config);
                     OpenSnapshots snapshots = new OpenSnapshots(config)) {

@@ -17,6 +17,7 @@ import io.balsa.rig.Child;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.Ports;
 import io.balsa.testing.EndToEnd;
+import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
@@ -49,17 +50,29 @@ class RangesCommandTest {
         return bytes.toString(UTF_8);
     }
 
-    @EndToEnd("range store")
-    @Test
-    void shouldWriteReadSaveAndRestoreKeys() throws IOException {
-        final NodeConfig config = NodeConfig.builder()
+    private NodeConfig.Builder config() {
+        return NodeConfig.builder()
                 .clusterId(1)
                 .nodeId(1)
                 .members(new Member(1, "127.0.0.1", Ports.free(), Ports.free()))
                 .dataDirectory(folder.resolve("data"))
-                .set(NodeSetting.SEGMENT_BYTES, 4 << 20)
-                .build();
+                .set(NodeSetting.SEGMENT_BYTES, 4 << 20);
+    }
+
+    @Slow
+    @Test
+    void shouldNameTheSettingThatKeepsANewStoreFromStarting() throws IOException {
+        final NodeConfig config = config().set(NodeSetting.CLUSTER_EXISTS, 1).build();
         try (RangeServer server = RangeServer.launch(config, RangeSettings.DEFAULTS)) {
+            assertThat(run(1, "status --at " + server.host().config().self().clientAddress()))
+                    .contains("cluster.exists");
+        }
+    }
+
+    @EndToEnd("range store")
+    @Test
+    void shouldWriteReadSaveAndRestoreKeys() throws IOException {
+        try (RangeServer server = RangeServer.launch(config().build(), RangeSettings.DEFAULTS)) {
             final String at = " --at " + server.host().config().self().clientAddress();
             run(0, "put a/1 one a/2 two\nlines b Zürich" + at);
             run(0, "put --hex ff00 80" + at);
