@@ -127,6 +127,15 @@ public final class GroupClient implements AutoCloseable {
         return Thread.currentThread() != thread && !config.isOnNodeThread();
     }
 
+    /**
+     * Returns the id of the cluster that serves this client. Before the first answer, it may be 0.
+     *
+     * @hidden only the range store uses it
+     */
+    public long clusterId() {
+        return pumps.clusterId();
+    }
+
     @Nullable
     BalsaClient find(final int groupId) {
         synchronized (clients) {

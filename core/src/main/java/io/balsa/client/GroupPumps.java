@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The work of a {@link GroupClient}'s thread. It steps the {@link RequestPump} of each group that has a new request, a message or a due
  * timeout. An idle group costs no time.
  *
- * <p>Threading: one thread calls {@link #run}, or {@link #step} repeatedly. Any thread calls {@link #add} and {@link #close}.
+ * <p>Threading: one thread calls {@link #run}, or {@link #step} repeatedly. Any thread calls {@link #add}, {@link #clusterId} and {@link #close}.
  */
 final class GroupPumps implements Runnable {
     /** Time after which an idle group releases its large buffers. */
@@ -74,6 +74,10 @@ final class GroupPumps implements Runnable {
             seat.run();
         }
         return seat.pump;
+    }
+
+    long clusterId() {
+        return wiring.cluster().id();
     }
 
     void close() {

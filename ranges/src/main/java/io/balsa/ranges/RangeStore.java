@@ -7,6 +7,7 @@ import io.balsa.monitoring.Metric;
 import io.balsa.ranges.backup.BackupReader;
 import io.balsa.ranges.backup.BackupWriter;
 import io.balsa.ranges.backup.RestoreMark;
+import io.balsa.ranges.backup.StoreIdentity;
 import io.balsa.ranges.client.ConnectedGroups;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.StoreClient;
@@ -156,7 +157,11 @@ public final class RangeStore implements AutoCloseable {
     public RangeBackup backup(final Path folder, final Consumer<String> progress) throws IOException {
         try (Snapshot moment = snapshot()) {
             return BackupWriter.write(
-                    moment, ranges().stream().map(RangeStatus::from).toList(), folder, progress);
+                    identityOf(client),
+                    moment,
+                    ranges().stream().map(RangeStatus::from).toList(),
+                    folder,
+                    progress);
         }
     }
 
@@ -166,16 +171,20 @@ public final class RangeStore implements AutoCloseable {
      *
      * @param progress gets a line of text about once a second, on the calling thread
      * @throws IOException if the backup is incomplete, damaged or not readable
-     * @throws ClientException if the store has other keys, or does not answer
+     * @throws ClientException if the store has other keys, does not answer, or is a new store with the cluster id of the backup
      */
     public RangeBackup restore(final Path folder, final Consumer<String> progress) throws IOException {
         final StoreClient restorer = new StoreClient(groups, groups::mayBlock);
         try {
-            return new BackupReader(folder, progress).restore(restorer);
+            return new BackupReader(folder, progress).restore(restorer, () -> identityOf(restorer));
         } finally {
             cleanUp(restorer);
             restoreMark.forget();
         }
+    }
+
+    private StoreIdentity identityOf(final StoreClient served) {
+        return new StoreIdentity(groups.clusterId(), served.storeId());
     }
 
     /** Returns all ranges, in the order of their keys. */

@@ -11,6 +11,7 @@ import io.balsa.backup.GroupBackups;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.ranges.backup.BackupWriter;
+import io.balsa.ranges.backup.StoreIdentity;
 import io.balsa.ranges.client.ConnectedGroups;
 import io.balsa.ranges.client.StoreClient;
 import io.balsa.ranges.protocol.Restore;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupTest {
     private static final Consumer<String> QUIET = line -> {};
     private static final RangeSettings SMALL = new RangeSettings(16 << 20, 32 << 20, 1_000_000, 60_000);
+    private static final StoreIdentity SOURCE = new StoreIdentity(7, 1);
     private static final long VERSION = 7L << 32;
     private static final byte[] MARK_KEY = bytes("\0balsa.restore");
 
@@ -73,7 +75,7 @@ class BackupTest {
     private Path save(final String name, final String... cuts) throws IOException {
         final Path backup = folder.resolve(name);
         BackupWriter.write(
-                reader("never"), Arrays.stream(cuts).map(Texts::bytes).toList(), backup, QUIET);
+                SOURCE, reader("never"), Arrays.stream(cuts).map(Texts::bytes).toList(), backup, QUIET);
         return backup;
     }
 
@@ -81,6 +83,13 @@ class BackupTest {
         try (Snapshot moment = store.snapshot()) {
             return moment.scan(new byte[0], null, Integer.MAX_VALUE);
         }
+    }
+
+    private static LocalStore successor(final Path place) throws IOException {
+        final LocalStore hosts = LocalStore.unstarted(place, 1, SMALL);
+        hosts.changes.setProperty("cluster.id", "2");
+        hosts.start(1);
+        return hosts;
     }
 
     private static void assertRefused(final Path backup, final String reason) {
@@ -105,7 +114,7 @@ class BackupTest {
             });
             assertThat(store.backup(backup, QUIET).keys()).isEqualTo(2);
         }
-        try (LocalStore hosts = new LocalStore(folder.resolve("second"), 1, SMALL);
+        try (LocalStore hosts = successor(folder.resolve("second"));
                 RangeStore store = hosts.open()) {
             store.restore(backup, QUIET);
 
@@ -155,7 +164,7 @@ class BackupTest {
     void shouldLeaveNoBackupWhenARangeFails() {
         final Path backup = folder.resolve("backup");
 
-        assertThatThrownBy(() -> BackupWriter.write(reader("m"), List.of(bytes("m")), backup, QUIET))
+        assertThatThrownBy(() -> BackupWriter.write(SOURCE, reader("m"), List.of(bytes("m")), backup, QUIET))
                 .isInstanceOf(ClientException.class);
 
         assertRefused(backup, "no complete backup");
@@ -319,7 +328,7 @@ class BackupTest {
         }
 
         for (final Path backup : backups) {
-            try (LocalStore host = new LocalStore(Path.of(backup + "-restored"), 1, SMALL);
+            try (LocalStore host = successor(Path.of(backup + "-restored"));
                     RangeStore store = host.open()) {
                 store.restore(backup, QUIET);
 

@@ -158,7 +158,8 @@ final class HelloJudge {
         final NodeIdentity self = handshake.identity();
         if (clusterId != self.clusterId()) {
             return "another cluster: node " + from + " belongs to clusterId=" + clusterId + ", node " + self.nodeId()
-                    + " to clusterId=" + self.clusterId() + "; check cluster.id and the members list";
+                    + " to clusterId=" + self.clusterId() + "; check cluster.id and the members list."
+                    + " After a restore, stop the nodes of the old cluster";
         }
         if (targetId != self.nodeId()) {
             return "connected to the wrong node: node " + from + " expects nodeId=" + targetId + ", this is nodeId="

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies and restores a backup. */
@@ -42,13 +43,18 @@ public final class BackupReader {
      * late cannot overwrite what clients have written after the first one.
      *
      * @param client serves only this restore
+     * @param target names the store of the client, once that has answered
      */
-    public RangeBackup restore(final StoreClient client) throws IOException {
+    public RangeBackup restore(final StoreClient client, final Supplier<StoreIdentity> target) throws IOException {
         final byte[] mark = RestoreMark.of(manifest.id());
         verify();
+        if (manifest.source() == null) {
+            progress.accept("warning: this backup of an earlier release does not name its cluster; unless the new store"
+                    + " has another cluster.id, make sure that no host of the old store ever starts again");
+        }
         client.restore(new Restore(manifest.id(), manifest.content().version(), false));
         try {
-            begin(client, mark);
+            begin(client, mark, target);
             load(client, mark);
         } catch (final EndedByOther e) {
             client.await(() -> client.markRanges(false));
@@ -58,10 +64,10 @@ public final class BackupReader {
     }
 
     /** The groups of a new store get their command version a moment after their first leader. */
-    private static void begin(final StoreClient client, final byte[] mark) {
+    private void begin(final StoreClient client, final byte[] mark, final Supplier<StoreIdentity> target) {
         for (int tries = 1; ; tries++) {
             try {
-                client.run(tx -> putMark(tx, mark));
+                client.run(tx -> putMark(tx, mark, target));
                 client.await(() -> client.markRanges(true));
                 return;
             } catch (final RequestRejectedException e) {
@@ -107,12 +113,16 @@ public final class BackupReader {
         });
     }
 
-    private static boolean putMark(final Transaction tx, final byte[] mark) {
+    private boolean putMark(final Transaction tx, final byte[] mark, final Supplier<StoreIdentity> target) {
         final byte[] found = tx.get(RestoreMark.key());
         if (!Arrays.equals(found, mark)) {
             RestoreMark.checkAbsent(found);
             if (!tx.scan(new byte[0], null, 1).isEmpty()) {
                 throw new ClientException("the store has keys, and no restore is unfinished; restore into a new store");
+            }
+            final StoreIdentity source = manifest.source();
+            if (source != null) {
+                source.checkRestoreInto(target.get());
             }
         }
         tx.put(RestoreMark.key(), mark);

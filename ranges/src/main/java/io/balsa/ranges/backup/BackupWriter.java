@@ -23,7 +23,11 @@ public final class BackupWriter {
 
     /** @param starts keys that each begin another part. They only spread the work, so they may be out of date */
     public static RangeBackup write(
-            final KeyReader moment, final List<byte[]> starts, final Path folder, final Consumer<String> progress)
+            final StoreIdentity source,
+            final KeyReader moment,
+            final List<byte[]> starts,
+            final Path folder,
+            final Consumer<String> progress)
             throws IOException {
         RestoreMark.checkAbsent(moment.get(RestoreMark.key()));
         final FileDisk disk = new FileDisk();
@@ -44,7 +48,7 @@ public final class BackupWriter {
             writePart(new Pages(moment, from, until, false, Long.MAX_VALUE), Manifest.part(folder, id, part), work);
         });
         disk.syncDirectory(folder);
-        final Manifest manifest = new Manifest(folder, id, cuts.size() + 1, work.counted(moment.version()));
+        final Manifest manifest = new Manifest(folder, id, cuts.size() + 1, work.counted(moment.version()), source);
         manifest.write();
         disk.syncDirectory(folder);
         disk.syncWayTo(folder);

@@ -8,10 +8,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** What a whole backup consists of. */
-record Manifest(Path folder, long id, int partCount, RangeBackup content) {
-    private static final int LENGTH = 4 * Long.BYTES + Integer.BYTES;
+/**
+ * What a whole backup consists of.
+ *
+ * @param source null if an earlier release has written the backup
+ */
+record Manifest(
+        Path folder,
+        long id,
+        int partCount,
+        RangeBackup content,
+        @Nullable StoreIdentity source) {
+    private static final int LENGTH = 6 * Long.BYTES + Integer.BYTES;
 
     private static BlockFile fileIn(final Path folder) {
         return new BlockFile(folder.resolve("manifest"), 0, -1);
@@ -30,10 +41,15 @@ record Manifest(Path folder, long id, int partCount, RangeBackup content) {
         fileIn(folder).read(blocks::add);
         final ByteBuffer in = blocks.get(0);
         return new Manifest(
-                folder, in.getLong(), in.getInt(), new RangeBackup(in.getLong(), in.getLong(), in.getLong()));
+                folder,
+                in.getLong(),
+                in.getInt(),
+                new RangeBackup(in.getLong(), in.getLong(), in.getLong()),
+                in.hasRemaining() ? new StoreIdentity(in.getLong(), in.getLong()) : null);
     }
 
     void write() throws IOException {
+        final StoreIdentity store = Objects.requireNonNull(source);
         try (BlockFile.Writer file = fileIn(folder).new Writer()) {
             file.append(ByteBuffer.allocate(LENGTH)
                     .putLong(id)
@@ -41,6 +57,8 @@ record Manifest(Path folder, long id, int partCount, RangeBackup content) {
                     .putLong(content.version())
                     .putLong(content.keys())
                     .putLong(content.bytes())
+                    .putLong(store.clusterId())
+                    .putLong(store.storeId())
                     .flip());
             file.finish();
         }

@@ -8,7 +8,8 @@
  *   file       magic (4), format version (4), blocks, an empty block
  *   block      length (4), content, CRC-32C (4)
  *
- *   manifest   one block: random id of the backup (8), parts (4), version of the store (8), keys (8), bytes (8)
+ *   manifest   one block: random id of the backup (8), parts (4), version of the store (8), keys (8), bytes (8),
+ *              cluster id (8), id of the store (8); earlier releases neither write nor read these two
  *   part-N     in each block: length (4), key, length (4), value, and so on
  * </pre>
  *

@@ -49,6 +49,11 @@ public final class ConnectedGroups implements Groups, AutoCloseable {
         return client.mayBlock() && !Thread.currentThread().equals(timerThread);
     }
 
+    /** See {@link GroupClient#clusterId}. */
+    public long clusterId() {
+        return client.clusterId();
+    }
+
     /** All groups share these counters, and the register is always there. */
     public List<Metric> metrics() {
         return client.group(Route.REGISTER_GROUP).metrics();

@@ -62,6 +62,11 @@ public final class StoreClient {
         losers = new KeyQueues(groups, 1);
     }
 
+    /** See {@link RegisterClient#storeId}. */
+    public long storeId() {
+        return register.storeId();
+    }
+
     public <T extends @Nullable Object> CompletableFuture<T> runAsync(
             final Function<Transaction, CompletableFuture<T>> function) {
         return runAsync(CallLimits.NONE, Futures::done, function);
