@@ -299,8 +299,8 @@ find_cached() {
   return 1
 }
 
-# has_little_memory ROOT: reads control groups in the format of /proc/self/cgroup. Returns whether one of them, or a group above, has less
-# than 2 GiB. The groups are mounted at ROOT.
+# has_little_memory ROOT [MIB]: reads control groups in the format of /proc/self/cgroup. Returns whether one of them, or a group above, has less
+# than MIB, by default 2 GiB. The groups are mounted at ROOT.
 has_little_memory() {
   local group file limit
   while IFS=: read -r _ _ group; do
@@ -308,11 +308,21 @@ has_little_memory() {
     while [[ $group == */* ]]; do
       group=${group%/*}
       for file in "$1$group/memory.max" "$1/memory$group/memory.limit_in_bytes"; do
-        ! { read -r limit <"$file" && [ "$limit" -lt $((2 << 30)) ]; } 2>/dev/null || return 0
+        ! { read -r limit <"$file" && [ "$limit" -lt $((${2:-2048} << 20)) ]; } 2>/dev/null || return 0
       done
     done
   done
   return 1
+}
+
+# container_below MIB: returns whether the control groups of this process allow less memory.
+container_below() {
+  [ -r /proc/self/cgroup ] && has_little_memory /sys/fs/cgroup "$1" </proc/self/cgroup
+}
+
+# A server checks its memory itself, but in a tiny container Linux kills Java before that.
+warn_of_tiny_container() {
+  ! container_below 96 || echo "warning: the container has less than 96 MiB of memory, so Linux may kill Java at its start; give it more memory" >&2
 }
 
 # fill_cache JAR: runs scripts/cache in the background. The mark of an attempt stays unless it succeeds. So only one of several

@@ -1,4 +1,5 @@
 # A cluster of three nodes for Kubernetes 1.28 or later. Replace the image, then: kubectl apply -f kubernetes.yaml
+# When all pods are ready: kubectl create configmap balsa-founded --from-literal=CLUSTER_EXISTS=1
 # docs/operate/operating.md explains how to upgrade it and how to add nodes.
 
 # The names of the nodes, such as balsa-1.balsa-nodes. They must lead to nodes that are not ready, because nodes become ready together.
@@ -72,6 +73,13 @@ spec:
     - ports:
         - port: 7402
 ---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: balsa-first-start
+data:
+  CLUSTER_EXISTS: "0"
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -104,6 +112,15 @@ spec:
             - --set=advertise=balsa-$(NODE_ID).$(DOMAIN):7400:7401
             # This includes localhost, to which kubectl port-forward connects.
             - --set=bind=0.0.0.0
+            # With 1, a pod that has lost its volume never founds a new cluster.
+            - --set=cluster.exists=$(CLUSTER_EXISTS)
+          # The last source wins. It is not in this file, so applying the file again keeps it.
+          envFrom:
+            - configMapRef:
+                name: balsa-first-start
+            - configMapRef:
+                name: balsa-founded
+                optional: true
           env:
             - name: NODE_ID
               valueFrom:

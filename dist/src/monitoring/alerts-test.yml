@@ -377,3 +377,32 @@ tests:
             exp_annotations:
               summary: "The placement of paused has been paused for hours"
               description: "It replaces no lost host. To go on, run `balsa cluster hosts resume --at HOST:PORT`."
+
+  - name: a certificate nears its end and is renewed, beside a node without TLS
+    interval: 1m
+    input_series:
+      - series: 'balsa_certificate_expiry_timestamp_seconds{job="balsa", node_id="1"}'
+        values: 1210200x20 9000000x20
+      - series: 'balsa_etcd_certificate_expiry_timestamp_seconds{job="balsa", node_id="1"}'
+        values: 1210200x20 9000000x20
+      - series: 'balsa_certificate_expiry_timestamp_seconds{job="balsa", node_id="2"}'
+        values: 0x40
+    alert_rule_test:
+      - { eval_time: 5m, alertname: BalsaCertificateExpires }
+      - eval_time: 15m
+        alertname: BalsaCertificateExpires
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "The tls.certificate of node 1 of balsa, or its authority, has less than 14 days left"
+              description: "New connections fail after that. Replace the files in tls.*; the node needs no restart."
+      - { eval_time: 25m, alertname: BalsaCertificateExpires }
+      - { eval_time: 5m, alertname: BalsaEtcdCertificateExpires }
+      - eval_time: 15m
+        alertname: BalsaEtcdCertificateExpires
+        exp_alerts:
+          - exp_labels: { severity: warning, job: "balsa", node_id: "1" }
+            exp_annotations:
+              summary: "The etcd.tls.certificate of node 1 of balsa, or its authority, has less than 14 days left"
+              description: "New connections fail after that. Replace the files in etcd.tls.*; the node needs no restart."
+      - { eval_time: 25m, alertname: BalsaEtcdCertificateExpires }

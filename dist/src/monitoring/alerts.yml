@@ -131,6 +131,22 @@ groups:
           summary: "A replica on node {{ $labels.node_id }} of {{ $labels.job }} has not served for {{ $value | humanizeDuration }}"
           description: "It is catching up, hangs, or has a full disk. `balsa cluster status --at HOST:PORT` names the cause."
 
+      - alert: BalsaCertificateExpires
+        expr: (balsa_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "The tls.certificate of node {{ $labels.node_id }} of {{ $labels.job }}, or its authority, has less than 14 days left"
+          description: "New connections fail after that. Replace the files in tls.*; the node needs no restart."
+
+      - alert: BalsaEtcdCertificateExpires
+        expr: (balsa_etcd_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "The etcd.tls.certificate of node {{ $labels.node_id }} of {{ $labels.job }}, or its authority, has less than 14 days left"
+          description: "New connections fail after that. Replace the files in etcd.tls.*; the node needs no restart."
+
   # A RaftHost has these alerts in place of those about the leader, the state and the snapshots of a node.
   - name: balsa-hosts
     rules:

@@ -100,7 +100,7 @@ class ArchitectureTest {
             entry("network", List.of("codec", "link", "monitoring", "tls")),
             entry("pool", List.of()),
             entry("snapshot", List.of("codec", "consensus", "disk")),
-            entry("statemachine", List.of("snapshot")),
+            entry("statemachine", List.of("monitoring", "snapshot")),
             entry("tls", List.of("disk", "monitoring")),
             entry("typed", List.of("client", "monitoring", "snapshot", "statemachine")),
             entry(

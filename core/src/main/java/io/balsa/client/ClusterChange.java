@@ -59,8 +59,8 @@ public final class ClusterChange {
     }
 
     /**
-     * Like {@link #join(ClientConfig, int)}, but the call is safe to repeat until the node has started, also without a node id. Only if the
-     * leader fails while it adds the learner, a second learner may remain. Remove that learner, because no node will run with its id.
+     * Like {@link #join(ClientConfig, int)}, but the call is safe to repeat until the node has started, also without a node id.
+     * A later leader returns the same id.
      *
      * @param requestId a random number that the caller stores before the first call; two nodes must never use the same number
      */

@@ -24,6 +24,8 @@ import org.agrona.MutableDirectBuffer;
  *   +--------------------+------------+------------+------------+--------+-----------+--------+-- ...
  * </pre>
  *
+ * <p>The entry of a join has one operation. The id of the client's request follows it, as an int64. Older releases ignore these bytes.
+ *
  * <p>A change created by {@link MembershipChange#twoZones} is encoded as a {@code ZoneRuleEntry} instead. A node of Balsa's first release
  * stops at such an entry.
  *
@@ -37,6 +39,7 @@ public final class MembershipCodec {
             + MembershipEntryDecoder.BLOCK_LENGTH
             + MembershipEntryDecoder.OperationsDecoder.sbeHeaderSize();
     private static final int OPERATION_LENGTH = MembershipEntryDecoder.OperationsDecoder.sbeBlockLength();
+    private static final int JOIN_ID_OFFSET = OPERATIONS_OFFSET + OPERATION_LENGTH;
     private static final int ZONE_RULE_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + ZoneRuleEntryDecoder.BLOCK_LENGTH;
 
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
@@ -118,6 +121,18 @@ public final class MembershipCodec {
             change.add(operationOf(operations), operations.nodeId());
         }
         return change.build();
+    }
+
+    /** Adds the id of a join's request to an encoded change with one operation. The payload needs eight more bytes. */
+    public static void putJoinId(final MutableDirectBuffer payload, final long requestId) {
+        payload.putLong(JOIN_ID_OFFSET, requestId, MembershipEntryEncoder.BYTE_ORDER);
+    }
+
+    /** Returns the id of the request if a payload is that of a join, and otherwise 0. No other payload has its length. */
+    public static long joinId(final DirectBuffer buffer, final int offset, final int length) {
+        return length == JOIN_ID_OFFSET + Long.BYTES
+                ? buffer.getLong(offset + JOIN_ID_OFFSET, MembershipEntryEncoder.BYTE_ORDER)
+                : 0;
     }
 
     private static MembershipTransition codeOf(final MembershipChange.Transition transition) {

@@ -350,6 +350,10 @@ public final class KvClient implements AutoCloseable {
      * @throws KvException if the store rejects the transaction, see {@link KvStatus}; nothing is changed
      */
     public KvTxnResult transact(final KvTxn transaction) {
+        return KvAfterCheck.run(transaction, this::execute);
+    }
+
+    private KvTxnResult execute(final KvTxn transaction) {
         final KvTxnResult result = KvTxnResult.decode(commands.apply(KvPagedTxn.deferring(transaction.toCommand())));
         return result.isWhole()
                 ? result

@@ -79,7 +79,11 @@ public final class KvRead implements KvOperation {
         return this;
     }
 
-    /** Continues after a key from an earlier response. The earlier read must have had the same order and revision. */
+    /**
+     * Continues after a key from an earlier response. The earlier read must have had the same order and revision. In a sort by anything but
+     * the key, the read fails with {@link KvStatus#NOT_FOUND} unless the range has this key. If its transaction has written something, the
+     * result is instead empty and cut, and {@link KvClient#complete} fails.
+     */
     public KvRead after(final byte[] key) {
         after = key;
         return this;
@@ -163,6 +167,15 @@ public final class KvRead implements KvOperation {
 
     byte[] after() {
         return after;
+    }
+
+    /** Returns whether the read takes its start from the record of the key in {@link #after}. */
+    boolean needsAfter() {
+        return after.length > 0 && sort() != KvSort.KEY && !range.isOneKey() && !isCountOnly();
+    }
+
+    KvRange range() {
+        return range;
     }
 
     boolean isCountOnly() {

@@ -11,6 +11,7 @@ import io.balsa.disk.Platform;
 import io.balsa.gateway.ClientGateway;
 import io.balsa.gateway.GatewayConfig;
 import io.balsa.monitoring.HttpPage;
+import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.MonitoringPort;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
@@ -92,6 +93,7 @@ class MachineEnvironment implements Environment {
         try {
             BufferAccess.check();
             checkMemory(config, StateMemory.machineBytes());
+            checkHeap(config, StateMemory.machineBytes(), Runtime.getRuntime().maxMemory());
             checkPlatform(config, Platform.CURRENT);
             return new MachineEnvironment(config.tls());
         } catch (final Throwable e) {
@@ -109,6 +111,16 @@ class MachineEnvironment implements Environment {
         final long neededBytes = BASE_BYTES + SEGMENTS_IN_MEMORY * (long) config.getInt(NodeSetting.SEGMENT_BYTES);
         if (machineBytes < neededBytes) {
             NodeEvents.memoryLow(config.nodeId(), machineBytes, neededBytes);
+            // The start may be killed before a queued line is written.
+            Logs.flush();
+        }
+    }
+
+    /** Java reports a full heap only if the machine has room for all of it. */
+    static void checkHeap(final NodeConfig config, final long machineBytes, final long heapBytes) {
+        if (heapBytes > machineBytes) {
+            NodeEvents.heapTooLarge(config.nodeId(), machineBytes, heapBytes);
+            Logs.flush();
         }
     }
 

@@ -2,10 +2,12 @@ package io.balsa.statemachine;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
+import io.balsa.monitoring.Logs;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.BufferUtil;
 import org.agrona.UnsafeApi;
@@ -39,6 +41,8 @@ public final class StateMemory implements AutoCloseable {
      */
     private static final int LEAST_SHARE = 4;
 
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
     private static volatile boolean ranOut;
 
     private final @Nullable ByteBuffer direct;
@@ -58,6 +62,19 @@ public final class StateMemory implements AutoCloseable {
             BEYOND.addAndGet(bytes);
         } else {
             buffer = new UnsafeBuffer(direct);
+        }
+        warnIfOutgrown();
+    }
+
+    /** A member must take committed data, also from a leader with more memory. Linux would kill it without a message. */
+    private static void warnIfOutgrown() {
+        if (Limit.currentBytes < Limit.SET_BYTES && freeBytes() < 0 && !HAS_WARNED.getAndSet(true)) {
+            Logs.named("io.balsa.node")
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "the state has outgrown its memory, so Linux may kill this process: bytes="
+                                    + Limit.MACHINE_BYTES + ", bytes for the state=" + Limit.currentBytes
+                                    + "; give the machine or the container more memory");
         }
     }
 
@@ -164,7 +181,8 @@ public final class StateMemory implements AutoCloseable {
                         .orElseThrow();
         static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
         static final long MACHINE_BYTES = machineBytes();
-        static final long BYTES = limit(setBytes(), HEAP_BYTES, MACHINE_BYTES, 0);
+        static final long SET_BYTES = setBytes();
+        static final long BYTES = limit(SET_BYTES, HEAP_BYTES, MACHINE_BYTES, 0);
         static volatile long currentBytes = BYTES;
 
         private Limit() {}

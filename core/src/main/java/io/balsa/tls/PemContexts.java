@@ -31,6 +31,7 @@ final class PemContexts implements Supplier<SSLContext> {
     private PemFiles.Content content;
     private Authorities authorities;
     private SSLContext context;
+    private @Nullable Instant expiry;
     /** The keys of the authorities that were once in the file, and are not now. Each read of a socket compares this list, mostly with itself. */
     private volatile List<PublicKey> removedKeys = List.of();
 
@@ -62,6 +63,15 @@ final class PemContexts implements Supplier<SSLContext> {
             refresh();
         }
         return context;
+    }
+
+    /** Checks the files, and returns the {@link PemFiles#expiry} of the content in use. */
+    synchronized Instant expiry() {
+        final SSLContext unused = get();
+        if (expiry == null) {
+            expiry = files.expiry(content);
+        }
+        return expiry;
     }
 
     /** Does not block. */
@@ -115,6 +125,7 @@ final class PemContexts implements Supplier<SSLContext> {
         context = files.context(newContent, now);
         authorities = files.authoritiesAt(newContent, now);
         content = newContent;
+        expiry = null;
         if (!authorities.outOfDate().isEmpty()) {
             LOGGER.log(Level.WARNING, authorities.complaint());
         }

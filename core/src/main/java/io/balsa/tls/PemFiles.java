@@ -15,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -105,6 +106,28 @@ record PemFiles(Path certificate, Path key, Path authorities) {
         if (trusted.valid().isEmpty()) {
             throw new IllegalArgumentException(trusted.complaint());
         }
+    }
+
+    /**
+     * Returns when the first certificate on the way to an authority expires. Of several authorities that fit, the last one counts. If none
+     * fits, they are only for clients, and all of them count in this way.
+     */
+    Instant expiry(final Content content) {
+        final List<X509Certificate> trusted = Stream.of(
+                        certificates("tls.authorities", authorities, content.authorities()))
+                .map(X509Certificate.class::cast)
+                .toList();
+        final List<X509Certificate> way = new ArrayList<>();
+        List<X509Certificate> issuers = List.of();
+        final Certificate[] chain = identity(content).chain();
+        for (int i = 0; i < chain.length && issuers.isEmpty(); i++) {
+            final X509Certificate issued = (X509Certificate) chain[i];
+            way.add(issued);
+            issuers = trusted.stream().filter(each -> hasIssued(each, issued)).toList();
+        }
+        final Comparator<X509Certificate> byEnd = Comparator.comparing(X509Certificate::getNotAfter);
+        way.add(Collections.max(issuers.isEmpty() ? trusted : issuers, byEnd));
+        return Collections.min(way, byEnd).getNotAfter().toInstant();
     }
 
     private static Certificate[] certificates(final String setting, final Path file, final byte[] bytes) {

@@ -46,7 +46,7 @@ public final class TlsConfig {
 
     private boolean isTried;
     /** The certificate of this node or client, if the test handshake ({@link TlsTrial}) has succeeded. */
-    private @Nullable X509Certificate own;
+    private volatile @Nullable X509Certificate own;
 
     private TlsConfig(
             final TlsMode mode, final @Nullable PemFiles files, final @Nullable Supplier<SSLContext> contexts) {
@@ -157,6 +157,38 @@ public final class TlsConfig {
      */
     public static void checkDates(final Path certificate, final Path key, final Path authorities) {
         new PemFiles(certificate, key, authorities).checkDates();
+    }
+
+    /**
+     * Returns when the certificate in use or its authority expires, in seconds since 1970.
+     *
+     * @param contexts a result of {@link #contextsOf}
+     * @hidden only gateways use it
+     */
+    public static long expirySeconds(final Supplier<SSLContext> contexts) {
+        return ((PemContexts) contexts).expiry().getEpochSecond();
+    }
+
+    /**
+     * Returns when the certificate in use or its authority expires, in seconds since 1970; 0 if there is none. A context of the application
+     * shows only its certificate, and only in a handshake.
+     *
+     * @hidden only the metrics use it
+     */
+    public long expirySeconds() {
+        if (mode == TlsMode.OFF) {
+            return 0;
+        }
+        if (files != null) {
+            return expirySeconds(contexts());
+        }
+        try {
+            own = TlsTrial.run(contexts().get());
+        } catch (final IOException | RuntimeException e) {
+            LOGGER.log(Level.DEBUG, "the metrics show the last certificate that worked: reason=" + e);
+        }
+        final X509Certificate known = own;
+        return known == null ? 0 : known.getNotAfter().toInstant().getEpochSecond();
     }
 
     /** Returns the mode. */

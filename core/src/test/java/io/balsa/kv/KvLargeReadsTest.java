@@ -25,6 +25,8 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the results of reads, and the work of each step, in stores with more keys than one step may visit. */
 class KvLargeReadsTest {
@@ -60,6 +62,33 @@ class KvLargeReadsTest {
                         .isNotNegative();
                 assertThat(store.mostVisits).isLessThan(FEW_VISITS);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "KEY", mode = EnumSource.Mode.EXCLUDE)
+    void shouldRejectASortedReadAfterADeletedKey(final KvSort sort) {
+        try (LargeStore store = filled(HistoryLimits.EVERYTHING, 5)) {
+            final KvClient client = store.client;
+            final KvRead read = KvRead.of(KvRange.all()).sortedBy(sort, false).after(key(2));
+            final KvTxn nested = KvTxn.create().then(KvTxn.create().then(read));
+            final KvRecords before = client.read(read);
+            final KvTxn deleting = KvTxn.create().then(read, KvDelete.of(KvRange.key(key(2))), read);
+
+            final KvTxnResult result = client.transact(deleting);
+
+            assertThat(result.results()).hasSize(3);
+            assertThat(result.records(0).records()).isNotEmpty().hasSameSizeAs(before.records());
+            assertThat(result.records(2).records()).isEmpty();
+            assertThat(result.isWhole()).isFalse();
+            for (final Runnable call : List.<Runnable>of(
+                    () -> client.read(read), () -> client.transact(nested), () -> client.complete(deleting, result))) {
+                assertThatThrownBy(call::run)
+                        .isInstanceOf(KvException.class)
+                        .hasMessageContaining("the sorted read cannot continue");
+            }
+            assertThat(client.read(read.revision(before.revision())).records()).hasSameSizeAs(before.records());
+            assertThat(client.transact(nested).isWhole()).isTrue();
         }
     }
 
@@ -259,7 +288,11 @@ class KvLargeReadsTest {
                         .toQuery(0, key(i % 10));
                 final KvTxn transaction = KvTxn.create().then(read.after(key(i % 10)));
                 for (final byte[] query : List.of(slice, read.toQuery(), transaction.toQuery())) {
-                    assertThat(low.query(query)).startsWith(KvStatus.OK.code()).isEqualTo(high.query(query));
+                    final boolean canStart =
+                            Arrays.equals(query, slice) || read.sort() == KvSort.KEY || (i % 10 >= 1 && i % 10 < 7);
+                    assertThat(low.query(query))
+                            .startsWith((canStart ? KvStatus.OK : KvStatus.NOT_FOUND).code())
+                            .isEqualTo(high.query(query));
                 }
                 assertThat(low.command(transaction.toCommand())).isEqualTo(high.command(transaction.toCommand()));
             }

@@ -7,18 +7,24 @@ import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.network.ProtocolVersions;
+import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters whose nodes get a new build of the state machine, one after the other. */
 @Slow
 class CommandVersionsTest {
     private static final Consumer<NodeConfig.Builder> UNCHANGED = config -> {};
+
+    @RegisterExtension
+    private final CapturedLog events = new CapturedLog("io.balsa.node");
 
     private final SteppedCluster cluster = new SteppedCluster(config -> config.set(NodeSetting.SEGMENT_BYTES, 1 << 18)
             .set(NodeSetting.APPEND_BUFFER_BYTES, 1 << 18)
@@ -37,6 +43,58 @@ class CommandVersionsTest {
             cluster.awaitCommandVersion(1);
             cluster.write();
             cluster.assertAlike();
+        }
+    }
+
+    /** A second learner would never run, and so would block each new version. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 8, 12})
+    void shouldAddOneLearnerWhenTheLeaderFailsDuringAJoin(final int steps) {
+        try (cluster) {
+            cluster.write();
+            cluster.lead(1);
+            final CompletableFuture<String> unused =
+                    cluster.node(1).replica().adminRequests().join(0, -7);
+            for (int i = 0; i < steps; i++) {
+                cluster.step();
+            }
+            cluster.cutOff(1, true);
+            cluster.stop(1);
+            cluster.write();
+            final RaftNode leader = cluster.node(cluster.node(2).status().leaderId());
+
+            final CompletableFuture<String> repeated =
+                    leader.replica().adminRequests().join(0, -7);
+            cluster.await(repeated::isDone);
+            assertThat(Spin.join(repeated)).contains("node.id=4");
+            assertThat(leader.status().membership().members()).containsExactly(1, 2, 3, 4);
+
+            final CompletableFuture<String> other =
+                    leader.replica().adminRequests().join(0, -8);
+            cluster.await(other::isDone);
+            assertThat(Spin.join(other)).contains("node.id=5");
+        }
+    }
+
+    @Test
+    void shouldWarnOnceWhenTheLimitIsSetTooLate() {
+        try (cluster) {
+            upgradeAll(config -> config.set(NodeSetting.MAX_COMMAND_VERSION, 0));
+            cluster.write();
+            upgradeAll(UNCHANGED);
+            cluster.awaitCommandVersion(1);
+            restart(2, 2, config -> config.set(NodeSetting.MAX_COMMAND_VERSION, 1));
+            cluster.write();
+            assertThat(events.linesWith("too late")).isEmpty();
+
+            restart(3, 1, config -> config.set(NodeSetting.MAX_COMMAND_VERSION, 0));
+            cluster.write();
+            cluster.assertAlike();
+
+            assertThat(events.linesWith("too late"))
+                    .singleElement()
+                    .asString()
+                    .contains("node 3", "limit=0, active version=1");
         }
     }
 

@@ -12,6 +12,7 @@ import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,27 @@ class HostReportsTest extends CountingHosts {
 
         assertThat(report().sizeBytes()).as("after a restart").isBetween(10_000L, 50_000L);
         Spin.until(() -> report().queryCount() == 1);
+    }
+
+    @Test
+    @Thorough
+    void shouldNameTheHostsWhoseVersionIsLimitedTooLate() {
+        final AtomicInteger limit = new AtomicInteger(2);
+        hosts = new TestHosts(
+                directory,
+                2,
+                (hostId, groupId) -> new CountingMachine(3),
+                settings -> settings.set(NodeSetting.MAX_COMMAND_VERSION, limit.get()));
+        hosts.create(IntStream.range(0, 3), 1, 2);
+        addToAll(1);
+        assertThat(run(0, "status")).doesNotContain("too late");
+
+        limit.set(1);
+        hosts.stop(1);
+        hosts.start(1);
+        addToAll(1);
+
+        Spin.until(() -> run(0, "status").contains("hosts [1] got max.command.version or peer.version too late"));
     }
 
     private ReplicaReport report() {

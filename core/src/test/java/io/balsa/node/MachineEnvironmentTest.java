@@ -31,6 +31,14 @@ class MachineEnvironmentTest {
     }
 
     @Test
+    void shouldWarnWhenTheHeapDoesNotFit() {
+        MachineEnvironment.checkHeap(config(16), 200, 200);
+        MachineEnvironment.checkHeap(config(16), 200, 201);
+
+        assertThat(events.linesWith("-Xmx")).singleElement().asString().contains("bytes=200, heap=201");
+    }
+
+    @Test
     void shouldNameTheGuaranteesThatWindowsDoesNotGive() {
         MachineEnvironment.checkPlatform(config(16), Platform.POSIX);
         assertThat(events.linesWith("development")).isEmpty();

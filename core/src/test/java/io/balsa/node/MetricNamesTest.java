@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the metrics that the alerts, the dashboard and the pages name with those of a real node and a real host. */
 class MetricNamesTest {
-    private static final Pattern METRIC = Pattern.compile("balsa_[a-z_]+");
+    /** The tests of the gateway check its own metric. */
+    private static final Pattern METRIC = Pattern.compile("balsa_(?!etcd_)[a-z_]+");
+
     private static final Set<String> OF_NODE = new HashSet<>();
     private static final Set<String> OF_HOST = new HashSet<>();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import io.balsa.tools.TestAuthority;
 import java.io.IOException;
@@ -62,6 +63,34 @@ class AuthoritiesTest {
         shift = Duration.ZERO;
         contexts.refresh();
         assertThat(CertificateUser.named(TlsTrial.run(contexts.get()))).isEqualTo("client");
+    }
+
+    @Test
+    void shouldReportTheFirstExpiryOfTheCertificatesInUse() throws IOException {
+        final TestAuthority authority = new TestAuthority(folder);
+        final TlsConfig tls = authority.issue(TlsMode.REQUIRED, "own", "-validity", "5");
+        authority.issue(TlsMode.REQUIRED, "renewed", "-validity", "5000");
+        final PemContexts contexts = new PemContexts(
+                new PemFiles(folder.resolve("own.pem"), folder.resolve("own.key"), authority.authorities()));
+        final long first = tls.expirySeconds();
+        assertThat(first)
+                .isEqualTo(
+                        TlsTrial.run(contexts.get()).getNotAfter().toInstant().getEpochSecond());
+        assertThat(TlsConfig.ofContext(TlsMode.REQUIRED, contexts.get()).expirySeconds())
+                .isEqualTo(first);
+        assertThat(TlsConfig.OFF.expirySeconds()).isZero();
+
+        Files.write(folder.resolve("own.pem"), Files.readAllBytes(folder.resolve("renewed.pem")));
+        contexts.refresh();
+        assertThat(TlsConfig.expirySeconds(contexts))
+                .as("the key does not fit yet")
+                .isEqualTo(first);
+
+        Files.write(folder.resolve("own.key"), Files.readAllBytes(folder.resolve("renewed.key")));
+        Spin.poll(() -> tls.expirySeconds() != first);
+        assertThat(Duration.ofSeconds(tls.expirySeconds() - first).toDays())
+                .as("the authority ends first")
+                .isBetween(3643L, 3646L);
     }
 
     @Test

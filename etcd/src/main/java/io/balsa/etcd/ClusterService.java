@@ -21,7 +21,9 @@ import io.balsa.network.Announcement;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsMode;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -184,7 +186,12 @@ final class ClusterService {
                 return message(member, request.isLearner());
             }
         }
-        final int nodeId = Integer.parseInt(ClusterChange.join(config, 0).getProperty("node.id"));
+        // This gateway may fail before it sets the label. Another one must then find the same learner.
+        final long requestId = UUID.nameUUIDFromBytes(
+                        request.peerUrls().toString().getBytes(StandardCharsets.UTF_8))
+                .getMostSignificantBits();
+        final int nodeId =
+                Integer.parseInt(ClusterChange.join(config, 0, requestId).getProperty("node.id"));
         node.addresses().label(nodeId, String.join(",", request.peerUrls()));
         for (int ms = 0; ms < LABEL_TIMEOUT_MS && (labelOf(nodeId).isEmpty() || !isMember(nodeId)); ms++) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));

@@ -69,6 +69,10 @@ public final class EtcdGateway implements KvGateway {
         checkLibraries();
         final EtcdSettings settings = EtcdSettings.of(properties, node.config());
         final Running running = new Running(node, store, settings);
+        final ServerTls tls = settings.tls();
+        if (tls != null) {
+            tls.addMetricTo(node);
+        }
         LOGGER.log(System.Logger.Level.INFO, "the gateway serves clients of etcd: port={0,number,#}", running.port());
         return running;
     }

@@ -1,6 +1,8 @@
 package io.balsa.etcd;
 
 import io.balsa.disk.PathText;
+import io.balsa.monitoring.Metric;
+import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
@@ -25,6 +27,8 @@ final class ServerTls {
     private static final String CERTIFICATE = EtcdSettings.PREFIX + "tls.certificate";
     private static final String KEY = EtcdSettings.PREFIX + "tls.key";
     static final String AUTHORITIES = EtcdSettings.PREFIX + "tls.authorities";
+
+    static final String EXPIRY_METRIC = "balsa_etcd_certificate_expiry_timestamp_seconds";
 
     static final List<String> KEYS = List.of(CERTIFICATE, KEY, AUTHORITIES);
 
@@ -79,6 +83,16 @@ final class ServerTls {
     /** Without authorities, no client is asked for a certificate. The server's own certificate is then an unused placeholder. */
     private static Path authorities(final Properties properties) {
         return file(properties, properties.containsKey(AUTHORITIES) ? AUTHORITIES : CERTIFICATE);
+    }
+
+    /** Adds the expiry to the metrics of a node, unless an earlier gateway of that node has. */
+    void addMetricTo(final RaftNode node) {
+        if (node.metrics().stream().noneMatch(metric -> metric.name().equals(EXPIRY_METRIC))) {
+            node.addMetrics(List.of(new Metric.Gauge(
+                    EXPIRY_METRIC,
+                    "When the certificate of etcd.port or its authority expires, in seconds since 1970.",
+                    () -> TlsConfig.expirySeconds(contexts))));
+        }
     }
 
     boolean checksClients() {

@@ -10,6 +10,7 @@ import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvUsers;
 import io.balsa.monitoring.Logs;
+import io.balsa.monitoring.MetricsText;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.Slow;
@@ -85,6 +86,15 @@ final class ServerTlsTest {
             Spin.poll(() -> isLogged("no certificate from an authority in etcd.tls.authorities"));
             Logs.flush();
             assertThat(logged).anyMatch(line -> line.contains("address=/127.0.0.1:"));
+        }
+    }
+
+    @Test
+    void shouldReportWhenItsCertificateExpires() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder, settings(new TestAuthority(folder.resolve("tls"))))) {
+            assertThat(MetricsText.of(1, node.node().metrics()))
+                    .containsPattern(ServerTls.EXPIRY_METRIC + "\\S* \\d{10}\n");
+            assertThat(Path.of("../dist/src/monitoring/alerts.yml")).content().contains(ServerTls.EXPIRY_METRIC);
         }
     }
 

@@ -14,6 +14,7 @@ import io.balsa.ranges.server.HostSettings;
 import io.balsa.ranges.server.Machines;
 import io.balsa.ranges.server.StoreMetrics;
 import io.balsa.rocksdb.SharedDatabase;
+import io.balsa.statemachine.StateMemory;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CountDownLatch;
@@ -61,6 +62,11 @@ public final class RangeServer implements AutoCloseable {
      */
     public static RangeServer launch(final NodeConfig config, final RangeSettings settings) throws IOException {
         final NodeConfig adapted = HostSettings.adapt(config);
+        settings.memoryWarning(StateMemory.machineBytes(), Runtime.getRuntime().maxMemory())
+                .ifPresent(warning -> {
+                    LOG.log(Level.WARNING, warning);
+                    Logs.flush();
+                });
         OwnerOnly.createDirectories(config.dataDirectory());
         final SharedDatabase database =
                 SharedDatabase.open(config.dataDirectory().resolve("rocksdb"), settings.memoryBytes());

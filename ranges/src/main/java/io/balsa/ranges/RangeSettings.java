@@ -2,6 +2,7 @@ package io.balsa.ranges;
 
 import io.balsa.statemachine.StateMemory;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 
 /**
@@ -15,6 +16,8 @@ import java.util.Properties;
 public record RangeSettings(long memoryBytes, long splitBytes, long splitRate, long quietMs) {
     private static final List<String> KEYS =
             List.of("ranges.memory.bytes", "ranges.split.bytes", "ranges.split.rate", "ranges.quiet.ms");
+
+    private static final long CODE_BYTES = 128L << 20;
 
     /** 512 MiB of memory, splits at 32 MiB or 10,000 requests a second, and merges after 30 seconds. */
     public static final RangeSettings DEFAULTS = new RangeSettings(512L << 20, 32L << 20, 10_000, 30_000);
@@ -71,6 +74,16 @@ public record RangeSettings(long memoryBytes, long splitBytes, long splitRate, l
         final Properties properties = new Properties();
         KEYS.forEach(key -> properties.setProperty(key, Long.toString(values()[KEYS.indexOf(key)])));
         return properties;
+    }
+
+    /** Returns a warning if the heap, RocksDB and Java's code do not fit into the machine or container. */
+    Optional<String> memoryWarning(final long machineBytes, final long heapBytes) {
+        return memoryBytes <= machineBytes - heapBytes - CODE_BYTES
+                ? Optional.empty()
+                : Optional.of("the host has little memory, so Linux may kill it: bytes=" + machineBytes + ", heap="
+                        + heapBytes
+                        + ", ranges.memory.bytes=" + memoryBytes + ", code and buffers=" + CODE_BYTES
+                        + "; give the machine or the container more memory, or lower -Xmx or that setting");
     }
 
     private long[] values() {

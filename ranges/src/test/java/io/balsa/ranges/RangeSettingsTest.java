@@ -28,6 +28,15 @@ class RangeSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1664, 1024, false", "1663, 1024, true", "512, 256, true"})
+    void shouldWarnWhenTheContainerIsTooSmall(final long machineMb, final long heapMb, final boolean warns) {
+        assertThat(RangeSettings.DEFAULTS
+                        .memoryWarning(machineMb << 20, heapMb << 20)
+                        .isPresent())
+                .isEqualTo(warns);
+    }
+
+    @ParameterizedTest
     @CsvSource({"4096, 4096", "4k, 4096", "64m, 67108864", "'64M ', 67108864", "1g, 1073741824"})
     void shouldReadSizesAsAHostDoes(final String text, final long bytes) {
         assertThat(with("ranges.split.bytes", text).splitBytes()).isEqualTo(bytes);

@@ -75,6 +75,18 @@ public final class KvReads {
         }
     }
 
+    /**
+     * Returns whether a sorted read has no record to continue after. Call {@link #show} first. Only queries are rejected for this, because
+     * commands must get the same response from each release.
+     */
+    boolean lacksAfter(final KvItem read) {
+        return read.afterLength() > 0
+                && read.sort() != KvSort.KEY
+                && !read.isOneKey()
+                && !read.has(KvItemLayout.COUNT_ONLY)
+                && !findAfter(read, KvRequestLayout.COMMAND_VERSION);
+    }
+
     /** Executes a read after {@link #show}, and writes its result. Defers the read if the allowed visits are not enough. */
     void run(final KvItem read, final int version, final KvResultWriter results) {
         results.beginResult(KvItemLayout.READ);
@@ -171,8 +183,8 @@ public final class KvReads {
     }
 
     /**
-     * Moves to the record after which a sorted read continues. A record outside the range is ignored: the user may have no right to read it,
-     * and the result would reveal how it compares. Commands of older versions must keep their responses.
+     * Moves to the record after which a sorted read continues. A record outside the range counts as missing: the user may have no right to
+     * read it, and the result would reveal how it compares. Commands of older versions must keep their responses.
      */
     private boolean findAfter(final KvItem read, final int version) {
         final DirectBuffer buffer = read.buffer();

@@ -43,8 +43,12 @@ final class KvRevisions {
             reads.answer(response, status);
             return;
         }
-        results.begin(response, 1);
         reads.show(item, changeCount);
+        if (reads.lacksAfter(item)) {
+            reads.answer(response, KvStatus.NOT_FOUND);
+            return;
+        }
+        results.begin(response, 1);
         if (isSlice || (canSlice && item.has(KvItemLayout.MAY_DEFER))) {
             store.visits().allow(KvReads.STEP_VISITS);
         }

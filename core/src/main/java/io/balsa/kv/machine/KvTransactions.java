@@ -146,6 +146,13 @@ public final class KvTransactions {
             final KvStatus status = operation.number() > 0 && !store.limits().keepSomething()
                     ? KvStatus.COMPACTED
                     : reads.check(operation);
+            final boolean isQuery = version == BPlusTree.NO_VERSION;
+            if (status == KvStatus.OK && isQuery && operation.afterLength() > 0) {
+                reads.show(operation, 0);
+                if (reads.lacksAfter(operation)) {
+                    return KvStatus.NOT_FOUND;
+                }
+            }
             if (status == KvStatus.OK) {
                 deferrals.decide(operation);
             }

@@ -66,7 +66,8 @@ public final class KvResponses {
                                 + "; read the current state, or keep more history";
                     case FUTURE_REVISION -> "the requested revision does not exist yet: newest revision=" + revision;
                     case NOT_FOUND ->
-                        "the key does not exist, so the put cannot keep its value or lease; nothing was changed";
+                        "the key does not exist, so the put cannot keep its value or lease, or the sorted read cannot continue"
+                                + " after it; nothing was changed. Read all pages of a range at the revision of the first one";
                     case LEASE_NOT_FOUND -> "the lease does not exist, or has expired; nothing was changed";
                     case LEASE_EXISTS -> "a lease with this id exists already; nothing was changed";
                     case USER_REQUIRED -> "the store requires a login: log in first";

@@ -49,6 +49,16 @@ public final class NodeEvents {
                 neededBytes);
     }
 
+    public static void heapTooLarge(final int nodeId, final long machineBytes, final long heapBytes) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} has less memory than its heap may take, so Linux may kill it: bytes={1}, heap={2};"
+                        + " give the machine or the container more memory, or set a lower -Xmx",
+                nodeId,
+                machineBytes,
+                heapBytes);
+    }
+
     public static void guaranteesMissing(final int nodeId, final String missing) {
         log(
                 System.Logger.Level.WARNING,
@@ -136,6 +146,16 @@ public final class NodeEvents {
 
     public static void membershipChanged(final int nodeId, final long index, final Membership membership) {
         log(System.Logger.Level.INFO, "node {0} has a new membership: index={1}, {2}", nodeId, index, membership);
+    }
+
+    public static void limitedTooLate(final int nodeId, final int limit, final int active) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} got max.command.version or peer.version too late, and cannot go back to an older build: limit={1},"
+                        + " active version={2}; remove the setting, or restore a backup from before the upgrade",
+                nodeId,
+                limit,
+                active);
     }
 
     public static void versionRaised(final int nodeId, final int version, final long index) {

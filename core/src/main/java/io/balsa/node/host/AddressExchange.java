@@ -179,7 +179,9 @@ public final class AddressExchange implements Addresses, AnnouncementHandler {
     public void reserve(final int nodeId, final long requestId) {
         final String text = requestId == 0 ? AddressBook.UNKNOWN : JOIN_LABEL + Long.toHexString(requestId);
         book.merge(new Announcement(nodeId, Announcement.FROM_SETTINGS, text));
-        update();
+        if (ports != null) {
+            update();
+        }
     }
 
     @Override

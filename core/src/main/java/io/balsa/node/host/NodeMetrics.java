@@ -398,6 +398,10 @@ public final class NodeMetrics {
 
     private void addProcess(final NodeStatus status) {
         gauge("balsa_uptime_seconds", "Time since the start of this node.", () -> status.uptimeMs() / 1e3);
+        gauge(
+                "balsa_certificate_expiry_timestamp_seconds",
+                "When the certificate in use or its authority expires, in seconds since 1970; 0 without TLS.",
+                host.config().tls()::expirySeconds);
         counter(
                 "balsa_cpu_seconds_total",
                 "Processor time that the whole process has used.",

@@ -46,6 +46,11 @@ final class MembershipApplier implements MembershipHandler {
         final Membership next = after(before, buffer, offset, length);
         raft.applyMembership(index, next);
         to.onMembership.run();
+        final long joinId = MembershipCodec.joinId(buffer, offset, length);
+        if (joinId != 0) {
+            to.adminRequests.onJoined(
+                    new MembershipCodec().decode(buffer, offset, length).nodeId(0), joinId);
+        }
         to.adminRequests.onMembership(index, before, next);
         if (!next.equals(before)) {
             NodeEvents.membershipChanged(raft.status().config().nodeId(), index, next);

@@ -91,6 +91,18 @@ record HostNotes(HostSurvey survey) {
                             ? " run an older release of Balsa, which reports no command version"
                             : " can apply command version " + versions)));
         }
+        final List<Integer> lateIds = survey.hosts().values().stream()
+                .filter(host -> host.replicas().stream()
+                        .anyMatch(replica -> replica.newestCommandVersion() >= 0
+                                && replica.newestCommandVersion() < replica.commandVersion()))
+                .map(HostStatus::hostId)
+                .toList();
+        if (!lateIds.isEmpty()) {
+            lines.add(
+                    0,
+                    "hosts " + lateIds + " got max.command.version or peer.version too late: a newer version is active,"
+                            + " so they cannot go back; remove the setting");
+        }
         return lines.subList(0, Math.min(lines.size(), MOST_VERSION_LINES));
     }
 

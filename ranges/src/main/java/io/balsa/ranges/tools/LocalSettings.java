@@ -60,6 +60,16 @@ record LocalSettings(Path folder) {
         }
     }
 
+    /** Keeps the first hosts of a grown store from founding another one after a loss of disks. */
+    void onStoreRuns() throws IOException {
+        final int[] firstIds = configOf(1).firstMembers();
+        for (final int id : firstIds) {
+            if (size() > firstIds.length && !configOf(id).isOn(NodeSetting.CLUSTER_EXISTS)) {
+                change(id, Map.of(NodeSetting.CLUSTER_EXISTS.key(), "1"));
+            }
+        }
+    }
+
     private static Properties changed(final Properties settings, final Map<String, String> changes) {
         for (final String key : changes.keySet()) {
             if (OWN_KEYS.contains(key)) {

@@ -58,13 +58,14 @@ final class StartCommand implements Runnable {
             final List<Integer> starting = configure(cluster);
             out.println(starting.isEmpty() ? "all hosts run already" : "starting the hosts " + starting);
             cluster.start(starting, out::println);
+            final String addresses = cluster.prepareClient();
+            try (RangeStore store = RangeStore.open(addresses)) {
+                out.println("the store runs: ranges=" + store.ranges().size() + ", at=" + addresses);
+            }
+            cluster.settings.onStoreRuns();
         } catch (final IOException e) {
             throw new ClusterException(
                     "the settings cannot be written: dir=" + cluster.settings.folder() + ", cause=" + e, e);
-        }
-        final String addresses = cluster.prepareClient();
-        try (RangeStore store = RangeStore.open(addresses)) {
-            out.println("the store runs: ranges=" + store.ranges().size() + ", at=" + addresses);
         }
     }
 

@@ -301,7 +301,9 @@ public final class ClusterProgram {
                     + " node, write: add I --at HOST:PORT,HOST:PORT");
         }
         if (nodeId != null) {
-            members(addresses).add(nodeId);
+            final ClusterMembers members = members(addresses);
+            members.add(nodeId);
+            members.adviseOnGrowth();
         } else {
             final ClusterLock lock = ClusterLocation.lock(folder());
             try (lock) {

@@ -11,6 +11,7 @@ import io.balsa.tools.ClusterLock;
 import io.balsa.tools.Polling;
 import io.balsa.tools.ServerProcess;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -161,5 +162,10 @@ final class ClusterStart {
                         ? ""
                         : "  metrics http://" + node.member().host() + ":" + node.monitoringPort() + "/metrics")
                 + "  data " + node.dataDirectory());
+        if (node.growthMark().isSet() && !Files.exists(node.dataDirectory())) {
+            out.println("node " + node.member().nodeId()
+                    + " has no data, and waits for the other members: cluster.exists=1;"
+                    + " for a new cluster, use another folder with --dir");
+        }
     }
 }

@@ -129,7 +129,7 @@ final class StatusTable {
     }
 
     private Stream<String> notes() {
-        return Stream.of(zones(), beginnings(), versions(), differences(), rejoining())
+        return Stream.of(zones(), beginnings(), versions(), lateLimits(), differences(), rejoining())
                 .flatMap(List::stream);
     }
 
@@ -230,6 +230,19 @@ final class StatusTable {
                             + " or are limited by max.command.version or peer.version: nodes=" + holding);
         }
         return List.of();
+    }
+
+    /** A node that has applied a version above its own limit knows that version. So the limit comes from a setting. */
+    private List<String> lateLimits() {
+        final List<String> ids =
+                nodes(report -> report != null && report.newestCommandVersion() < report.commandVersion());
+        return ids.isEmpty()
+                ? List.of()
+                : List.of(
+                        "",
+                        "Command version " + highest(StatusReport::commandVersion)
+                                + " is already active, so no node can go back."
+                                + " Remove max.command.version or peer.version, which was set too late: nodes=" + ids);
     }
 
     private List<String> nodes(final Predicate<@Nullable StatusReport> which) {

@@ -178,6 +178,14 @@ public final class ClusterMembers {
         return settings;
     }
 
+    /** Names the step that no command can take for the nodes of other machines. */
+    public void adviseOnGrowth() {
+        if (groupId < 0) {
+            out.println("check that the first members have cluster.exists=1, unless 'cluster start' runs them;"
+                    + " without it, they could start a new cluster after a loss of disks");
+        }
+    }
+
     /** Waits until the learner at an address has caught up. Then makes it a voter or a witness, according to its settings. */
     public void promote(final int nodeId, final String address) {
         if (awaitCaughtUp(address).isWitness()) {

@@ -396,6 +396,14 @@ public final class ClusterProcesses extends ClusterFolder {
                     node.member().nodeId()));
         }
         node.configure(settings, profile.jvmArguments());
+        final List<String> firstIds = List.of(firstMembers.split(",", -1));
+        if (nodes().stream()
+                .anyMatch(each -> !isJoining(each)
+                        && !firstIds.contains(Integer.toString(each.member().nodeId())))) {
+            node.growthMark().set();
+        } else if (!Files.exists(folder().resolve(FILE))) {
+            node.growthMark().clear();
+        }
     }
 
     private Stream<NodeProcess> fullNodes() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.disk.OwnerOnly;
 import io.balsa.kv.KvServer;
+import io.balsa.kv.tools.GrowthMark;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.Member;
 import io.balsa.node.NodeSetting;
@@ -147,6 +148,7 @@ public final class NodeProcess extends DetachedProcess {
         final List<String> flags = NodeProfile.readJvmArguments(jvmArgumentsFile());
         final List<String> command = new ArrayList<>(flags);
         command.addAll(ClassArchive.arguments(classPath, flags));
+        command.add("-D" + GrowthMark.PROPERTY + "=" + folder.toAbsolutePath());
         command.add(KvServer.class.getName());
         command.add("--config");
         command.add(settingsFile().toAbsolutePath().toString());
@@ -156,11 +158,19 @@ public final class NodeProcess extends DetachedProcess {
             command.add("--set");
             command.add(NodeSetting.MONITORING_PORT.key() + "=" + monitoringPort);
         }
+        if (growthMark().isSet()) {
+            command.add("--set");
+            command.add(NodeSetting.CLUSTER_EXISTS.key() + "=1");
+        }
         if (isNew) {
             command.add("--set");
             command.add("advertise=" + member.address());
         }
         return command;
+    }
+
+    public GrowthMark growthMark() {
+        return new GrowthMark(folder);
     }
 
     /** Returns the file with the settings of the node. */

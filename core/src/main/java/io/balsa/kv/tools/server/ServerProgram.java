@@ -5,6 +5,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.kv.KvGateways;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.protocol.KvResponseLayout;
+import io.balsa.kv.tools.GrowthMark;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.kv.tools.StoreErrors;
 import io.balsa.log.directory.DataDirectory;
@@ -62,6 +63,7 @@ public final class ServerProgram implements Callable<Integer> {
         final KvStateMachine store = ServerProcess.started(KvStateMachine::new);
         final RaftNode node = ServerProcess.started(() -> RaftNode.launch(nodeConfig, store));
         start(gateways, node, store);
+        GrowthMark.watch(node);
         return new ServerProcess(nodeConfig, node::awaitStop, node::failure, () -> {
                     gateways.close();
                     node.close();

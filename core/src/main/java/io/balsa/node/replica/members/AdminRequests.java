@@ -107,7 +107,7 @@ public final class AdminRequests {
             return null;
         }
         final CompletableFuture<Membership> done = new CompletableFuture<>();
-        memberships().begin(wanted, expectedVoters, done);
+        memberships().begin(wanted, expectedVoters, 0, done);
         schedule.wakeUp();
         return done;
     }
@@ -150,7 +150,7 @@ public final class AdminRequests {
                 done.completeExceptionally(failure);
             }
         });
-        memberships().begin(MembershipChange.of(Operation.ADD_LEARNER, newId), added);
+        memberships().begin(MembershipChange.of(Operation.ADD_LEARNER, newId), null, requestId, added);
     }
 
     /** Lets this leader commit the first entry of its term even if the entry is stored in only one zone; see {@code ZoneRule}. */
@@ -213,6 +213,13 @@ public final class AdminRequests {
             done.completeExceptionally(ChangeFailures.refused(TRANSFER + targetId, nodeId, refusal, raft.leaderId()));
         } else {
             transfers.add(new Transfer(targetId, done));
+        }
+    }
+
+    /** Handles the applied entry of a join. Each member records it, so any later leader answers a repeated request with the same id. */
+    public void onJoined(final int newId, final long requestId) {
+        if (!addresses.hasGroups()) {
+            addresses.reserve(newId, requestId);
         }
     }
 

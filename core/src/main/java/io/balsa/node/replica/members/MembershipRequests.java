@@ -115,13 +115,17 @@ public final class MembershipRequests {
 
     /** Starts a change. The change may have to wait until a majority of the resulting voters has caught up with the leader's log. */
     public void begin(final MembershipChange wanted, final CompletableFuture<Membership> asked) {
-        begin(wanted, null, asked);
+        begin(wanted, null, 0, asked);
     }
 
-    /** @param expectedVoters the change fails unless these are the voters, sorted, when its entry is appended; null for any voters */
+    /**
+     * @param expectedVoters the change fails unless these are the voters, sorted, when its entry is appended; null for any voters
+     * @param joinId see {@link MembershipCodec#joinId}
+     */
     void begin(
             final MembershipChange wanted,
             final int @Nullable [] expectedVoters,
+            final long joinId,
             final CompletableFuture<Membership> asked) {
         final CompletableFuture<Membership> done = wanted.liftsZoneRule() ? zoneRule.resumeBefore(asked) : asked;
         final int tooOldId = raft.isLeader() ? tooOldId(wanted) : 0;
@@ -131,6 +135,7 @@ public final class MembershipRequests {
         }
         final VoterAdmission admission = new VoterAdmission(wanted, done, newVoters(wanted), raft, peers);
         admission.expect(expectedVoters);
+        admission.joinId(joinId);
         if (!proceed(admission)) {
             admissions.add(admission);
         }
@@ -244,8 +249,10 @@ public final class MembershipRequests {
             admission.done().completeExceptionally(objection);
             return true;
         }
-        final long index = admission.proceed(change ->
-                append(change.liftsZoneRule() ? suspendZones() : witnessRule.safeForm(change), admission.startIndex()));
+        final long index = admission.proceed(change -> append(
+                change.liftsZoneRule() ? suspendZones() : witnessRule.safeForm(change),
+                admission.startIndex(),
+                admission.joinId()));
         if (index != 0) {
             onProposed(index, admission);
         }
@@ -318,15 +325,18 @@ public final class MembershipRequests {
      * @param storedIndex index up to which a majority of the resulting voters must have the log
      * @return index of the entry, or a {@link Refusal}
      */
-    private long append(final MembershipChange change, final long storedIndex) {
+    private long append(final MembershipChange change, final long storedIndex, final long joinId) {
         final boolean isEmpty = change.leavesJoint() || change.equals(VoterAdmission.NOTHING);
-        final int length = isEmpty ? 0 : MembershipCodec.encodedLength(change);
+        final int length = isEmpty ? 0 : MembershipCodec.encodedLength(change) + (joinId == 0 ? 0 : Long.BYTES);
         final int refusal = isEmpty ? 0 : refusalOf(change, EntryFrame.alignedLength(length), storedIndex);
         final long index = refusal == 0 ? raft.proposeMembership(change, length) : refusal;
         if (index > 0) {
             final UnsafeBuffer payload = new UnsafeBuffer(new byte[length]);
             if (length > 0) {
                 new MembershipCodec().encode(change, payload, 0);
+                if (joinId != 0) {
+                    MembershipCodec.putJoinId(payload, joinId);
+                }
             }
             log.append(index, raft.term(), EntryType.MEMBERSHIP, payload, 0, length);
         }
@@ -355,7 +365,7 @@ public final class MembershipRequests {
      * cycle tries again.
      */
     int confirm() {
-        if (!confirmationOwed || (raft.isLeader() && append(confirmation, 0) < 0)) {
+        if (!confirmationOwed || (raft.isLeader() && append(confirmation, 0, 0) < 0)) {
             return 0;
         }
         confirmationOwed = false;

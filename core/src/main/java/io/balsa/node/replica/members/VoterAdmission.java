@@ -54,6 +54,9 @@ final class VoterAdmission {
     /** The voters that the caller has seen; null if the change does not depend on them. */
     private int @Nullable [] expectedVoters;
 
+    /** The id of the request if the change is a join, otherwise 0. */
+    private long joinId;
+
     private int admittedVoters;
     /**
      * Number of membership entries that the "next voter" has acknowledged. New voters are admitted one at a time, and the next voter is the
@@ -99,6 +102,14 @@ final class VoterAdmission {
         this.peers = peers;
         term = raft.term();
         startIndex = raft.commitIndex();
+    }
+
+    void joinId(final long requestId) {
+        joinId = requestId;
+    }
+
+    long joinId() {
+        return joinId;
     }
 
     void expect(final int @Nullable [] voters) {

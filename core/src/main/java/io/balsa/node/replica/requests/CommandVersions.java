@@ -47,6 +47,7 @@ public final class CommandVersions implements Part {
     private long raisedIndex;
 
     private long raisedTerm;
+    private boolean hasWarned;
 
     public CommandVersions(
             final NodeConfig config,
@@ -72,6 +73,15 @@ public final class CommandVersions implements Part {
     public int beforeDrain(final long nowNs) {
         final OwnedState state = apply.tryState();
         return state != null && tryRaise(state) ? 1 : 0;
+    }
+
+    @Override
+    public int afterApply() {
+        if (!hasWarned && apply.commandVersion() > ownVersion) {
+            hasWarned = true;
+            NodeEvents.limitedTooLate(raft.status().config().nodeId(), ownVersion, apply.commandVersion());
+        }
+        return 0;
     }
 
     /** Activates a newer version if that is possible now. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClusterChange;
 import io.balsa.client.ConnectionRefusedException;
 import io.balsa.kv.ClusterCommand;
 import io.balsa.kv.KvClient;
@@ -15,6 +16,7 @@ import io.balsa.kv.tools.nodes.ClusterFolder;
 import io.balsa.kv.tools.nodes.ClusterProcesses;
 import io.balsa.kv.tools.nodes.NodeProcess;
 import io.balsa.node.NodeSetting;
+import io.balsa.node.replica.LaterMembers;
 import io.balsa.rig.Ports;
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.EndToEnd;
@@ -102,6 +104,35 @@ class LocalClusterTest {
         assertThat(cluster("get town")).isEqualTo(1);
         assertThat(errors.toString()).contains("no such key: town");
         assertThat(cluster("cas city Lisbon Faro")).isEqualTo(1);
+    }
+
+    @Thorough
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotBeFoundedAgainAfterItHasGrown(final boolean joinsFromElsewhere) throws IOException {
+        startOne("");
+        final ClusterProcesses processes = ClusterProcesses.find(folder).orElseThrow();
+        final NodeProcess first = processes.node(1);
+        printed("kill 1");
+        Files.move(first.dataDirectory(), folder.resolve("lost-alone"));
+        printed("restart 1");
+        assertThat(printed("put city Lisbon")).as("a single node starts afresh").startsWith("OK");
+        if (joinsFromElsewhere) {
+            ClusterChange.join(ClientConfig.of(processes.clientAddresses()), 0);
+            Spin.poll(first.growthMark()::isSet);
+        } else {
+            printed("add");
+        }
+        printed("stop");
+        Files.move(first.dataDirectory(), folder.resolve("lost"));
+
+        printed("restart 1");
+
+        Spin.poll(() -> processes
+                .status(first)
+                .filter(report -> report.uptimeMs() > 2 * LaterMembers.MAX_WAIT_MS)
+                .isPresent());
+        assertThat(processes.status(first).orElseThrow().lastIndex()).isZero();
     }
 
     @Thorough

@@ -188,7 +188,10 @@ class StatusTableTest {
         later.add(4, "127.0.0.1:7407", 44, report(4, NodeRole.FOLLOWER, 1, 2, 9, 9, 9, 0));
         assertThat(later.lines(Integer.MAX_VALUE))
                 .as("a node that was held too late")
-                .hasSize(3);
+                .hasSize(5)
+                .last()
+                .asString()
+                .contains("version 2 is already active", "max.command.version", "too late: nodes=[4]");
         commandVersion = 0;
         later.add(5, "127.0.0.1:7409", 45, report(5, NodeRole.FOLLOWER, 1, 2, 9, 9, 9, 0));
         assertThat(later.lines(Integer.MAX_VALUE))

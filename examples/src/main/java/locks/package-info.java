@@ -1,0 +1,2 @@
+/** Locks that end when their client closes, crashes or falls silent. */
+package locks;
