@@ -181,7 +181,7 @@ public final class ClusterMembers {
     /** Names the step that no command can take for the nodes of other machines. */
     public void adviseOnGrowth() {
         if (groupId < 0) {
-            out.println("check that the first members have cluster.exists=1, unless 'cluster start' runs them;"
+            System.err.println("check that the first members have cluster.exists=1, unless 'cluster start' runs them;"
                     + " without it, they could start a new cluster after a loss of disks");
         }
     }
