@@ -44,8 +44,13 @@ class BulkLoadTest {
                 });
             }
 
+            final CompletableFuture<Integer> runsAtFirstEnd =
+                    CompletableFuture.anyOf(calls).thenApply(first -> runs.get());
+
             groups.await(CompletableFuture.allOf(calls));
 
+            // Functions that read first all begin before their size is known.
+            assertThat(runsAtFirstEnd.join()).isLessThanOrEqualTo(reads ? CALLS : CALLS / 2);
             assertThat(runs).hasValue(CALLS);
             assertThat(groups.mostCommandBytes()).isBetween(VALUE_BYTES, 3 << 20);
         }
