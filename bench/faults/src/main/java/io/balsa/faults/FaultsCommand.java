@@ -36,6 +36,9 @@ public final class FaultsCommand {
     @Option(names = "--hard")
     private boolean isHard;
 
+    @Option(names = "--no-placement")
+    private boolean lacksPlacement;
+
     private FaultsCommand() {}
 
     public static void main(final String[] arguments) throws Exception {
@@ -61,11 +64,14 @@ public final class FaultsCommand {
         if (seconds < 1 || seconds > LONGEST_SECONDS) {
             return refuse(NAME, "out of range: --seconds=" + seconds + ", min=1, max=" + LONGEST_SECONDS);
         }
+        if (lacksPlacement && !system.hasHosts()) {
+            return refuse(NAME, "--no-placement needs hosts or ranges: system=" + system);
+        }
         if (history != null) {
             Files.writeString(history, "");
         }
         final Path folder = Files.createTempDirectory("balsa-" + NAME + "-").toAbsolutePath();
-        final String command = "scripts/" + NAME + " " + system + (isHard ? " --hard" : "") + " --seconds " + seconds
+        final String command = "scripts/" + NAME + " " + system + (isHard ? " --hard" : "") + (lacksPlacement ? " --no-placement" : "") + " --seconds " + seconds
                 + " --seed " + seed;
         System.out.println(command + ", in " + folder);
         try {
@@ -74,6 +80,7 @@ public final class FaultsCommand {
                     seed,
                     Systems.LEAST_VOTERS,
                     isHard ? Harshness.HARD : Harshness.ALL_FAULTS,
+                    !lacksPlacement,
                     Duration.ofSeconds(seconds),
                     history == null ? folder.resolve("history.edn") : history);
         } catch (final SimViolation e) {

@@ -61,6 +61,7 @@ public final class ProcessesCommand {
                     seed,
                     nodes,
                     Harshness.UNPRIVILEGED,
+                    false,
                     Duration.ofSeconds(seconds),
                     history);
             System.out.println("done: seconds=" + seconds + " history=" + history);

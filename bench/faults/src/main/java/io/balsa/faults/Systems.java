@@ -38,27 +38,31 @@ enum Systems {
         this.conditions = conditions;
     }
 
+    boolean hasHosts() {
+        return this == HOSTS || this == RANGES;
+    }
+
     /** Runs this system with its files in a folder, and prints the progress. */
     void run(
             final Path folder,
             final long seed,
             final int voters,
             final Harshness harshness,
+            final boolean hasPlacement,
             final Duration time,
             final Path history)
             throws IOException {
         final boolean isPrivileged = harshness != Harshness.UNPRIVILEGED;
         // With a further host, replicas can move.
-        final int servers = voters + (this == HOSTS || this == RANGES ? 1 : 0);
+        final int servers = voters + (hasHosts() ? 1 : 0);
         try (Site site =
                 new Site(folder, seed, servers, isPrivileged, harshness == Harshness.HARD ? conditions : null)) {
             final Subject subject =
                     switch (this) {
                         case NODE -> new NodeSubject(site);
-                        // So both ways of moving replicas have their runs.
-                        case HOSTS -> new HostsSubject(site, isPrivileged);
+                        case HOSTS -> new HostsSubject(site, hasPlacement);
                         case ETCD -> new EtcdSubject(site);
-                        case RANGES -> new RangesSubject(site);
+                        case RANGES -> new RangesSubject(site, hasPlacement);
                     };
             new FaultRun(site, subject, System.out::println).run(time, history);
         }

@@ -23,6 +23,7 @@ class UnprivilegedRunTest {
                 1,
                 Systems.LEAST_VOTERS,
                 Systems.Harshness.UNPRIVILEGED,
+                false,
                 Duration.ofSeconds(10),
                 folder.resolve("history.edn"));
 

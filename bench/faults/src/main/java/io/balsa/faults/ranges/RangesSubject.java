@@ -6,17 +6,21 @@ import io.balsa.faults.hard.GreedyClient;
 import io.balsa.faults.hard.Term;
 import io.balsa.faults.run.Fault;
 import io.balsa.faults.run.Fault.Reach;
+import io.balsa.faults.run.GroupSubject;
 import io.balsa.faults.run.HostOperator;
 import io.balsa.faults.run.Patience;
 import io.balsa.faults.run.RigFaults;
 import io.balsa.faults.run.Server;
 import io.balsa.faults.run.Site;
-import io.balsa.faults.run.Subject;
+import io.balsa.faults.run.SpareGroups;
+import io.balsa.ranges.RangeBackup;
 import io.balsa.ranges.RangeStore;
+import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.protocol.Route;
 import io.balsa.ranges.tools.RangesCommand;
 import io.balsa.rig.JavaProgram;
 import io.balsa.simulation.SimRandom;
+import io.balsa.simulation.SimViolation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +29,9 @@ import java.util.Properties;
 import java.util.stream.IntStream;
 
 /** The hosts of {@code scripts/ranges}, and two processes with clients. */
-public final class RangesSubject implements Subject {
+public final class RangesSubject implements GroupSubject {
+    private static final int SPARE_ROWS = 5;
+
     private final long originNs = System.nanoTime();
     private final Journal journal;
     private final Site site;
@@ -35,7 +41,8 @@ public final class RangesSubject implements Subject {
     private final HostOperator operator;
     private final Reshaper reshaper;
 
-    public RangesSubject(final Site site) {
+    /** @param hasPlacement false if only an operator moves the replicas */
+    public RangesSubject(final Site site, final boolean hasPlacement) {
         this.site = site;
         journal = new Journal(site.judge());
         random = site.random("clients", 0);
@@ -43,7 +50,7 @@ public final class RangesSubject implements Subject {
                 .mapToObj(index -> new ClientMachine(index, site, journal, originNs))
                 .toList();
         store = RangeStore.open(site.clientAddresses());
-        operator = new HostOperator(site);
+        operator = new HostOperator(site, hasPlacement);
         reshaper = new Reshaper(store, journal, operator);
     }
 
@@ -67,6 +74,9 @@ public final class RangesSubject implements Subject {
             // The settings of a user, except that ranges split within a run.
             settings.keySet().retainAll(List.of("admin.users", "placement.replace.ms"));
             settings.setProperty("ranges.split.bytes", "8m");
+        }
+        if (!operator.hasPlacement()) {
+            settings.setProperty("placement", "0");
         }
         return JavaProgram.of(RangesCommand.class, "serve", "--config", server.settingsFile(settings));
     }
@@ -156,11 +166,40 @@ public final class RangesSubject implements Subject {
         return reshaper.counts();
     }
 
+    @Override
+    public HostOperator operator() {
+        return operator;
+    }
+
+    @Override
+    public void stopMoves() {
+        reshaper.finish();
+    }
+
+    @Override
+    public SpareGroups addGroups() {
+        return reshaper.addTable(SPARE_ROWS);
+    }
+
+    @Override
+    public void awaitSplit() {
+        reshaper.addTable(1);
+    }
+
+    @Override
+    public void backUp(final Path folder) throws IOException {
+        store.backup(folder, line -> {});
+        final long saved = RangeBackup.verify(folder, line -> {}).keys();
+        try (Snapshot snapshot = store.snapshot()) {
+            final long stored = snapshot.stream(new byte[0], null).count();
+            SimViolation.require(saved == stored, "backup", "saved keys=%d, expected=%d", saved, stored);
+        }
+    }
+
     /** The last client dies, so the keepers must clear its locks without the help of any caller. */
     @Override
     public void finish() throws IOException {
-        reshaper.stop();
-        reshaper.awaitStop();
+        stopMoves();
         if (site.isHard()) {
             // The last transaction could not read so much.
             Patience.await(

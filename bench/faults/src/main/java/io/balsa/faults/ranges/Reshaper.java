@@ -7,6 +7,7 @@ import io.balsa.client.HostSurvey;
 import io.balsa.faults.run.HostOperator;
 import io.balsa.faults.run.Patience;
 import io.balsa.faults.run.Site;
+import io.balsa.faults.run.SpareGroups;
 import io.balsa.ranges.RangeStatus;
 import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.protocol.Route;
@@ -14,6 +15,7 @@ import io.balsa.rig.Background;
 import io.balsa.simulation.SimRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +46,7 @@ final class Reshaper {
     private final List<CompletableFuture<Void>> threads = new ArrayList<>();
     private volatile boolean isStopped;
     private int ranges;
+    private int tables;
 
     Reshaper(final RangeStore store, final Journal journal, final HostOperator operator) {
         this.operator = operator;
@@ -63,7 +66,7 @@ final class Reshaper {
                                         ListWork.firstActive(originNs) + places.below(2 * ListWork.ACTIVE_LISTS))));
         repeat(
                 MOVE_PAUSE_MS,
-                () -> operator.drainOrReadmit(1 + hosts.below(site.servers().size())));
+                () -> operator.move(1 + hosts.below(site.servers().size())));
     }
 
     private void repeat(final long pauseMs, final Runnable step) {
@@ -100,8 +103,39 @@ final class Reshaper {
         isStopped = true;
     }
 
-    void awaitStop() {
-        threads.forEach(CompletableFuture::join);
+    /** Stops, and waits for the last steps. A second call has no effect. */
+    void finish() {
+        if (!isStopped) {
+            stop();
+            threads.forEach(CompletableFuture::join);
+            operator.endMoves();
+        }
+    }
+
+    /** Writes a table behind all other keys, and waits until each row has a range. Clearing the table makes these ranges merge. */
+    SpareGroups addTable(final int rows) {
+        final String prefix = "~table/" + ++tables;
+        final byte[] from = bytes(prefix + "/0");
+        final byte[] until = bytes(prefix + "0");
+        final List<Integer> ids = new ArrayList<>();
+        Patience.insist("a table is written", () -> store.run(tx -> {
+            for (int row = 0; row <= rows; row++) {
+                tx.put(bytes(prefix + "/" + row), new byte[SPLIT_BYTES * 3 / 4]);
+            }
+            return null;
+        }));
+        Patience.await("the table splits", () -> {
+            ids.clear();
+            ranges().stream()
+                    .filter(range -> Arrays.compareUnsigned(range.from(), from) > 0)
+                    .forEach(range -> ids.add(range.groupId()));
+            return ids.size() >= rows ? "" : "ranges=" + ids;
+        });
+        // The first row may share its range with earlier keys, and the last one with later tables.
+        return new SpareGroups(ids.subList(0, rows - 1), () -> store.run(tx -> {
+            tx.clear(from, until);
+            return null;
+        }));
     }
 
     /** Returns the ranges of the directory, and counts the changes since the last call. */
@@ -124,9 +158,10 @@ final class Reshaper {
             groupIds.add(range.groupId());
         }
         final HostSurvey survey = operator.survey();
-        return survey.groups().keySet().equals(groupIds)
+        final Set<Integer> storedIds = HostOperator.storedIds(survey);
+        return storedIds.equals(groupIds)
                 ? HostOperator.problemOf(survey)
-                : "groups of the hosts=" + survey.groups().keySet() + ", of the directory=" + groupIds;
+                : "groups of the hosts=" + storedIds + ", of the directory=" + groupIds;
     }
 
     /** Returns lower bounds, because a range can come and go between two looks. */

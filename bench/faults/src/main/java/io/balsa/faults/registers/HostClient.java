@@ -58,6 +58,14 @@ final class HostClient implements RegisterClient {
                 client.group(owners.get(register)).commandAsync(RangeMachine.split(register, childId));
     }
 
+    /** Returns a register that shares its group with another one, as far as this client knows. */
+    int sharingRegister() {
+        return IntStream.range(1, owners.length())
+                .filter(register -> owners.get(register) == owners.get(register - 1))
+                .findFirst()
+                .orElse(0);
+    }
+
     @Override
     public void close() {
         client.close();

@@ -1,21 +1,31 @@
 package io.balsa.faults.registers;
 
+import io.balsa.backup.GroupBackups;
+import io.balsa.backup.GroupSet;
+import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
+import io.balsa.client.ClusterChange;
 import io.balsa.client.GroupClient;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.Impairment;
 import io.balsa.client.ReplicaReport;
+import io.balsa.codec.sbe.client.ClusterOperation;
+import io.balsa.disk.FileDisk;
 import io.balsa.faults.hard.GreedyClient;
 import io.balsa.faults.hard.Term;
 import io.balsa.faults.run.Fault;
+import io.balsa.faults.run.GroupSubject;
 import io.balsa.faults.run.HostOperator;
 import io.balsa.faults.run.Patience;
 import io.balsa.faults.run.Server;
 import io.balsa.faults.run.Site;
+import io.balsa.faults.run.SpareGroups;
 import io.balsa.rig.Background;
 import io.balsa.simulation.SimRandom;
+import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.groups.RangeMachine;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,22 +34,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** {@code RaftHost}s whose groups split and move all the time. There is one host more than a group has replicas. */
-public final class HostsSubject extends RegisterSubject {
+public final class HostsSubject extends RegisterSubject implements GroupSubject {
     private static final long RETRY_MS = 200;
     private static final long PLACEMENT_MS = 5_000;
+    private static final int SPARE_GROUPS = 12;
+    /** Above the ids of all children. */
+    private static final int FIRST_SPARE_ID = 100_000;
 
-    private final boolean hasPlacement;
     private final HostOperator operator;
     private final HostClient splitter;
     private CompletableFuture<Void> moving = CompletableFuture.completedFuture(null);
     private volatile boolean isMoving = true;
     private int splits;
+    private int spares;
 
     /** @param hasPlacement false if only an operator moves the replicas */
     public HostsSubject(final Site site, final boolean hasPlacement) {
         super(site, RegisterServer.HOST);
-        this.hasPlacement = hasPlacement;
-        operator = new HostOperator(site);
+        operator = new HostOperator(site, hasPlacement);
         splitter = new HostClient(clientConfig);
         site.servers()
                 .forEach(server -> ProcessSettings.addThoseOfHost(server.identity(), hasPlacement, site.isHard()));
@@ -69,13 +81,8 @@ public final class HostsSubject extends RegisterSubject {
 
     private void move(final int hostId) {
         try {
-            if (hasPlacement) {
-                Patience.letPass(PLACEMENT_MS);
-                operator.drainOrReadmit(hostId);
-            } else {
-                operator.admin().balance(line -> {});
-                operator.admin().drain(hostId, line -> {});
-            }
+            Patience.letPass(operator.hasPlacement() ? PLACEMENT_MS : 0);
+            operator.move(hostId);
             operator.survey();
         } catch (final ClientException expectedDuringFaults) {
             // The run fails if no move succeeds.
@@ -164,17 +171,69 @@ public final class HostsSubject extends RegisterSubject {
     public Map<String, Long> counts() {
         return Map.of(
                 "calls", work.answered(),
-                "splits", (long) Math.max(0, operator.groups() - RangeMachine.FIRST_GROUPS),
+                "splits", (long) Math.max(0, operator.groups() - RangeMachine.FIRST_GROUPS - spares),
                 "moves", operator.moves());
     }
 
     @Override
-    public void finish() {
-        isMoving = false;
-        moving.join();
-        if (!hasPlacement) {
-            Patience.insist("a last balance succeeds", () -> operator.admin().balance(line -> {}));
+    public HostOperator operator() {
+        return operator;
+    }
+
+    @Override
+    public void stopMoves() {
+        if (isMoving) {
+            isMoving = false;
+            moving.join();
+            operator.endMoves();
         }
+    }
+
+    @Override
+    public SpareGroups addGroups() {
+        final int firstId = FIRST_SPARE_ID + spares;
+        final int[] hostIds = site.servers().stream().mapToInt(Server::id).limit(3).toArray();
+        Patience.insist("spare groups are created", () -> operator.admin().create(firstId, SPARE_GROUPS, hostIds));
+        final List<Integer> ids = IntStream.range(firstId, firstId + SPARE_GROUPS).boxed().toList();
+        spares += SPARE_GROUPS;
+        return new SpareGroups(ids, () -> ids.forEach(this::remove));
+    }
+
+    /** A removal needs all voters. So a dead voter must leave the group first, unless placement replaces it. */
+    private void remove(final int groupId) {
+        if (!operator.hasPlacement()) {
+            final HostSurvey survey = operator.survey();
+            final ClientConfig group = ClientConfig.builder().members(site.clientAddresses()).group(groupId).build();
+            survey.groups().getOrDefault(groupId, List.of()).stream()
+                    .limit(1)
+                    .flatMap(leader -> leader.voters().stream())
+                    .filter(hostId -> !survey.hosts().containsKey(hostId))
+                    .forEach(hostId -> ClusterChange.send(group, ClusterOperation.REMOVE, hostId));
+        }
+        operator.admin().remove(groupId, 1);
+    }
+
+    @Override
+    public void awaitSplit() {
+        final Set<Integer> before = operator.survey().groups().keySet();
+        Patience.await("a group splits", () -> {
+            split(splitter.sharingRegister());
+            Patience.letPass(RETRY_MS);
+            return before.containsAll(operator.survey().groups().keySet()) ? "groups=" + before : "";
+        });
+    }
+
+    @Override
+    public void backUp(final Path folder) {
+        GroupBackups.of(ClientConfig.of(site.clientAddresses()), line -> {}).create(folder);
+        final Set<Integer> saved = GroupSet.verify(new FileDisk(), folder, line -> {}).files().keySet();
+        final Set<Integer> stored = HostOperator.storedIds(operator.survey());
+        SimViolation.require(saved.equals(stored), "backup", "saved groups=%s, expected=%s", saved, stored);
+    }
+
+    @Override
+    public void finish() {
+        stopMoves();
         awaitHealth();
         super.finish();
     }

@@ -28,6 +28,7 @@ final class RegisterWork implements AutoCloseable {
     private static final long PAUSE_MS = 20;
 
     private final Site site;
+    private final int serverCount;
     private final List<RegisterClient> clients = new ArrayList<>();
     private final List<ThreadCaller> callers = new ArrayList<>();
     private final List<CompletableFuture<Void>> threads = new ArrayList<>();
@@ -42,7 +43,8 @@ final class RegisterWork implements AutoCloseable {
 
     RegisterWork(final Site site) {
         this.site = site;
-        ofAll = new Checkers(site.servers().size());
+        serverCount = site.servers().size();
+        ofAll = new Checkers(serverCount);
     }
 
     /** Starts the callers of a client. */
@@ -86,7 +88,7 @@ final class RegisterWork implements AutoCloseable {
     synchronized void onApplied(final int nodeId, final AppliedCommand command) {
         try {
             ofGroups.computeIfAbsent(
-                            command.groupId(), id -> new Checkers(site.servers().size()))
+                            command.groupId(), id -> new Checkers(serverCount))
                     .stateMachineSafety()
                     .onApplied(nodeId, command.index(), command.hash());
             if (command.operationId() != 0) {

@@ -57,8 +57,7 @@ public final class FaultRun {
                 disturb(time);
             }
             passOutages();
-            show("the faults end");
-            subject.finish();
+            finish();
             outages.awaitGreen();
             show("all signals are green");
             site.servers().forEach(Server::stop);
@@ -166,6 +165,20 @@ public final class FaultRun {
             show(hasStopped ? "no write succeeded, and all signals were red" : "the writes went on");
             subject.afterFault(outage);
             awaitProgress();
+        }
+    }
+
+    /** Under hard conditions, the ranges are too large to merge within a run. */
+    private void finish() throws IOException {
+        final Life life = subject instanceof GroupSubject hosts && !site.isHard() ? new Life(site, hosts, outages, this::show) : null;
+        if (life != null) {
+            life.replaceHosts();
+            awaitProgress();
+        }
+        show("the faults end");
+        subject.finish();
+        if (life != null) {
+            life.passCalm();
         }
     }
 

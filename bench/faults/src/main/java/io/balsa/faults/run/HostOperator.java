@@ -11,16 +11,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Watches the groups of hosts, and gives their replicas reasons to move. It repairs nothing. Threading: any, but one thread drains. */
 public final class HostOperator {
     private final HostAdmin admin;
+    private final boolean hasPlacement;
     private final Map<Integer, List<Integer>> voters = new HashMap<>();
     private long moves;
     private int drainedId;
 
-    public HostOperator(final Site site) {
+    /** @param hasPlacement false if only this operator moves the replicas */
+    public HostOperator(final Site site, final boolean hasPlacement) {
+        this.hasPlacement = hasPlacement;
         admin = HostAdmin.of(ClientConfig.of(site.clientAddresses()));
     }
 
@@ -28,15 +33,35 @@ public final class HostOperator {
         return admin;
     }
 
-    /** Empties a host, or ends the drain before. Placement then gives that host its share again. */
-    public void drainOrReadmit(final int hostId) {
-        if (drainedId == 0) {
+    public boolean hasPlacement() {
+        return hasPlacement;
+    }
+
+    /** Ends the drain before, and empties a host. With placement, which needs time to fill a host, a call does only one of these. */
+    public void move(final int hostId) {
+        final boolean drains = drainedId == 0 || !hasPlacement;
+        settle();
+        if (drains) {
             drainedId = hostId;
             admin.drain(hostId, line -> {});
-        } else {
-            admin.readmit(drainedId, line -> {});
-            drainedId = 0;
         }
+    }
+
+    /** Without placement, only the operator completes the moves that a fault has interrupted. */
+    public void endMoves() {
+        if (!hasPlacement) {
+            Patience.insist("a last balance succeeds", this::settle);
+        }
+    }
+
+    /** Lets each host have its share again. */
+    void settle() {
+        if (!hasPlacement) {
+            admin.balance(line -> {});
+        } else if (drainedId != 0) {
+            admin.readmit(drainedId, line -> {});
+        }
+        drainedId = 0;
     }
 
     /** Asks all hosts, and counts the moves since the last call. A restart would hide a replica that has stopped, so it fails the run. */
@@ -91,6 +116,14 @@ public final class HostOperator {
                         .map(groupId -> "group " + groupId + ": " + survey.problemOf(groupId))
                         .collect(Collectors.joining("; "))
                 : "silent=" + survey.silentHosts();
+    }
+
+    /** Returns the groups of which a host has a replica, even if they have ended. */
+    public static Set<Integer> storedIds(final HostSurvey survey) {
+        return survey.hosts().values().stream()
+                .flatMap(host -> host.replicas().stream())
+                .map(ReplicaReport::groupId)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns a lower bound, because a replica can come and go between two surveys. */

@@ -46,6 +46,12 @@ record Signals(String check, List<String> probes, List<String> metrics) {
                 site.servers().stream().map(server -> get(server, "/metrics")).toList());
     }
 
+    /** Returns an empty text if a server passes its readiness probe. */
+    static String whyNotReady(final Server server) {
+        final String probe = get(server, "/readyz");
+        return probe.startsWith(OK) ? "" : "/readyz says " + body(probe);
+    }
+
     private static String get(final Server server, final String path) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(server.member().host(), server.monitoringPort()), TIMEOUT_MS);

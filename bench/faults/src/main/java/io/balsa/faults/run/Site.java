@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
@@ -37,6 +39,7 @@ public final class Site implements AutoCloseable {
     private final @Nullable Conditions conditions;
     private final Judge judge = new Judge();
     private final List<Server> servers = new ArrayList<>();
+    private final Set<Server> retired = ConcurrentHashMap.newKeySet();
 
     /** Creates machines without limits. */
     public Site(final Path folder, final long seed, final int serverCount, final boolean isPrivileged)
@@ -97,8 +100,15 @@ public final class Site implements AutoCloseable {
         return network;
     }
 
+    /** Returns the servers that have not been retired. */
     public List<Server> servers() {
-        return servers;
+        return servers.stream().filter(server -> !retired.contains(server)).toList();
+    }
+
+    /** Reports that a dead server never returns. Its address stays among the {@link #clientAddresses}, as in the settings of a user. */
+    void retire(final Server server) throws IOException {
+        server.requireNoDeathByMemory();
+        retired.add(server);
     }
 
     /** Returns the numbers of all servers except some. */

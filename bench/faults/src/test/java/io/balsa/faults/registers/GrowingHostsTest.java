@@ -45,7 +45,7 @@ class GrowingHostsTest {
             hosts.beginCalls();
             IntStream.range(0, RangeMachine.FIRST_GROUPS)
                     .forEach(id -> hosts.split(id * RangeMachine.REGISTERS_PER_GROUP));
-            final HostOperator operator = new HostOperator(site);
+            final HostOperator operator = hosts.operator();
 
             site.servers().get(REPLICAS).start(hosts);
             awaitPlaced(operator, REPLICAS + 1);
