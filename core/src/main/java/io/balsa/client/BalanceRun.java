@@ -120,7 +120,7 @@ final class BalanceRun {
     }
 
     /** Names the groups whose last copy may be on a leaving host that does not show it. Only a leader on another host proves the opposite. */
-    private static Stream<String> unproven(final HostSurvey survey, final Set<Integer> leaving) {
+    static Stream<String> unproven(final HostSurvey survey, final Set<Integer> leaving) {
         return leaving.stream().flatMap(hostId -> survey.inventory()
                 .groupsOf(hostId)
                 .filter(id -> survey.hosts().containsKey(hostId)
@@ -136,14 +136,8 @@ final class BalanceRun {
     /** Records the drain, so that the cluster forgets the host once it is silent. */
     private void finish(final int hostId, final HostSurvey survey) {
         final HostStatus host = survey.hosts().get(hostId);
-        final Inventory inventory = survey.inventory();
         if (host != null || survey.misses(hostId)) {
-            PlacementCalls.record(
-                    calls,
-                    survey,
-                    inventory
-                            .with(hostId, inventory.groupsOf(hostId), false)
-                            .with(hostId, IntStream.of(Inventory.DRAINED), true));
+            PlacementCalls.record(calls, survey, afterDrain(survey.inventory(), hostId));
         }
         if (host == null) {
             progress.accept(
@@ -155,6 +149,10 @@ final class BalanceRun {
                             + host.replicas().size()
                             + "; its disk or a state machine hangs, or they belong to replaced groups");
         }
+    }
+
+    static Inventory afterDrain(final Inventory inventory, final int hostId) {
+        return inventory.with(hostId, inventory.groupsOf(hostId), false).with(hostId, IntStream.of(Inventory.DRAINED), true);
     }
 
     private void runRound(final HostSurvey survey, final Queue<List<BalanceStep>> groups) {

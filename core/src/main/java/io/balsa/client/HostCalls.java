@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,7 @@ public final class HostCalls implements AutoCloseable {
             // A new connection, because its welcome lists the hosts of this moment.
             try (StatusProbe probe = open(address)) {
                 final HostStatus report = list(probe, address, firstId, lastId);
-                final Inventory merged = mergeFrom(probe, inventory, firstId, lastId);
+                final Inventory merged = mergeFrom(call -> probe.askHost(call.encode(), timeout), inventory, firstId, lastId);
                 if (merged != null) {
                     inventory = merged;
                     keeperIds.add(report.hostId());
@@ -127,7 +128,7 @@ public final class HostCalls implements AutoCloseable {
      * @param failures the reasons by address
      * @param expectedIds the ids by address, 0 if unknown
      */
-    private static Map<Integer, String> describeSilent(
+    static Map<Integer, String> describeSilent(
             final Set<Integer> answeringIds,
             final Map<String, String> failures,
             final Map<String, Integer> expectedIds,
@@ -147,11 +148,11 @@ public final class HostCalls implements AutoCloseable {
     }
 
     /** Adds a host's copy to an inventory. Returns null if the host runs an older release. */
-    private @Nullable Inventory mergeFrom(
-            final StatusProbe probe, final Inventory known, final int firstId, final int lastId) {
+    static @Nullable Inventory mergeFrom(
+            final Function<HostCall, Answer> host, final Inventory known, final int firstId, final int lastId) {
         Inventory merged = known;
         for (HostCall call = known.firstCall(firstId, lastId); ; ) {
-            final Answer answer = probe.askHost(call.encode(), timeout);
+            final Answer answer = host.apply(call);
             if (answer.status() != ResponseStatus.OK) {
                 return null;
             }

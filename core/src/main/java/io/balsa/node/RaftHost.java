@@ -247,6 +247,10 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
         return parts.groups().find(groupId);
     }
 
+    GroupHost parts() {
+        return parts;
+    }
+
     HostDesk desk() {
         return parts.desk();
     }

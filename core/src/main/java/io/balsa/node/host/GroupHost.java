@@ -4,6 +4,7 @@ import io.balsa.client.ClientPort;
 import io.balsa.client.hosts.HostDesk;
 import io.balsa.log.directory.HostDirectory;
 import io.balsa.log.segment.ParkUntil;
+import io.balsa.monitoring.HttpPage;
 import io.balsa.monitoring.Logs;
 import io.balsa.monitoring.Metric;
 import io.balsa.network.Feature;
@@ -21,6 +22,8 @@ import io.balsa.statemachine.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.Agent;
@@ -40,6 +43,7 @@ public final class GroupHost {
     private final RestoreDesk restores;
     private final RemoteAdmin desk;
     private final List<Metric> metrics;
+    private final GroupPages pages;
     /** Null when the groups are open. */
     private @Nullable StoredGroups stored;
 
@@ -106,8 +110,9 @@ public final class GroupHost {
             loops.get(0).tickAlso(groups.holdings()::tick);
             loops.get(0).tickAlso(new GoneHosts(host, groups, desk::isDrained)::tick);
             loops.get(0).tickAlso(readiness::tick);
+            pages = new GroupPages(host, groups, readiness, metrics);
             resources.add(environment.openMonitoringPort(
-                    config, new Stalls(host).addTo(new GroupPages(host, groups, readiness, metrics).all())));
+                    config, new Stalls(host).addTo(pages.all())));
         } catch (final Throwable e) {
             resources.abandon();
             throw e;
@@ -179,6 +184,11 @@ public final class GroupHost {
 
     public HostDesk desk() {
         return desk;
+    }
+
+    /** Answers the readiness probe for a simulator, which must run the other hosts until they have answered. */
+    public HttpPage probe(final Consumer<CompletableFuture<Void>> waiter) {
+        return pages.ready(waiter);
     }
 
     public List<Metric> metrics() {

@@ -10,6 +10,8 @@ import io.balsa.node.settings.PartSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +29,7 @@ import java.util.function.Supplier;
  */
 record GroupPages(Host host, Groups groups, Readiness readiness, List<Metric> metrics) {
     Map<String, Supplier<HttpPage>> all() {
-        return Map.of("/metrics", this::metricsPage, "/livez", this::live, "/readyz", this::ready);
+        return Map.of("/metrics", this::metricsPage, "/livez", this::live, "/readyz", () -> ready(Readiness::await));
     }
 
     private HttpPage metricsPage() {
@@ -60,7 +62,7 @@ record GroupPages(Host host, Groups groups, Readiness readiness, List<Metric> me
                 : ", with failing writes=" + reasons.size() + ": " + String.join("; ", new TreeSet<>(reasons));
     }
 
-    private HttpPage ready() {
+    HttpPage ready(final Consumer<CompletableFuture<Void>> waiter) {
         final HttpPage live = live();
         if (live.status() != OK) {
             return live;
@@ -71,7 +73,7 @@ record GroupPages(Host host, Groups groups, Readiness readiness, List<Metric> me
                 return NodePages.blockedPage(watch, blockedNs);
             }
         }
-        final String lack = readiness.whyNot();
+        final String lack = readiness.whyNot(waiter);
         final long lost = readiness.lostIds().count();
         final long count = groups.living().filter(group -> !group.isOutsider()).count() + lost;
         final long failed =

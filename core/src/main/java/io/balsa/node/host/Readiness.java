@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -130,14 +131,21 @@ final class Readiness {
         lostIds().filter(id -> places.get(id) == Place.NONE).forEach(groups.holdings()::giveUp);
     }
 
-    /** Returns why the next host must not be stopped yet, or null. Waits for the other hosts. */
+    /** Waits for the other hosts, as long as a probe allows. */
+    static void await(final CompletableFuture<Void> answers) {
+        answers.completeOnTimeout(null, ANSWER_MS, TimeUnit.MILLISECONDS).join();
+    }
+
+    /**
+     * Returns why the next host must not be stopped yet, or null.
+     *
+     * @param waiter {@link #await}, unless the time is simulated
+     */
     @Nullable
-    String whyNot() {
-        CompletableFuture.completedFuture(this)
+    String whyNot(final Consumer<CompletableFuture<Void>> waiter) {
+        waiter.accept(CompletableFuture.completedFuture(this)
                 .thenComposeAsync(Readiness::ask, groups.loops().get(0))
-                .exceptionally(error -> null)
-                .completeOnTimeout(null, ANSWER_MS, TimeUnit.MILLISECONDS)
-                .join();
+                .exceptionally(error -> null));
         final Contacts now = contacts;
         final Map<Integer, Place> places = new HashMap<>();
         for (final int hostId : now.askedIds) {

@@ -28,6 +28,7 @@ import io.balsa.simulation.fault.Fault;
 import io.balsa.simulation.fault.FaultKind;
 import io.balsa.simulation.fault.FaultPlan;
 import io.balsa.simulation.groups.HostDamage;
+import io.balsa.simulation.groups.RangeMachine;
 import io.balsa.simulation.run.FaultInjector;
 import io.balsa.simulation.safety.Checkers;
 import io.balsa.simulation.settings.SimLoad;
@@ -49,10 +50,12 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * The store on real hosts with placement, in Balsa's simulator, under its faults of networks, machines, disks and clients. The wall clocks of the
- * hosts also jump. Each keeper is a process of its own, so it is paused and killed like a client.
+ * The store on real hosts, in Balsa's simulator, under its faults of networks, machines, disks and clients. The wall clocks of the
+ * hosts also jump. Each keeper is a process of its own, so it is paused and killed like a client. A {@link Life} follows the faults.
  */
 final class HostsRun implements SimHosts {
+    static final int SPLIT_BYTES = 2 << 10;
+
     private static final int CALLERS = 3;
     private static final int STORM_SECONDS = 15;
     private static final int MESSAGE_BYTES = 30 << 10;
@@ -89,7 +92,7 @@ final class HostsRun implements SimHosts {
         final FaultPlan plan = new FaultPlan("ranges", STORM_SECONDS);
         final Set<FaultKind> kinds = EnumSet.range(FaultKind.DROP, FaultKind.GUEST);
         kinds.addAll(List.of(FaultKind.ROLLING_RESTART, FaultKind.WORN_PAGE, FaultKind.LOST_FILE, FaultKind.WIPE));
-        // Placement changes the members all the time.
+        // Placement and drains change the members.
         kinds.remove(FaultKind.MEMBERSHIP);
         kinds.forEach(kind -> plan.with(kind, 0.04));
         return plan.with(FaultKind.CLIENT_KILL, 0.5).with(FaultKind.CLIENT_PAUSE, 0.3);
@@ -126,10 +129,39 @@ final class HostsRun implements SimHosts {
             }
         }
         scheduler.runUntil(scheduler.nowNs() + SECOND_NS);
+        checkCalm();
+        if (hasPlacement()) {
+            countMovedReplicas();
+        }
+        live();
+    }
+
+    private boolean hasPlacement() {
+        return seed % 5 != 2 && seed % 5 != 4;
+    }
+
+    /** This also reads all keys in a snapshot, as a backup does. */
+    private void checkCalm() {
         callers[0].checkCalm(
                 () -> Arrays.stream(callers).mapToInt(Caller::running).sum(), this::endedReplica);
+    }
+
+    private void countMovedReplicas() {
         for (int hostId = FOUNDERS.length + 1; hostId <= cluster.machines().size(); hostId++) {
-            Arrays.stream(host(hostId).groups()).forEach(groupId -> overseer.count("moved replicas"));
+            Arrays.stream(new KeeperHost(hostId).groups()).forEach(groupId -> overseer.count("moved replicas"));
+        }
+    }
+
+    private void live() {
+        // Damage may show at any later time, and only one disk at a time may lose data.
+        cluster.machines().stream().filter(damage::hasStruck).forEach(SimMachine::startEmpty);
+        cluster.scheduler().runUntil(cluster.scheduler().nowNs() + SECOND_NS);
+        final Life life = new Life(cluster, overseer, callers[0]);
+        life.run();
+        checkCalm();
+        life.awaitGreen("in the end");
+        if (!hasPlacement()) {
+            countMovedReplicas();
         }
     }
 
@@ -142,7 +174,7 @@ final class HostsRun implements SimHosts {
         for (final SimMachine machine : cluster.machines()) {
             programs.add(SimulatedGroups.start(cluster, programs.size() + 1, groups -> {
                 final Keeper keeper =
-                        new Keeper(groups, new KeeperHost(machine.nodeId()), new KeeperRules(2 << 10, 80, SECOND_NS));
+                        new Keeper(groups, new KeeperHost(machine.nodeId()), new KeeperRules(SPLIT_BYTES, 80, SECOND_NS));
                 Futures.ignore(Futures.repeat(
                         () -> groups.pause(Keeper.TICK_NS).thenRun(keeper::tick).handle((none, error) -> {
                             overseer.judge.require(error == null, Invariant.SOUND, () -> "a keeper throws " + error);
@@ -182,6 +214,9 @@ final class HostsRun implements SimHosts {
             if (groupId == Route.REGISTER_GROUP) {
                 return new WatchedRegister(overseer);
             }
+            if (groupId >= Life.FIRST_SERVICE_ID) {
+                return new RangeMachine(groupId, machine.disk(), (index, writeId, hash) -> {});
+            }
             final WatchedRange created = new WatchedRange(groupId, overseer);
             ranges.put(groupId, created.range);
             return created;
@@ -195,7 +230,8 @@ final class HostsRun implements SimHosts {
                 .set(NodeSetting.MAX_RESPONSE_BYTES, MESSAGE_BYTES)
                 .set(NodeSetting.CONNECTION_BUFFER_BYTES, 2 * MESSAGE_BYTES)
                 .set(NodeSetting.MAX_CONNECTIONS, 32)
-                .set(NodeSetting.PLACEMENT, 1)
+                .adminUsers("*")
+                .set(NodeSetting.PLACEMENT, hasPlacement() ? 1 : 0)
                 .set(NodeSetting.PLACEMENT_REPLACE_MS, 1_000)
                 .build();
         return new Program(

@@ -21,13 +21,13 @@ class HostsTest {
         final Level before = EVENTS.getLevel();
         EVENTS.setLevel(Long.getLong("balsa.seed") == null ? Level.OFF : before);
         try {
-            final Map<String, Integer> counts = Runs.each(HostsTest.class, 1, 12, seed -> {
+            final Map<String, Integer> counts = Runs.each(HostsTest.class, 2, 12, seed -> {
                 final HostsRun run = new HostsRun(seed);
                 run.run();
                 return run.overseer;
             });
 
-            assertThat(counts).containsKeys("commits", "splits", "merges", "moved replicas");
+            assertThat(counts).containsKeys("commits", "splits", "merges", "moved replicas", "rounds of probes");
         } finally {
             EVENTS.setLevel(before);
         }

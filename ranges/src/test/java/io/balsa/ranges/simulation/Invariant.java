@@ -9,6 +9,7 @@ enum Invariant {
     RECORD("the record of a commit outlives its locks"),
     HORIZON("a read below the horizon fails, and the horizon never passes a pin"),
     CALM("after the faults, every key is served, no lock is left, and all changes complete"),
+    GREEN("all signals turn green without a repair, and the end of a group fails no probe"),
     SOUND("replicas agree, count their bytes correctly, and throw no exception");
 
     final String text;

@@ -18,10 +18,14 @@ record Judge(SimScheduler scheduler) {
 
     /** Runs the simulation until nothing is awaited any more. */
     void await(final long seconds, final Supplier<String> awaited) {
+        await(seconds, Invariant.CALM, awaited);
+    }
+
+    void await(final long seconds, final Invariant invariant, final Supplier<String> awaited) {
         final long deadlineNs = scheduler.nowNs() + TimeUnit.SECONDS.toNanos(seconds);
         for (String left = awaited.get(); left != null; left = awaited.get()) {
             if (scheduler.nowNs() > deadlineNs) {
-                throw new SimViolation(Invariant.CALM.text, left);
+                throw new SimViolation(invariant.text, left);
             }
             scheduler.runUntil(scheduler.nowNs() + TimeUnit.MILLISECONDS.toNanos(100));
         }
