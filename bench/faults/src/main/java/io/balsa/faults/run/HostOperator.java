@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Watches the groups of hosts, and gives their replicas reasons to move. It repairs nothing. Threading: any, but one thread drains. */
 public final class HostOperator {
-    private final HostAdmin admin;
+    private final Site site;
     private final boolean hasPlacement;
     private final Map<Integer, List<Integer>> voters = new HashMap<>();
     private long moves;
@@ -26,11 +26,11 @@ public final class HostOperator {
     /** @param hasPlacement false if only this operator moves the replicas */
     public HostOperator(final Site site, final boolean hasPlacement) {
         this.hasPlacement = hasPlacement;
-        admin = HostAdmin.of(ClientConfig.of(site.clientAddresses()));
+        this.site = site;
     }
 
     public HostAdmin admin() {
-        return admin;
+        return HostAdmin.of(ClientConfig.of(site.clientAddresses()));
     }
 
     public boolean hasPlacement() {
@@ -43,7 +43,7 @@ public final class HostOperator {
         settle();
         if (drains) {
             drainedId = hostId;
-            admin.drain(hostId, line -> {});
+            admin().drain(hostId, line -> {});
         }
     }
 
@@ -57,16 +57,16 @@ public final class HostOperator {
     /** Lets each host have its share again. */
     void settle() {
         if (!hasPlacement) {
-            admin.balance(line -> {});
+            admin().balance(line -> {});
         } else if (drainedId != 0) {
-            admin.readmit(drainedId, line -> {});
+            admin().readmit(drainedId, line -> {});
         }
         drainedId = 0;
     }
 
     /** Asks all hosts, and counts the moves since the last call. A restart would hide a replica that has stopped, so it fails the run. */
     public HostSurvey survey() {
-        final HostSurvey survey = admin.survey();
+        final HostSurvey survey = admin().survey();
         survey.groups().forEach(this::onGroup);
         return survey;
     }

@@ -105,7 +105,7 @@ public final class Site implements AutoCloseable {
         return servers.stream().filter(server -> !retired.contains(server)).toList();
     }
 
-    /** Reports that a dead server never returns. Its address stays among the {@link #clientAddresses}, as in the settings of a user. */
+    /** Reports that a dead server never returns. */
     void retire(final Server server) throws IOException {
         server.requireNoDeathByMemory();
         retired.add(server);
@@ -116,8 +116,9 @@ public final class Site implements AutoCloseable {
         return servers.stream().map(Server::id).filter(id -> !some.contains(id)).toList();
     }
 
+    /** A retired server stays, as in the settings of a user. But behind relays, the hosts never learn this address, and cannot report it as gone. */
     public String clientAddresses() {
-        return servers.stream().map(server -> server.member().clientAddress()).collect(Collectors.joining(","));
+        return (network instanceof RelayedNetwork ? servers() : servers).stream().map(server -> server.member().clientAddress()).collect(Collectors.joining(","));
     }
 
     /** Returns the leader of a cluster of nodes, as the first server knows it; 0 if it knows none. */
