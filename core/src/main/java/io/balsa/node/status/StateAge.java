@@ -102,7 +102,8 @@ public final class StateAge {
             notedAtNs = nowNs;
         }
         if (appliedIndex >= notedIndex) {
-            currentAtNs = notedAtNs;
+            // The index may have been noted before a rest, during which the state was up to date.
+            currentAtNs = Math.max(currentAtNs, notedAtNs);
             if (doubtfulTicks == 0) {
                 provenAtNs = notedAtNs;
             }

@@ -2,6 +2,7 @@ package io.balsa.node.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class StateAgeTest {
@@ -32,6 +33,21 @@ class StateAgeTest {
 
         age.tick(9_030, 100, 100);
         assertThat(age.provenNs(9_030)).isZero();
+    }
+
+    @Test
+    void shouldNotCountARestAsAgeWhenItWasBehindAtItsLastTick() {
+        final AtomicLong watchedAtNs = new AtomicLong(1_010);
+        age.tick(1_010, 101, 100);
+        age.onCurrent(watchedAtNs, true);
+        watchedAtNs.set(9_000);
+        age.onCurrent(watchedAtNs, false);
+
+        age.tick(9_010, 102, 101);
+        assertThat(age.ns(9_010)).isEqualTo(10);
+
+        age.tick(9_500, 102, 101);
+        assertThat(age.ns(9_500)).isEqualTo(500);
     }
 
     @Test
