@@ -152,7 +152,9 @@ final class BalanceRun {
     }
 
     static Inventory afterDrain(final Inventory inventory, final int hostId) {
-        return inventory.with(hostId, inventory.groupsOf(hostId), false).with(hostId, IntStream.of(Inventory.DRAINED), true);
+        return inventory
+                .with(hostId, inventory.groupsOf(hostId), false)
+                .with(hostId, IntStream.of(Inventory.DRAINED), true);
     }
 
     private void runRound(final HostSurvey survey, final Queue<List<BalanceStep>> groups) {

@@ -80,7 +80,8 @@ public final class HostCalls implements AutoCloseable {
             // A new connection, because its welcome lists the hosts of this moment.
             try (StatusProbe probe = open(address)) {
                 final HostStatus report = list(probe, address, firstId, lastId);
-                final Inventory merged = mergeFrom(call -> probe.askHost(call.encode(), timeout), inventory, firstId, lastId);
+                final Inventory merged =
+                        mergeFrom(call -> probe.askHost(call.encode(), timeout), inventory, firstId, lastId);
                 if (merged != null) {
                     inventory = merged;
                     keeperIds.add(report.hostId());

@@ -71,8 +71,8 @@ public final class FaultsCommand {
             Files.writeString(history, "");
         }
         final Path folder = Files.createTempDirectory("balsa-" + NAME + "-").toAbsolutePath();
-        final String command = "scripts/" + NAME + " " + system + (isHard ? " --hard" : "") + (lacksPlacement ? " --no-placement" : "") + " --seconds " + seconds
-                + " --seed " + seed;
+        final String command = "scripts/" + NAME + " " + system + (isHard ? " --hard" : "")
+                + (lacksPlacement ? " --no-placement" : "") + " --seconds " + seconds + " --seed " + seed;
         System.out.println(command + ", in " + folder);
         try {
             system.run(

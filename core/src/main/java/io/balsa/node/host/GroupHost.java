@@ -111,8 +111,7 @@ public final class GroupHost {
             loops.get(0).tickAlso(new GoneHosts(host, groups, desk::isDrained)::tick);
             loops.get(0).tickAlso(readiness::tick);
             pages = new GroupPages(host, groups, readiness, metrics);
-            resources.add(environment.openMonitoringPort(
-                    config, new Stalls(host).addTo(pages.all())));
+            resources.add(environment.openMonitoringPort(config, new Stalls(host).addTo(pages.all())));
         } catch (final Throwable e) {
             resources.abandon();
             throw e;

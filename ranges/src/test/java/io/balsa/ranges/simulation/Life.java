@@ -76,7 +76,8 @@ final class Life {
         end(spares);
         await(() -> {
             final String problem = first(running().map(this::whyNotReady));
-            overseer.judge.require(problem == null, Invariant.GREEN, () -> "while " + spares + " end without a fault: " + problem);
+            overseer.judge.require(
+                    problem == null, Invariant.GREEN, () -> "while " + spares + " end without a fault: " + problem);
             overseer.count("rounds of probes");
             return leftOf(spares);
         });
@@ -97,7 +98,10 @@ final class Life {
         final Span table = addTable();
         final Spares spares = new Spares(table, rangesIn(table), FIRST_SERVICE_ID + tables);
         awaitGreen("after splits");
-        final int[] hostIds = holdersOf(spares.rangeIds.get(0)).mapToInt(SimMachine::nodeId).limit(3).toArray();
+        final int[] hostIds = holdersOf(spares.rangeIds.get(0))
+                .mapToInt(SimMachine::nodeId)
+                .limit(3)
+                .toArray();
         IntStream.of(hostIds).forEach(id -> join(hostOf(cluster.machine(id)).create(spares.serviceId, hostIds)));
         awaitGreen("after the creation of a group");
         return spares;
@@ -110,7 +114,10 @@ final class Life {
                 .mapToObj(row -> caller.steps().put(keyOf(row), new byte[ROW_BYTES]))
                 .toArray(Steps.Step[]::new));
         final Span table = new Span(keyOf(0), keyOf(ROWS));
-        await(() -> overseer.serving().values().stream().filter(span -> !span.within(table).isEmpty()).count() >= ROWS
+        await(() -> overseer.serving().values().stream()
+                                .filter(span -> !span.within(table).isEmpty())
+                                .count()
+                        >= ROWS
                 ? null
                 : "a table does not split: " + overseer.serving());
         return table;
@@ -147,7 +154,9 @@ final class Life {
                     CheckedHosts.problemOf(admin().survey()),
                     first(running().map(this::whyNotReady)),
                     first(running()
-                            .flatMap(machine -> MetricsText.of(machine.nodeId(), hostOf(machine).metrics()).lines())
+                            .flatMap(machine -> MetricsText.of(
+                                            machine.nodeId(), hostOf(machine).metrics())
+                                    .lines())
                             .filter(ALERT.asMatchPredicate()))));
             return problem == null ? null : when + ": " + problem;
         });

@@ -64,9 +64,7 @@ final class Reshaper {
                                 ? BankWork.keyOf(places.below(BankWork.ACCOUNTS))
                                 : ListWork.keyOf(
                                         ListWork.firstActive(originNs) + places.below(2 * ListWork.ACTIVE_LISTS))));
-        repeat(
-                MOVE_PAUSE_MS,
-                () -> operator.move(1 + hosts.below(site.servers().size())));
+        repeat(MOVE_PAUSE_MS, () -> operator.move(1 + hosts.below(site.servers().size())));
     }
 
     private void repeat(final long pauseMs, final Runnable step) {
@@ -118,12 +116,14 @@ final class Reshaper {
         final byte[] from = bytes(prefix + "/0");
         final byte[] until = bytes(prefix + "0");
         final List<Integer> ids = new ArrayList<>();
-        Patience.insist("a table is written", () -> store.run(tx -> {
-            for (int row = 0; row <= rows; row++) {
-                tx.put(bytes(prefix + "/" + row), new byte[SPLIT_BYTES * 3 / 4]);
-            }
-            return null;
-        }));
+        Patience.insist(
+                "a table is written",
+                () -> store.run(tx -> {
+                    for (int row = 0; row <= rows; row++) {
+                        tx.put(bytes(prefix + "/" + row), new byte[SPLIT_BYTES * 3 / 4]);
+                    }
+                    return null;
+                }));
         Patience.await("the table splits", () -> {
             ids.clear();
             ranges().stream()
@@ -132,10 +132,12 @@ final class Reshaper {
             return ids.size() >= rows ? "" : "ranges=" + ids;
         });
         // The first row may share its range with earlier keys, and the last one with later tables.
-        return new SpareGroups(ids.subList(0, rows - 1), () -> store.run(tx -> {
-            tx.clear(from, until);
-            return null;
-        }));
+        return new SpareGroups(
+                ids.subList(0, rows - 1),
+                () -> store.run(tx -> {
+                    tx.clear(from, until);
+                    return null;
+                }));
     }
 
     /** Returns the ranges of the directory, and counts the changes since the last call. */

@@ -192,9 +192,11 @@ public final class HostsSubject extends RegisterSubject implements GroupSubject 
     @Override
     public SpareGroups addGroups() {
         final int firstId = FIRST_SPARE_ID + spares;
-        final int[] hostIds = site.servers().stream().mapToInt(Server::id).limit(3).toArray();
+        final int[] hostIds =
+                site.servers().stream().mapToInt(Server::id).limit(3).toArray();
         Patience.insist("spare groups are created", () -> operator.admin().create(firstId, SPARE_GROUPS, hostIds));
-        final List<Integer> ids = IntStream.range(firstId, firstId + SPARE_GROUPS).boxed().toList();
+        final List<Integer> ids =
+                IntStream.range(firstId, firstId + SPARE_GROUPS).boxed().toList();
         spares += SPARE_GROUPS;
         return new SpareGroups(ids, () -> ids.forEach(this::remove));
     }
@@ -203,7 +205,10 @@ public final class HostsSubject extends RegisterSubject implements GroupSubject 
     private void remove(final int groupId) {
         if (!operator.hasPlacement()) {
             final HostSurvey survey = operator.survey();
-            final ClientConfig group = ClientConfig.builder().members(site.clientAddresses()).group(groupId).build();
+            final ClientConfig group = ClientConfig.builder()
+                    .members(site.clientAddresses())
+                    .group(groupId)
+                    .build();
             survey.groups().getOrDefault(groupId, List.of()).stream()
                     .limit(1)
                     .flatMap(leader -> leader.voters().stream())
@@ -226,7 +231,8 @@ public final class HostsSubject extends RegisterSubject implements GroupSubject 
     @Override
     public void backUp(final Path folder) {
         GroupBackups.of(ClientConfig.of(site.clientAddresses()), line -> {}).create(folder);
-        final Set<Integer> saved = GroupSet.verify(new FileDisk(), folder, line -> {}).files().keySet();
+        final Set<Integer> saved =
+                GroupSet.verify(new FileDisk(), folder, line -> {}).files().keySet();
         final Set<Integer> stored = HostOperator.storedIds(operator.survey());
         SimViolation.require(saved.equals(stored), "backup", "saved groups=%s, expected=%s", saved, stored);
     }

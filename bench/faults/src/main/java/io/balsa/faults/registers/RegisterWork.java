@@ -87,8 +87,7 @@ final class RegisterWork implements AutoCloseable {
 
     synchronized void onApplied(final int nodeId, final AppliedCommand command) {
         try {
-            ofGroups.computeIfAbsent(
-                            command.groupId(), id -> new Checkers(serverCount))
+            ofGroups.computeIfAbsent(command.groupId(), id -> new Checkers(serverCount))
                     .stateMachineSafety()
                     .onApplied(nodeId, command.index(), command.hash());
             if (command.operationId() != 0) {

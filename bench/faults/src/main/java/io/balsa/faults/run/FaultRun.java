@@ -170,7 +170,9 @@ public final class FaultRun {
 
     /** Under hard conditions, the ranges are too large to merge within a run. */
     private void finish() throws IOException {
-        final Life life = subject instanceof GroupSubject hosts && !site.isHard() ? new Life(site, hosts, outages, this::show) : null;
+        final Life life = subject instanceof GroupSubject hosts && !site.isHard()
+                ? new Life(site, hosts, outages, this::show)
+                : null;
         if (life != null) {
             life.replaceHosts();
             awaitProgress();

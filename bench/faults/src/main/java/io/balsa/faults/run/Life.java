@@ -27,7 +27,8 @@ record Life(Site site, GroupSubject subject, Outages outages, Consumer<String> s
         outages.awaitGreen();
         show.accept("all signals are green with the new disk of server " + emptied.id());
         final Server gone = loseHost();
-        Patience.insist("the dead host is drained", () -> subject.operator().admin().drain(gone.id(), line -> {}));
+        Patience.insist(
+                "the dead host is drained", () -> subject.operator().admin().drain(gone.id(), line -> {}));
         site.retire(gone);
         outages.awaitGreen();
         show.accept("all signals are green after the drain of server " + gone.id());

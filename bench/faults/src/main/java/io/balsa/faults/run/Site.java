@@ -118,7 +118,8 @@ public final class Site implements AutoCloseable {
 
     /** A retired server stays, as in the settings of a user. But behind relays, the hosts never learn this address, and cannot report it as gone. */
     public String clientAddresses() {
-        return (network instanceof RelayedNetwork ? servers() : servers).stream().map(server -> server.member().clientAddress()).collect(Collectors.joining(","));
+        return (network instanceof RelayedNetwork ? servers() : servers)
+                .stream().map(server -> server.member().clientAddress()).collect(Collectors.joining(","));
     }
 
     /** Returns the leader of a cluster of nodes, as the first server knows it; 0 if it knows none. */
