@@ -171,7 +171,7 @@ public final class HostsSubject extends RegisterSubject implements GroupSubject 
     public Map<String, Long> counts() {
         return Map.of(
                 "calls", work.answered(),
-                "splits", (long) Math.max(0, operator.groups() - RangeMachine.FIRST_GROUPS - spares),
+                "splits", Math.max(0, operator.groupsBelow(FIRST_SPARE_ID) - RangeMachine.FIRST_GROUPS),
                 "moves", operator.moves());
     }
 

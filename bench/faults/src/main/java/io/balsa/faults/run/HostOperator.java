@@ -131,8 +131,8 @@ public final class HostOperator {
         return moves;
     }
 
-    /** Returns the number of groups that were ever seen with a leader. */
-    public synchronized int groups() {
-        return voters.size();
+    /** Returns the number of groups that were ever seen with a leader, and whose id is below a limit. */
+    public synchronized long groupsBelow(final int limitId) {
+        return voters.keySet().stream().filter(id -> id < limitId).count();
     }
 }

@@ -56,7 +56,7 @@ class GrowingHostsTest {
             site.servers().subList(1, REPLICAS + 1).forEach(Server::stop);
             hosts.check();
             assertThat(hosts.work.answered()).isPositive();
-            assertThat(operator.groups()).isEqualTo(2 * RangeMachine.FIRST_GROUPS);
+            assertThat(operator.groupsBelow(Integer.MAX_VALUE)).isEqualTo(2 * RangeMachine.FIRST_GROUPS);
         }
     }
 
