@@ -45,7 +45,7 @@ class GrowingHostsTest {
             hosts.beginCalls();
             IntStream.range(0, RangeMachine.FIRST_GROUPS)
                     .forEach(id -> hosts.split(id * RangeMachine.REGISTERS_PER_GROUP));
-            final HostOperator operator = new HostOperator(site);
+            final HostOperator operator = hosts.operator();
 
             site.servers().get(REPLICAS).start(hosts);
             awaitPlaced(operator, REPLICAS + 1);
@@ -56,7 +56,7 @@ class GrowingHostsTest {
             site.servers().subList(1, REPLICAS + 1).forEach(Server::stop);
             hosts.check();
             assertThat(hosts.work.answered()).isPositive();
-            assertThat(operator.groups()).isEqualTo(2 * RangeMachine.FIRST_GROUPS);
+            assertThat(operator.groupsBelow(Integer.MAX_VALUE)).isEqualTo(2 * RangeMachine.FIRST_GROUPS);
         }
     }
 
