@@ -35,8 +35,9 @@ public final class InventoryFile implements AutoCloseable {
         this.worker = worker;
         file = new CopiedFile(disk, directory.resolve("inventory"));
         final byte[] bytes = file.read();
+        // An earlier release stores ends as plain rows. The merge joins and applies them.
         stored = bytes.length > 0 && bytes[0] == VERSION
-                ? Inventory.decode(Arrays.copyOfRange(bytes, 1, bytes.length))
+                ? Inventory.EMPTY.merge(Inventory.decode(Arrays.copyOfRange(bytes, 1, bytes.length)))
                 : Inventory.EMPTY;
         current = stored;
     }
