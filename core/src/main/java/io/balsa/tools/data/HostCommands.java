@@ -99,7 +99,7 @@ record HostCommands(
                         : (dryRun ? "then" : "next")
                                 + ": start the host. A marked group does not vote until it has caught up, so it needs a"
                                 + " majority without losses. If a group is missing, join it again; do not create it."
-                                + " If a removed group is back, remove it again");
+                                + " If the status still shows a replica that you have removed, remove it again");
         return CommandLine.ExitCode.OK;
     }
 
