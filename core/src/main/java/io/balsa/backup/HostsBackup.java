@@ -7,6 +7,7 @@ import io.balsa.client.RequestRejectedException;
 import io.balsa.disk.Disk;
 import io.balsa.disk.Folders;
 import io.balsa.disk.StorageException;
+import io.balsa.node.replica.peers.Descent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,7 +124,8 @@ final class HostsBackup {
     private Set<Integer> copyAll(final Path folder) throws IOException {
         final SortedSet<Integer> saved = new TreeSet<>();
         // One survey can miss a group that moves while the hosts are asked.
-        Set<Integer> wanted = new TreeSet<>(hosts.get().groups().keySet());
+        final HostSurvey first = hosts.get();
+        Set<Integer> wanted = new TreeSet<>(first.groups().keySet());
         HostSurvey before = hosts.get();
         wanted.addAll(before.groups().keySet());
         wanted.addAll(before.unseenGroups().keySet());
@@ -144,7 +146,31 @@ final class HostsBackup {
             }
             before = after;
         }
+        dropEnded(saved, before.endedSince(first), before);
         return saved;
+    }
+
+    /** Leaves out the groups that have ended before their copy. No file lists their children, so the backup must not lack any. */
+    private void dropEnded(final Set<Integer> saved, final List<Integer> endedIds, final HostSurvey last) {
+        final SortedSet<Integer> goneIds = new TreeSet<>(endedIds);
+        goneIds.removeIf(id -> !missing.containsKey(id) || last.groups().containsKey(id) || last.unseenGroups().containsKey(id));
+        if (goneIds.isEmpty()) {
+            return;
+        }
+        final boolean mayLackChild = !last.silentHosts().isEmpty()
+                || !saved.containsAll(last.unseenGroups().keySet())
+                || last.groups().values().stream()
+                        .flatMap(List::stream)
+                        .filter(each -> !saved.contains(each.groupId()))
+                        .anyMatch(each -> !each.problem().isEmpty()
+                                || endedIds.stream().anyMatch(id -> Descent.isChild(each.logOrigin(), id, each.commitIndex())));
+        if (mayLackChild) {
+            goneIds.forEach(id -> missing.put(id, "the group has ended, but may have split before; run the backup again"));
+        } else {
+            notes.accept("left out, because they have ended: groups " + GroupSet.textOf(goneIds));
+            saved.removeAll(goneIds);
+            missing.keySet().removeAll(goneIds);
+        }
     }
 
     /** A child that no host has was deleted, unless a host has just gone. Then another replica of the parent must confirm the split. */

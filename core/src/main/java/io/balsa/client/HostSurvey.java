@@ -92,6 +92,15 @@ public final class HostSurvey {
         return new HostSurvey(reports, silent);
     }
 
+    /**
+     * Returns the groups that have ended since an earlier survey. A later group may have taken such an id.
+     *
+     * @hidden only backups use it
+     */
+    public List<Integer> endedSince(final HostSurvey earlier) {
+        return inventory.endedSince(earlier.inventory).boxed().toList();
+    }
+
     boolean answersAny(final List<Integer> hostIds) {
         return hostIds.stream().anyMatch(hosts::containsKey);
     }

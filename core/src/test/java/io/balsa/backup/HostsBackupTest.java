@@ -9,7 +9,10 @@ import io.balsa.client.HostStatus;
 import io.balsa.client.HostSurvey;
 import io.balsa.client.ReplicaReport;
 import io.balsa.client.RequestRejectedException;
+import io.balsa.client.Surveys;
+import io.balsa.client.hosts.Inventory;
 import io.balsa.disk.FileDisk;
+import io.balsa.node.replica.peers.Descent;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
 import java.nio.file.Files;
@@ -28,6 +31,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HostsBackupTest {
     private static final String SHA_OF_NOTHING = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
@@ -185,6 +190,41 @@ class HostsBackupTest {
         assertThat(Thread.interrupted()).isTrue();
         assertThat(copied).containsExactly(0);
         assertThat(root).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldLeaveOutAGroupThatEndsBeforeItsCopy() {
+        createWhileFirstGroupGoes(Inventory.EMPTY.withEnded(IntStream.of(0)), 1);
+
+        assertThat(root.resolve("all/groups.txt")).hasContent("1 " + SHA_OF_NOTHING + "\nend\n");
+    }
+
+    /** Group 2 has split off and ended between two surveys. */
+    @ParameterizedTest(name = "parent {0}")
+    @ValueSource(ints = {0, 2})
+    void shouldMissAnEndedGroupWhosePartLivesOn(final int parentId) {
+        assertThatThrownBy(() -> createWhileFirstGroupGoes(Inventory.EMPTY.withEnded(IntStream.of(0, 2)), parentId))
+                .hasMessageContainingAll("groups [0]", "run the backup again");
+    }
+
+    /** A lost group 0 has taken the ended id. A lost group 4 may be a part of the ended group. */
+    @ParameterizedTest(name = "group {0}")
+    @ValueSource(ints = {0, 4})
+    void shouldMissAnEndedGroupWhenALaterOneIsLost(final int lostId) {
+        final Inventory inventory = Inventory.EMPTY.withEnded(IntStream.of(0)).with(1, IntStream.of(lostId), true);
+
+        assertThatThrownBy(() -> createWhileFirstGroupGoes(inventory, 1)).hasMessageContaining("groups [0]");
+    }
+
+    /** The backup begins with the groups 0 and 1, and ends with group 1 and the new child 3. */
+    private void createWhileFirstGroupGoes(final Inventory inventory, final int parentId) {
+        final List<Integer> voters = List.of(1);
+        final long origin = new Descent(parentId, 5).origin().number();
+        final HostSurvey first = survey(2, 0);
+        final HostSurvey last = Surveys.of(inventory, List.of(first.groups().get(1).get(0),
+                new ReplicaReport(3, 1, 1, 1, 5, 5, origin, voters, List.of(), false, voters, "")));
+        failuresLeft.set(Integer.MAX_VALUE);
+        create(() -> copied.isEmpty() ? first : last);
     }
 
     private List<Integer> copy(final int groupId, final String addresses, final Path file) {

@@ -22,6 +22,10 @@ final class IdSpans {
         return firstOf(span) + ((int) span >>> 1);
     }
 
+    static LongStream idsOf(final long span) {
+        return LongStream.range(firstOf(span), endOf(span));
+    }
+
     static boolean overlaps(final long span, final int firstId, final int lastId) {
         return firstOf(span) <= lastId && endOf(span) > firstId;
     }

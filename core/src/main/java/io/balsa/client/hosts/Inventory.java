@@ -107,6 +107,15 @@ public final class Inventory {
         return endOf(groupId) > 0 && holdersOf(groupId).findAny().isEmpty();
     }
 
+    /** Returns the ids with an end that an older copy lacks. */
+    public IntStream endedSince(final Inventory older) {
+        return rows.headMap(0).keySet().stream()
+                .flatMapToLong(life -> newerThan(older, life))
+                .flatMap(IdSpans::idsOf)
+                .mapToInt(id -> (int) id)
+                .filter(id -> endOf(id) > older.endOf(id));
+    }
+
     /** Records that groups have ended. */
     public Inventory withEnded(final IntStream groupIds) {
         final SortedMap<Integer, long[]> ends = new TreeMap<>();
