@@ -153,7 +153,9 @@ final class HostsBackup {
     /** Leaves out the groups that have ended before their copy. No file lists their children, so the backup must not lack any. */
     private void dropEnded(final Set<Integer> saved, final List<Integer> endedIds, final HostSurvey last) {
         final SortedSet<Integer> goneIds = new TreeSet<>(endedIds);
-        goneIds.removeIf(id -> !missing.containsKey(id) || last.groups().containsKey(id) || last.unseenGroups().containsKey(id));
+        goneIds.removeIf(id -> !missing.containsKey(id)
+                || last.groups().containsKey(id)
+                || last.unseenGroups().containsKey(id));
         if (goneIds.isEmpty()) {
             return;
         }
@@ -163,9 +165,11 @@ final class HostsBackup {
                         .flatMap(List::stream)
                         .filter(each -> !saved.contains(each.groupId()))
                         .anyMatch(each -> !each.problem().isEmpty()
-                                || endedIds.stream().anyMatch(id -> Descent.isChild(each.logOrigin(), id, each.commitIndex())));
+                                || endedIds.stream()
+                                        .anyMatch(id -> Descent.isChild(each.logOrigin(), id, each.commitIndex())));
         if (mayLackChild) {
-            goneIds.forEach(id -> missing.put(id, "the group has ended, but may have split before; run the backup again"));
+            goneIds.forEach(
+                    id -> missing.put(id, "the group has ended, but may have split before; run the backup again"));
         } else {
             notes.accept("left out, because they have ended: groups " + GroupSet.textOf(goneIds));
             saved.removeAll(goneIds);

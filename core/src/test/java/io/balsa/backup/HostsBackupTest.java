@@ -221,8 +221,11 @@ class HostsBackupTest {
         final List<Integer> voters = List.of(1);
         final long origin = new Descent(parentId, 5).origin().number();
         final HostSurvey first = survey(2, 0);
-        final HostSurvey last = Surveys.of(inventory, List.of(first.groups().get(1).get(0),
-                new ReplicaReport(3, 1, 1, 1, 5, 5, origin, voters, List.of(), false, voters, "")));
+        final HostSurvey last = Surveys.of(
+                inventory,
+                List.of(
+                        first.groups().get(1).get(0),
+                        new ReplicaReport(3, 1, 1, 1, 5, 5, origin, voters, List.of(), false, voters, "")));
         failuresLeft.set(Integer.MAX_VALUE);
         create(() -> copied.isEmpty() ? first : last);
     }

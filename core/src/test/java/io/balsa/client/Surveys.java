@@ -10,6 +10,7 @@ public final class Surveys {
     private Surveys() {}
 
     public static HostSurvey of(final Inventory inventory, final List<ReplicaReport> replicas) {
-        return new HostSurvey(List.of(new HostStatus(1, "one", 0, 0, 0, replicas)), List.of(), Map.of(), inventory, Set.of(1));
+        return new HostSurvey(
+                List.of(new HostStatus(1, "one", 0, 0, 0, replicas)), List.of(), Map.of(), inventory, Set.of(1));
     }
 }
