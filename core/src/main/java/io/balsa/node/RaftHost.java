@@ -156,12 +156,17 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     /**
      * Ends a group for good, and deletes this host's replica. The cluster no longer expects the group on any host, even on one that is down or
      * has lost its disk. Call it on a host that has the group. Other hosts then delete their replicas if they have {@code admin.users} or
-     * placement; otherwise call it on each.
+     * placement; otherwise call it on each. A repeated call spares a later group with this id, unless this host has had a replica of it.
      *
      * @return completes like {@link #remove}
      */
     public CompletableFuture<Void> end(final int groupId) {
         return parts.groups().end(groupId);
+    }
+
+    /** @hidden the range store never uses an id again, so it also ends a group that a host has entered again after its end */
+    public CompletableFuture<Void> endId(final int groupId) {
+        return parts.groups().endId(groupId);
     }
 
     /** @hidden the range store ends the merged ranges among the groups that any host has or had */

@@ -131,6 +131,28 @@ class CompletenessTest extends CountingHosts {
         assertThat(run(1, "status --check")).contains("group 7: no replica found");
     }
 
+    @Thorough
+    @ParameterizedTest(name = "misses the restore={0}")
+    @ValueSource(booleans = {false, true})
+    void shouldKeepARestoredGroupWhenAnotherHostRepeatsTheEarlierEnd(final boolean missesRestore) {
+        start(3, settings -> settings.adminUsers("*"));
+        hosts.create(IntStream.of(7), 1, 2, 3);
+        add(3, 7);
+        backups().create(folder());
+        List.of(3, 2, 1).forEach(id -> Spin.join(hosts.host(id).end(7)));
+        if (missesRestore) {
+            hosts.stop(3);
+        }
+        backups().restore(folder().resolve("group-7.snapshot"), 7, 2);
+        final RaftHost repeating = missesRestore ? hosts.start(3) : hosts.host(3);
+        awaitKnown(3, 2, 7);
+
+        Spin.join(repeating.end(7));
+
+        assertThat(admin().survey().groups()).containsOnlyKeys(7);
+        assertThat(add(2, 7)).isEqualTo(2);
+    }
+
     @Test
     @Thorough
     void shouldEnterAReplicaAgainWhenNoHostProvesThatItsLogHasEnded() {

@@ -507,17 +507,25 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                         : holdings.end(groupId, () -> dissolveNow(groupId, origin)));
     }
 
-    /** Like {@link #dissolve}, for the log that this host has or had. Without one, it only records the end. */
+    /** Like {@link #endId}, but spares a later group that has taken the id on other hosts. */
     public CompletableFuture<Void> end(final int groupId) {
         return inTurn(
-                groupId,
-                () -> holdings.end(groupId, () -> {
-                    final long marked = loopOf(groupId).log().originOf(groupId);
-                    final HostedGroup group = listed.get(groupId);
-                    return group == null && marked == 0
-                            ? CompletableFuture.completedFuture(null)
-                            : dissolveNow(groupId, group != null && marked == 0 ? group.origin() : marked);
-                }));
+                groupId, () -> holdings.isOver(groupId) ? CompletableFuture.completedFuture(null) : endNow(groupId));
+    }
+
+    /** Like {@link #dissolve}, for the log of this host's replica or tombstone. Without one, it only records the end. */
+    public CompletableFuture<Void> endId(final int groupId) {
+        return inTurn(groupId, () -> endNow(groupId));
+    }
+
+    private CompletableFuture<Void> endNow(final int groupId) {
+        return holdings.end(groupId, () -> {
+            final long marked = loopOf(groupId).log().originOf(groupId);
+            final HostedGroup group = listed.get(groupId);
+            return group == null && marked == 0
+                    ? CompletableFuture.completedFuture(null)
+                    : dissolveNow(groupId, group != null && marked == 0 ? group.origin() : marked);
+        });
     }
 
     /** Returns the groups that any host has or had, except the ended ones. */

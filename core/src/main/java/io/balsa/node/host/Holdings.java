@@ -2,6 +2,7 @@ package io.balsa.node.host;
 
 import io.balsa.client.hosts.Inventory;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.log.shared.SharedLog;
 import io.balsa.node.placement.InventoryExchange;
 import io.balsa.node.placement.InventoryFile;
 import io.balsa.node.placement.PeerCalls;
@@ -133,6 +134,14 @@ final class Holdings {
                         groups.loopOf(groupId))
                 // A removal must work on a full disk. The file is then written later.
                 .thenCompose(none -> inventory.whenDurable().exceptionally(error -> null));
+    }
+
+    /** Returns whether this host's group has already ended, or a restore on other hosts has replaced it. Only on the loop of the group. */
+    boolean isOver(final int groupId) {
+        final SharedLog log = groups.loopOf(groupId).log();
+        return log.isDissolved(groupId)
+                ? inventory.get().endOf(groupId) > 0
+                : log.isRemoved(groupId) && log.lostIndexOf(groupId) == 0;
     }
 
     private void checkMove(final HostedGroup group) {

@@ -90,7 +90,7 @@ public final class Machines {
 
             @Override
             public CompletableFuture<?> end(final int groupId) {
-                return host.end(groupId);
+                return host.endId(groupId);
             }
         };
     }
