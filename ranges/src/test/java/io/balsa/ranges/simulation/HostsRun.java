@@ -366,7 +366,7 @@ final class HostsRun implements SimHosts {
         public CompletableFuture<?> end(final int groupId) {
             // The future of a host that dies never completes, and a real keeper would die with it.
             if (host(hostId) != null) {
-                Futures.ignore(host(hostId).end(groupId));
+                Futures.ignore(host(hostId).endId(groupId));
             }
             return Futures.done();
         }
