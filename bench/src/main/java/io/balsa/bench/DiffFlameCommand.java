@@ -1,12 +1,15 @@
 package io.balsa.bench;
 
 import io.balsa.bench.compare.ArmBuilder;
+import io.balsa.bench.profiling.FlameSummary;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.flames.BranchProfiler;
 import io.balsa.compare.flames.ProfileEvent;
+import io.balsa.compare.flames.Stacks;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,9 +96,23 @@ final class DiffFlameCommand implements Callable<Integer> {
         final List<Path> pages = new ArrayList<>();
         for (final ForkPlan plan : plans) {
             for (final ProfileEvent event : events) {
-                pages.addAll(options.draw(() -> profiler.draw(armA, armB, plan, event, forks)));
+                pages.addAll(options.draw(() -> summarize(profiler.draw(armA, armB, plan, event, forks))));
             }
         }
         return options.tell(directory, pages);
+    }
+
+    /** Prints the difference that the pages of {@link BranchProfiler#draw} show, and returns them. */
+    private static List<Path> summarize(final List<Path> pages) throws IOException {
+        System.out.print(FlameSummary.difference(stacksOf("A", pages.get(1)), stacksOf("B", pages.get(2))));
+        return pages;
+    }
+
+    private static Stacks stacksOf(final String arm, final Path page) throws IOException {
+        final Stacks stacks =
+                Stacks.parse(Files.readString(Path.of(page.toString().replaceFirst("\\.html$", ".collapsed"))));
+        FlameSummary.coldness(FlameSummary.compilerShare(stacks), "raise --seconds")
+                .forEach(warning -> System.out.println(arm + ": " + warning));
+        return stacks;
     }
 }

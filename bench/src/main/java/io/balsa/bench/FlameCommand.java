@@ -3,6 +3,7 @@ package io.balsa.bench;
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.Profile;
+import io.balsa.bench.profiling.FlameSummary;
 import io.balsa.bench.profiling.LoadFlames;
 import io.balsa.bench.profiling.LoadProfiler;
 import io.balsa.bench.profiling.NodeSamples;
@@ -13,6 +14,7 @@ import io.balsa.compare.flames.BenchmarkProfiler;
 import io.balsa.compare.flames.FlamePage;
 import io.balsa.compare.flames.PageHead;
 import io.balsa.compare.flames.ProfileEvent;
+import io.balsa.compare.flames.Stacks;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.report.FlameLinks;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -136,11 +139,18 @@ final class FlameCommand implements Callable<Integer> {
                         plan.longestSeconds());
                 final String made =
                         String.format(Locale.ROOT, "1 fork of %.1f s", plan.iterations() * plan.iterationMs() / 1e3);
-                final PageHead head =
-                        PageHead.of(plan.key(), environment, PageHead.commit(environment), event, List.of(made));
+                final Stacks stacks = profiler.profile(arm, plan, event);
+                final List<String> cold = FlameSummary.coldness(FlameSummary.compilerShare(stacks), "raise --seconds");
+                System.out.print(FlameSummary.of(event.word(), stacks, "", cold));
+                final PageHead head = PageHead.of(
+                        plan.key(),
+                        environment,
+                        PageHead.commit(environment),
+                        event,
+                        Stream.concat(cold.stream(), Stream.of(made)).toList());
                 pages.addAll(options.draw(() -> List.of(FlamePage.write(
                         directory.resolve(BenchmarkProfiler.fileName(plan) + "-" + event.word() + ".html"),
-                        profiler.profile(arm, plan, event),
+                        stacks,
                         head,
                         event))));
             }
@@ -168,7 +178,12 @@ final class FlameCommand implements Callable<Integer> {
                 seconds,
                 profile.name(),
                 profile.settings().text(BenchSetting.WORKLOAD));
-        final LoadFlames flames = new LoadFlames(environment, directory, load + ", " + nodes.describe(), tail);
+        final LoadFlames flames = new LoadFlames(
+                environment,
+                directory,
+                load + ", " + nodes.describe(),
+                profile.settings().text(BenchSetting.SERVICE),
+                tail);
         final List<Path> pages = new ArrayList<>();
         System.out.println("starting and warming up " + nodes.describe());
         try (LoadProfiler profiler = LoadProfiler.start(
@@ -176,6 +191,7 @@ final class FlameCommand implements Callable<Integer> {
                 Files.createDirectories(home.resolve("results").resolve(FlameLinks.FOLDER)),
                 Files.createDirectories(directory.resolve("nodes")),
                 outstanding,
+                events,
                 events.size() * (seconds + DRAWING_SECONDS))) {
             for (final ProfileEvent event : events) {
                 System.out.printf(Locale.ROOT, "profiling leader and follower, %s, %.0f s%n", event.word(), seconds);

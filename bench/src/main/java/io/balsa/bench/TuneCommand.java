@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Searches for better node settings and JVM flags, on clusters of three processes. First it"
                     + " measures the effect of each change. Then it compares combinations of the best changes."
-                    + " Finally, it compares the winner with the original profile on new clusters.",
+                    + " Finally, it compares the winner with the original profile in new processes.",
             "The search covers: the garbage collector; huge pages; whether a separate thread syncs the log;"
                     + " whether a leader waits for its own sync; how long an idle thread polls for work;"
                     + " the maximum work per duty cycle; the maximum size of a message; how many messages to a follower"
@@ -61,8 +61,8 @@ final class TuneCommand implements Callable<Integer> {
             names = "--minutes",
             paramLabel = "M",
             defaultValue = "20",
-            description = "Approximate duration of the search, at least 5 minutes. A longer search runs more and longer"
-                    + " trials, and finds smaller differences. Default: ${DEFAULT-VALUE}.")
+            description = "Approximate duration of the search, at least 5 minutes. A longer search tries more settings,"
+                    + " and finds smaller differences. Only a long one tries JVM flags. Default: ${DEFAULT-VALUE}.")
     private double minutes;
 
     @Option(

@@ -42,6 +42,7 @@ class FullCheckTest {
                 "ranges/upgrade/OldStore",
                 "etcd/etcd/PortFuzz",
                 "compare/compare/PlainJmh",
+                "bench/bench/PlantedSetting",
                 "bench/bench/PlantedSlowdowns",
                 "peers/peers/Adapter",
                 "ranges/ranges/Model")) {

@@ -4,8 +4,10 @@ import io.balsa.client.ClientConfig;
 import io.balsa.client.StatusReport;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvServer;
+import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.StageFile;
 import io.balsa.node.StageSample;
 import io.balsa.rig.JavaProgram;
@@ -19,10 +21,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
@@ -41,6 +47,10 @@ public final class ProcessCluster implements BenchCluster {
     private final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final List<List<String>> commands = new ArrayList<>();
+    private final Map<Integer, String> memberLists = new HashMap<>();
+    /** Empty unless the nodes come from {@link #launch}. */
+    private final List<Worker> jvms = new ArrayList<>();
+
     private ClusterKeys keys = new ClusterKeys(clusterId, null);
 
     private interface Step<T> {
@@ -70,16 +80,8 @@ public final class ProcessCluster implements BenchCluster {
 
     @Override
     public void start() {
-        final Topology topology = spec.topology();
         perform(() -> {
-            processes.connect(topology.hosts(), topology.loadHosts(), spec.ssh());
-            if (spec.hasTls()) {
-                keys = new ClusterKeys(clusterId, Path.of(processes.local().folder(), "tls"));
-            }
-            for (int nodeId = 1; nodeId <= topology.nodes(); nodeId++) {
-                final Machine machine = machine(nodeId);
-                members.add(new Member(nodeId, machine.address(), machine.freePort(), machine.freePort()));
-            }
+            connect();
             for (final Member member : members) {
                 commands.add(configure(member.nodeId()));
             }
@@ -90,16 +92,93 @@ public final class ProcessCluster implements BenchCluster {
         awaitLeader();
     }
 
+    private void connect() throws IOException {
+        final Topology topology = spec.topology();
+        processes.connect(topology.hosts(), topology.loadHosts(), spec.ssh());
+        if (spec.hasTls()) {
+            keys = new ClusterKeys(clusterId, Path.of(processes.local().folder(), "tls"));
+        }
+        for (int nodeId = 1; nodeId <= topology.nodes(); nodeId++) {
+            final Machine machine = machine(nodeId);
+            members.add(new Member(nodeId, machine.address(), machine.freePort(), machine.freePort()));
+        }
+    }
+
+    /**
+     * Launches nodes with empty data, instead of {@link #start}. After {@link #stopNodes}, a further call uses the same JVMs. Node 1 always
+     * leads, because only its JVM has compiled the code of a leader.
+     *
+     * @param nodes the settings; the JVM flags are always those of the cluster
+     */
+    public void launch(final NodeProfile nodes) throws IOException, InterruptedException {
+        if (jvms.isEmpty()) {
+            connect();
+            final JavaProgram program = JavaProgram.of(
+                            NodeJvm.class, spec.program().arguments())
+                    .withJava(spec.program().java())
+                    .withClassPath(spec.program().classPath());
+            for (int nodeId = 1; nodeId <= members.size(); nodeId++) {
+                final List<String> command =
+                        machine(nodeId).command(program, spec.nodes().jvmArguments());
+                jvms.add(new Worker(
+                        "node " + nodeId, machine(nodeId), command, logs.resolve("node-" + nodeId + ".log"), () -> {}));
+            }
+        }
+        for (int nodeId = 1; nodeId <= jvms.size(); nodeId++) {
+            final Properties settings = settingsOf(nodeId, nodes);
+            settings.setProperty("leader.preferred", "1");
+            if (nodeId > 1) {
+                // Node 1 then wins the first election, which saves a transfer.
+                settings.setProperty(
+                        NodeSetting.ELECTION_TICKS.key(),
+                        Long.toString(3 * NodeSetting.ELECTION_TICKS.valueIn(settings)));
+            }
+            jvms.get(nodeId - 1).tell(new NodeJvm.Request(write(nodeId, settings)));
+        }
+        await(jvms);
+        awaitLeader();
+    }
+
+    /** Stops the nodes of {@link #launch}, and deletes their data. Returns the static fields of the service that nodes have changed. */
+    public Set<String> stopNodes() throws IOException, InterruptedException {
+        final Set<String> changed = new TreeSet<>();
+        // The leader stops last, so that it hands over to no other node.
+        for (final List<Worker> part : List.of(jvms.subList(1, jvms.size()), jvms.subList(0, 1))) {
+            for (final Worker jvm : part) {
+                jvm.tell(new NodeJvm.Request(null));
+            }
+            changed.addAll(await(part));
+        }
+        for (final Member member : members) {
+            machine(member.nodeId()).delete(folderOf(member.nodeId()));
+        }
+        return changed;
+    }
+
+    private static Set<String> await(final List<Worker> jvms) throws IOException, InterruptedException {
+        final Set<String> changed = new TreeSet<>();
+        for (final Worker jvm : jvms) {
+            changed.addAll(jvm.await(NodeJvm.Done.class, (double) START_TIMEOUT.toSeconds())
+                    .changedStatics());
+        }
+        return changed;
+    }
+
+    private String write(final int nodeId, final Properties settings) throws IOException {
+        final String file = folderOf(nodeId) + ".properties";
+        final ByteArrayOutputStream text = new ByteArrayOutputStream();
+        settings.store(text, null);
+        machine(nodeId).write(file, text.toByteArray());
+        return file;
+    }
+
     /** Copies the settings and the program of a node to its machine, and returns its command. */
     private List<String> configure(final int nodeId) throws IOException {
         final Machine machine = machine(nodeId);
-        final ByteArrayOutputStream text = new ByteArrayOutputStream();
-        settingsOf(nodeId).store(text, null);
-        machine.write(folderOf(nodeId) + ".properties", text.toByteArray());
         final List<String> flags = new ArrayList<>(spec.nodes().jvmArguments());
         flags.add("-D" + KvServer.PARENT_PROPERTY + "=" + machine.parentPid());
         final List<String> command = new ArrayList<>(machine.command(spec.program(), flags));
-        command.addAll(List.of("--config", folderOf(nodeId) + ".properties"));
+        command.addAll(List.of("--config", write(nodeId, settingsOf(nodeId, spec.nodes()))));
         return command;
     }
 
@@ -111,9 +190,8 @@ public final class ProcessCluster implements BenchCluster {
      * Each node gets its own list of members, which leads through the relays of its links. No node sets {@code advertise}: an announced
      * address would replace the entries of these lists, and bypass the relays.
      */
-    private Properties settingsOf(final int nodeId) throws IOException {
+    private String membersOf(final int nodeId) throws IOException {
         final Topology topology = spec.topology();
-        final Properties settings = topology.applyTo(spec.nodes()).nodeProperties();
         final StringJoiner list = new StringJoiner(",");
         for (final Member other : members) {
             final long delayNs = topology.delayNs(nodeId, other.nodeId());
@@ -121,7 +199,13 @@ public final class ProcessCluster implements BenchCluster {
                     delayNs == 0 ? other.peerPort() : machine(other.nodeId()).relay(other.peerPort(), delayNs);
             list.add(new Member(other.nodeId(), other.host(), port, other.clientPort()).toString());
         }
-        settings.setProperty("members", list.toString());
+        return list.toString();
+    }
+
+    private Properties settingsOf(final int nodeId, final NodeProfile nodes) throws IOException {
+        final Topology topology = spec.topology();
+        final Properties settings = topology.applyTo(nodes).nodeProperties();
+        settings.setProperty("members", memberLists.computeIfAbsent(nodeId, id -> call(() -> membersOf(id))));
         settings.setProperty("cluster.id", Long.toString(clusterId));
         settings.setProperty("node.id", Integer.toString(nodeId));
         settings.setProperty("data.dir", NodeConfig.settingOf(Path.of(folderOf(nodeId))));
@@ -172,7 +256,7 @@ public final class ProcessCluster implements BenchCluster {
     public ClusterWatch watch() {
         return new ClusterWatch(
                 members.stream()
-                        .filter(member -> pid(member.nodeId()) != 0)
+                        .filter(member -> !jvms.isEmpty() || pid(member.nodeId()) != 0)
                         .map(Member::clientAddress)
                         .toList(),
                 false,
@@ -225,6 +309,7 @@ public final class ProcessCluster implements BenchCluster {
     @Override
     public void check() {
         perform(processes::check);
+        jvms.forEach(Worker::check);
     }
 
     /** Waits until all running nodes follow one leader, and returns the leader. It is never the slow follower. */
@@ -238,12 +323,15 @@ public final class ProcessCluster implements BenchCluster {
                 final StatusReport first = answers.get(0).report();
                 if (problem.isEmpty()
                         && first != null
-                        && first.leaderId() != spec.topology().slowNodeId()) {
+                        && (jvms.isEmpty()
+                                ? first.leaderId() != spec.topology().slowNodeId()
+                                : first.leaderId() == 1)) {
                     return first.leaderId();
                 }
                 if (System.nanoTime() - startNs > START_TIMEOUT.toNanos()) {
-                    throw new ClusterException(
-                            problem.orElse("the slow follower stays leader") + "; see the logs in " + logs);
+                    throw new ClusterException(problem.orElse(
+                                    jvms.isEmpty() ? "the slow follower stays leader" : "node 1 does not become leader")
+                            + "; see the logs in " + logs);
                 }
                 ClusterWatch.pause();
             }

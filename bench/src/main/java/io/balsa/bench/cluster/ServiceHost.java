@@ -13,10 +13,14 @@ public final class ServiceHost {
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         final int groups = Integer.parseInt(arguments[1]);
         final Properties settings = ServiceNode.settings(arguments[3]);
+        ServiceNode.runHost(() -> config(settings, groups), groups, groupId -> ServiceNode.machine(arguments[0]));
+    }
+
+    static NodeConfig config(final Properties settings, final int groups) {
         // Each group has its own client. A client holds two connections while it looks for the leader.
-        final NodeConfig.Builder config = NodeConfig.builder()
-                .set(NodeSetting.MAX_CONNECTIONS, NodeSetting.MAX_CONNECTIONS.defaultValue() + 2L * groups);
-        ServiceNode.runHost(
-                () -> config.properties(settings).build(), groups, groupId -> ServiceNode.machine(arguments[0]));
+        return NodeConfig.builder()
+                .set(NodeSetting.MAX_CONNECTIONS, NodeSetting.MAX_CONNECTIONS.defaultValue() + 2L * groups)
+                .properties(settings)
+                .build();
     }
 }

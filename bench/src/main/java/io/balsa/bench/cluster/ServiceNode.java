@@ -86,15 +86,18 @@ public final class ServiceNode {
             final NodeConfig config = settings.get();
             final RaftHost host = RaftHost.launch(config, machines);
             Runtime.getRuntime().addShutdownHook(new Thread(host::close, "bench-host-shutdown"));
-            final int[] members =
-                    config.members().stream().mapToInt(Member::nodeId).toArray();
-            IntStream.range(0, host.groups().length == 0 ? groups : 0)
-                    .mapToObj(groupId -> host.create(groupId, members))
-                    .toList()
-                    .forEach(CompletableFuture::join);
+            createGroups(host, config, groups);
             host.awaitStop();
             return host.failure();
         });
+    }
+
+    static void createGroups(final RaftHost host, final NodeConfig config, final int groups) {
+        final int[] members = config.members().stream().mapToInt(Member::nodeId).toArray();
+        IntStream.range(0, host.groups().length == 0 ? groups : 0)
+                .mapToObj(groupId -> host.create(groupId, members))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     private interface Server {

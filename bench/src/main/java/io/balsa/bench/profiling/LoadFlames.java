@@ -1,5 +1,6 @@
 package io.balsa.bench.profiling;
 
+import io.balsa.bench.profile.BenchSetting;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.flames.DiffPage;
 import io.balsa.compare.flames.FlamePage;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws flame graphs of nodes under load. A graph covers either the whole load, or only the times of the slowest commits. */
@@ -21,6 +23,7 @@ public final class LoadFlames {
     private final Environment environment;
     private final Path directory;
     private final String load;
+    private final String service;
     private final @Nullable Double percentile;
 
     /**
@@ -28,20 +31,26 @@ public final class LoadFlames {
      *
      * @param directory existing directory for the pages
      * @param load description of the load
+     * @param service class of the state machine; empty for the store
      * @param percentile percentile of the latency that a commit must exceed to count as slow, above 0 and below 100; {@code null} to use
      *     all samples
      */
     public LoadFlames(
-            final Environment environment, final Path directory, final String load, final @Nullable Double percentile) {
+            final Environment environment,
+            final Path directory,
+            final String load,
+            final String service,
+            final @Nullable Double percentile) {
         this.environment = environment;
         this.directory = directory;
         this.load = load;
+        this.service = service;
         this.percentile = percentile;
     }
 
     /**
      * Draws the samples of a node. For the slowest commits, there are two pages. One page is their flame graph. The other page shows how
-     * that graph differs from the graph of the whole load.
+     * that graph differs from the graph of the whole load. The console gets a summary.
      *
      * @throws NoSamplesException if there are no samples
      * @throws IOException if a file cannot be read or written
@@ -50,14 +59,20 @@ public final class LoadFlames {
         final Stacks all = node.all();
         final String name = node.role() + "-" + node.event().word();
         final String what = node.role() + " under load";
+        final String title = node.role() + ", " + node.event().word();
+        final List<String> cold =
+                FlameSummary.coldness(node.compilerShare(), "raise " + BenchSetting.WARMUP_LIMIT_SECONDS.key());
         if (percentile == null) {
+            System.out.print(FlameSummary.of(title, all, service, cold));
             return List.of(FlamePage.write(
-                    directory.resolve(name + ".html"), all, head(what, node, List.of(load)), node.event()));
+                    directory.resolve(name + ".html"), all, head(what, node, cold, List.of(load)), node.event()));
         }
         final CommitTimes.Tail tail = Objects.requireNonNull(node.commits()).tail(percentile);
         final Stacks during = node.during(tail);
         final String slowest = String.format(Locale.ROOT, "commits slower than p%s", number(percentile));
-        final PageHead head = head(what + ", " + slowest, node, List.of(load, describe(tail), share(during, all)));
+        final PageHead head =
+                head(what + ", " + slowest, node, cold, List.of(load, describe(tail), share(during, all)));
+        System.out.print(FlameSummary.of(title + ", " + slowest, during, service, cold));
         final String tailName = name + "-tail" + number(percentile);
         return List.of(
                 FlamePage.write(directory.resolve(tailName + ".html"), during, head, node.event()),
@@ -71,13 +86,14 @@ public final class LoadFlames {
                         during));
     }
 
-    private PageHead head(final String title, final NodeSamples node, final List<String> further) {
+    private PageHead head(
+            final String title, final NodeSamples node, final List<String> warnings, final List<String> further) {
         return PageHead.of(
                 title + " (node " + node.nodeId() + ")",
                 environment,
                 PageHead.commit(environment),
                 node.event(),
-                further);
+                Stream.concat(warnings.stream(), further.stream()).toList());
     }
 
     private static String describe(final CommitTimes.Tail tail) {

@@ -4,6 +4,7 @@ import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.probe.Warmup;
+import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.run.LoadSender;
 import io.balsa.bench.run.LoadSpec;
@@ -14,12 +15,15 @@ import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.Profiler;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
+import io.balsa.compare.report.Format;
 import io.balsa.kv.tools.NodeProfile;
 import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import one.profiler.AsyncProfilerLoader;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +34,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner. {@link #close} or the end of this process stops the nodes.
  */
 public final class LoadProfiler implements AutoCloseable {
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
+
     private final ProcessCluster cluster;
     private final ClusterWatch watch;
     private final LoadSender sender;
     private final int outstanding;
+    /** What the warm-up has left of its limit. Repeated recordings use it. */
+    private double spareSeconds;
 
     private LoadProfiler(
             final ProcessCluster cluster, final ClusterWatch watch, final LoadSender sender, final int outstanding) {
@@ -53,7 +61,12 @@ public final class LoadProfiler implements AutoCloseable {
      * @throws IOException if a directory cannot be created
      */
     public static LoadProfiler start(
-            final Profile profile, final Path place, final Path logs, final int outstanding, final double laterSeconds)
+            final Profile profile,
+            final Path place,
+            final Path logs,
+            final int outstanding,
+            final List<ProfileEvent> events,
+            final double laterSeconds)
             throws IOException, InterruptedException {
         final List<String> arguments = new ArrayList<>(profile.nodes().jvmArguments());
         arguments.addAll(Profiler.JVM_FLAGS);
@@ -71,17 +84,38 @@ public final class LoadProfiler implements AutoCloseable {
             cluster.start();
             final LoadSender sender = LoadSender.open(cluster, profile.settings(), logs, progress::tick);
             final ClusterWatch watch = cluster.watch();
-            WarmLoads.of(cluster, watch, sender, progress).warmUp(profile.settings(), outstanding, List.of());
+            final LoadProfiler profiler = new LoadProfiler(cluster, watch, sender, outstanding);
+            profiler.attach(events);
+            final WarmupRecord warmup =
+                    WarmLoads.of(cluster, watch, sender, progress).warmUp(profile.settings(), outstanding, List.of());
+            profiler.spareSeconds =
+                    Warmup.of(profile.settings(), ProcessUse.NONE).spareSeconds() - warmup.seconds();
             progress.finish();
-            return new LoadProfiler(cluster, watch, sender, outstanding);
+            return profiler;
         } catch (final RuntimeException | IOException | InterruptedException e) {
             cluster.close();
             throw e;
         }
     }
 
+    /** A JVM discards its compiled code when the profiler first starts. So that must happen before the warm-up, on each possible leader. */
+    private void attach(final List<ProfileEvent> events) throws IOException {
+        for (int node = 1; node <= cluster.topology().nodes(); node++) {
+            final int nodeId = node;
+            for (final ProfileEvent event : events) {
+                Profiler.start(words -> runTool(nodeId, words), cluster.pid(nodeId), event, recordingOf(nodeId));
+                Profiler.stop(words -> runTool(nodeId, words), cluster.pid(nodeId), event);
+            }
+        }
+    }
+
+    /** Uses the open connections, because a new or closed one makes the nodes compile their gateway again. */
+    private int leaderId() {
+        return watch.awaitLeader(LEADER_TIMEOUT).get(0).leaderId();
+    }
+
     /**
-     * Profiles the leader and one follower under load.
+     * Profiles the leader and one follower under load. If the compiler was at work, it records again, within the limit of the warm-up.
      *
      * @param directory existing directory for the recordings
      * @return the samples of both nodes, the leader's first
@@ -89,13 +123,31 @@ public final class LoadProfiler implements AutoCloseable {
      */
     public List<NodeSamples> record(final ProfileEvent event, final double seconds, final Path directory)
             throws IOException, InterruptedException {
-        final int leaderId = cluster.awaitLeader();
+        while (true) {
+            final List<NodeSamples> nodes = recordOnce(event, seconds, directory);
+            double share = 0;
+            for (final NodeSamples node : nodes) {
+                share = Math.max(share, Objects.requireNonNullElse(node.compilerShare(), 0.0));
+            }
+            if (share <= Warmup.IDLE_COMPILER_SHARE || spareSeconds < seconds) {
+                return nodes;
+            }
+            spareSeconds -= seconds;
+            System.out.println("    the compiler still used " + Format.share(share) + ", so the recording is repeated");
+        }
+    }
+
+    private List<NodeSamples> recordOnce(final ProfileEvent event, final double seconds, final Path directory)
+            throws IOException, InterruptedException {
+        final int leaderId = leaderId();
         final List<Integer> nodeIds =
                 cluster.topology().nodes() == 1 ? List.of(leaderId) : List.of(leaderId, leaderId == 1 ? 2 : 1);
         for (final int nodeId : nodeIds) {
             Profiler.start(words -> runTool(nodeId, words), cluster.pid(nodeId), event, recordingOf(nodeId));
         }
+        final ProcessUse before = cluster.use();
         final CommitTimes commits = load(new LoadSpec("profiled", outstanding, null, 0, seconds));
+        final Double compilerShare = cluster.use().since(before).compilerShare();
         for (final int nodeId : nodeIds) {
             Profiler.stop(words -> runTool(nodeId, words), cluster.pid(nodeId), event);
         }
@@ -110,9 +162,10 @@ public final class LoadProfiler implements AutoCloseable {
                     event,
                     recording,
                     commits,
-                    cluster.machine(nodeId).clockAheadNs()));
+                    cluster.machine(nodeId).clockAheadNs(),
+                    compilerShare));
         }
-        final int leaderAfterwards = cluster.awaitLeader();
+        final int leaderAfterwards = leaderId();
         if (leaderAfterwards != leaderId) {
             throw new IOException("the leader changed during the profiling: before=" + leaderId + ", after="
                     + leaderAfterwards + "; try again on a quieter machine");

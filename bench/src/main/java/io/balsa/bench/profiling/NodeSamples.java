@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param recording file with the samples
  * @param commits send and answer times of each command; null if other machines sent the load
  * @param clockAheadNs how far the clock of the samples is ahead of the clock of the commands
+ * @param clusterCompilerShare the compilers' share of the processor time of all nodes; null if it is unknown
  */
 public record NodeSamples(
         String role,
@@ -23,7 +24,8 @@ public record NodeSamples(
         ProfileEvent event,
         Path recording,
         @Nullable CommitTimes commits,
-        long clockAheadNs) {
+        long clockAheadNs,
+        @Nullable Double clusterCompilerShare) {
     /**
      * A stack frame that identifies an agent thread. The agent threads do all the work of a node. Other threads only wait for the node to
      * end.
@@ -48,6 +50,12 @@ public record NodeSamples(
     public Stacks during(final CommitTimes.Tail tail) throws IOException {
         return ofAgents(
                 Recording.read(recording, event, timeNs -> tail.intervals().contains(timeNs - clockAheadNs)));
+    }
+
+    /** Returns the compiler's share of the processor time; null if it is unknown. Only samples of that time show the node's own. */
+    @Nullable
+    Double compilerShare() throws IOException {
+        return event == ProfileEvent.CPU ? Double.valueOf(FlameSummary.compilerShare(all())) : clusterCompilerShare;
     }
 
     private Stacks ofAgents(final Stacks stacks) {

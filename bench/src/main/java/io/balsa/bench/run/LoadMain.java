@@ -35,7 +35,8 @@ public final class LoadMain {
 
     record Setup(String addresses, long clusterId, Map<String, String> settings, boolean prepares) {}
 
-    record Order(LoadSpec load, @Nullable String hlog) {}
+    /** An order without a load disconnects the generator. Its next request is a setup again. */
+    record Order(@Nullable LoadSpec load, @Nullable String hlog) {}
 
     /**
      * Starts and connects a generator on each load machine of a cluster. The first one builds the initial state of the workload.
@@ -60,6 +61,13 @@ public final class LoadMain {
                     tick.run();
                     cluster.check();
                 });
+        return connect(sender, cluster, settings);
+    }
+
+    /** Connects new or disconnected generators, and builds the initial state of the workload. */
+    public static Started connect(
+            final LoadProcesses sender, final ProcessCluster cluster, final BenchSettings settings)
+            throws IOException, InterruptedException {
         final IntFunction<Object> setups = i -> {
             final String seed = Integer.toString(settings.integer(BenchSetting.WORKLOAD_SEED) ^ i);
             final BenchSettings own = settings.with(BenchSetting.WORKLOAD_SEED, seed);
@@ -70,7 +78,13 @@ public final class LoadMain {
 
     /** Runs loads until the input ends. */
     public static void main(final String[] arguments) {
-        Worker.serve(LoadMain::serve);
+        Worker.serve(caller -> {
+            while (true) {
+                serve(caller);
+                // Only a collection releases the direct buffers of the old clients.
+                System.gc();
+            }
+        });
     }
 
     private static void serve(final Worker.Caller caller) throws IOException, InterruptedException, ProfileException {
@@ -92,15 +106,21 @@ public final class LoadMain {
                 System.getProperty("java.vm.vendor"),
                 Runtime.version().toString()));
         sendLoads(caller, new LocalSender(port, settings));
+        port.close();
+        caller.answer(new Order(null, null));
     }
 
-    /** Serves the requests of {@link LoadProcesses#send}. */
+    /** Serves the requests of {@link LoadProcesses#send}, until {@link LoadProcesses#disconnect}. */
     public static void sendLoads(final Worker.Caller caller, final LoadSender loads)
             throws IOException, InterruptedException {
         while (true) {
             final Order order = caller.take(Order.class);
+            final LoadSpec load = order.load();
+            if (load == null) {
+                return;
+            }
             final String hlog = order.hlog();
-            caller.answer(loads.send(order.load(), hlog == null ? null : Path.of(hlog)));
+            caller.answer(loads.send(load, hlog == null ? null : Path.of(hlog)));
         }
     }
 }

@@ -61,6 +61,13 @@ public final class LoadProcesses implements LoadSender {
         return first;
     }
 
+    /** Closes the clients, and keeps their JVMs for {@link LoadMain#connect}. */
+    public void disconnect() throws IOException, InterruptedException {
+        for (final Worker generator : generators) {
+            generator.tell(new LoadMain.Order(null, null)).await(LoadMain.Order.class, GRACE_SECONDS);
+        }
+    }
+
     @Override
     public void close() {
         generators.forEach(generator -> generator.child().close());

@@ -26,6 +26,17 @@ interface Arena {
         return trials;
     }
 
+    /** Makes all further trials run in new processes. These warm up with the given candidates, of which the first is unchanged. */
+    default void renew(final List<Candidate> candidates) {}
+
+    /** Returns the time until the search should end. */
+    default double secondsLeft() {
+        return Double.POSITIVE_INFINITY;
+    }
+
+    /** Reports an interim result to the user. */
+    default void report(final String line) {}
+
     /** Returns what has distorted the trials, such as a busy machine; one line each. */
     default List<String> remarks() {
         return List.of();

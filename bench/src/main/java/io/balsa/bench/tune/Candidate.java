@@ -2,7 +2,6 @@ package io.balsa.bench.tune;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * A variant that the search measures: a profile with some changed settings.
@@ -23,13 +22,13 @@ record Candidate(String name, Map<String, Level> changes) {
         return labels;
     }
 
-    /** Returns the name and the changes as one line. */
+    /** Returns whether this candidate needs other JVMs than the profile. */
+    boolean changesFlags() {
+        return changes.values().stream().anyMatch(level -> !level.flags().isEmpty());
+    }
+
+    /** Returns the changes as one line. */
     String words() {
-        return changes.isEmpty()
-                ? name
-                : name + ": "
-                        + labels().entrySet().stream()
-                                .map(change -> change.getKey() + " " + change.getValue())
-                                .collect(Collectors.joining(", "));
+        return changes.isEmpty() ? "unchanged" : CandidateRecord.words(labels());
     }
 }

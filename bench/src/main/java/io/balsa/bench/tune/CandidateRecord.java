@@ -1,6 +1,7 @@
 package io.balsa.bench.tune;
 
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,4 +18,15 @@ public record CandidateRecord(
         Map<String, String> changes,
         int rounds,
         double estimate,
-        @Nullable String dropped) {}
+        @Nullable String dropped) {
+    /** Returns changes as a user writes them: {@code key=value} for a setting, and a JVM flag as it is. */
+    public static String words(final Map<String, String> changes) {
+        final StringJoiner words = new StringJoiner(", ");
+        changes.forEach((factor, value) -> {
+            for (final String key : factor.split(Factor.AND, -1)) {
+                words.add(value.startsWith("-") ? value : key + "=" + value);
+            }
+        });
+        return words.toString();
+    }
+}

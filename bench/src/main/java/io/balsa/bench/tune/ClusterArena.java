@@ -1,12 +1,22 @@
 package io.balsa.bench.tune;
 
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.probe.Warmup;
+import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.Profile;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.turns.ClusterArm;
-import io.balsa.bench.turns.ClusterTurns;
+import io.balsa.bench.turns.StartedArm;
 import io.balsa.bench.turns.Turn;
+import io.balsa.bench.turns.TurnRemarks;
+import io.balsa.client.ClientException;
+import io.balsa.compare.platform.Progress;
+import io.balsa.compare.report.Format;
+import io.balsa.kv.tools.NodeProfile;
+import io.balsa.rig.machine.ProcessUse;
+import io.balsa.tools.ClusterException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -14,19 +24,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.HdrHistogram.Histogram;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs trials on real clusters. Each trial has a new cluster. The clusters of a round warm up together, and take turns under each load.
+ * Runs trials on real clusters. Candidates with the same JVM flags share their JVMs, which are warmed up once.
  *
  * <p>Threading: one thread.
  */
 final class ClusterArena implements Arena, AutoCloseable {
-    /** Estimated time, in seconds, to start three node processes, wait until they elect a leader, and kill the processes. */
-    static final double OVERHEAD_SECONDS = 4;
+    /** JVMs are warm when the compiler was nearly idle in this many trials, taken together. */
+    private static final int WARM_TRIALS = 3;
+    /** How often a trial sends its loads before it fails as cold. */
+    private static final int ATTEMPTS = 30;
 
-    /** Limits the memory of a round. A larger round runs in groups of this many clusters. */
-    private static final int MOST_CLUSTERS = 3;
     /**
      * Minimum share of its rate that an open loop must reach. A normal run requires 99%. But in a trial of a few seconds, a single stall
      * at the end delays more than 1% of the commands. Accepting such a trial is safe, because its latencies include the delay.
@@ -37,117 +51,231 @@ final class ClusterArena implements Arena, AutoCloseable {
     private static final double NS_PER_US = 1e3;
 
     private final SearchSpace space;
-    private final ClusterSpec cluster;
-    private final TrialLoad load;
+    private final Profile profile;
     private final RunDirectory files;
-    private final ClusterTurns turns;
-    private final Map<String, String> failures = new HashMap<>();
-    private boolean isFirstCold;
+    private final Path dataPlace;
+    private final Progress progress;
+    private final double seconds;
+    private final Map<List<String>, TrialJvms> jvmsByFlags = new HashMap<>();
+    private final TurnRemarks remarks = new TurnRemarks();
+    private final Set<String> changedStatics = new TreeSet<>();
+    private List<Candidate> paths = List.of();
+    private TrialLoad load = TrialLoad.shortest(1);
+    private ProcessUse measured = ProcessUse.NONE;
     private int ratePerSecond;
     private int order;
+    private int starts;
 
     /**
-     * Creates an arena, which closes {@code turns}.
+     * What the first warm cluster has shown.
      *
-     * @param cluster the cluster of the unchanged profile
+     * @param capacity commands per second of the profile in a closed loop
+     * @param overheadSeconds duration of a trial without its loads
+     */
+    record Calibration(double capacity, double warmupSeconds, double overheadSeconds) {}
+
+    /** The loads of a trial. */
+    private record Loads(Turn closed, Turn open, ProcessUse use) {}
+
+    /**
      * @param files directory for raw latencies and the output of the nodes
+     * @param seconds duration of the search, on the clock of {@code progress}
      */
     ClusterArena(
             final SearchSpace space,
-            final ClusterSpec cluster,
-            final TrialLoad load,
+            final Profile profile,
             final RunDirectory files,
-            final ClusterTurns turns) {
+            final Path dataPlace,
+            final Progress progress,
+            final double seconds) {
         this.space = space;
-        this.cluster = cluster;
-        this.load = load;
+        this.profile = profile;
         this.files = files;
-        this.turns = turns;
-        turns.onFailure((name, cause) -> failures.put(
-                name, String.valueOf(cause.getMessage()).lines().findFirst().orElse("")));
+        this.dataPlace = dataPlace;
+        this.progress = progress;
+        this.seconds = seconds;
+    }
+
+    /** Sets the loads of all further trials. With the rate 0, each open loop derives its rate from the closed loop before it. */
+    void use(final TrialLoad trialLoad, final int rate) {
+        load = trialLoad;
+        ratePerSecond = rate;
+    }
+
+    @Override
+    public void renew(final List<Candidate> candidates) {
+        close();
+        paths = candidates;
+    }
+
+    @Override
+    public double secondsLeft() {
+        return seconds - progress.elapsedSeconds();
     }
 
     /**
-     * Measures the throughput of a profile in a closed loop.
+     * Warms up the JVMs of the unchanged profile, and then measures it.
      *
-     * @return commands per second
-     * @throws IllegalStateException if the throughput cannot be measured
+     * @throws IllegalStateException if the profile cannot be measured with warm code
      */
-    double capacity(final Candidate base) throws IOException, InterruptedException {
-        final LoadSpec closed = load.closed("capacity");
-        turns.start(List.of(arm(closed.name(), base)));
-        isFirstCold = turns.warmUp(List.of(closed)).values().stream().anyMatch(warmup -> warmup.remark() != null);
-        final Turn turn =
-                turns.round(arm -> arm.measure(closed, files).sustained()).get(closed.name());
-        if (turn == null) {
-            throw new IllegalStateException(failures.get(closed.name()));
+    Calibration calibrate() throws IOException, InterruptedException {
+        final TrialJvms jvms = warmJvms(profile.nodes());
+        final double warmAt = progress.elapsedSeconds();
+        final double[] loadSeconds = new double[1];
+        final Loads loads = jvms.run(profile.nodes(), arm -> {
+            final double from = progress.elapsedSeconds();
+            final Loads warm = sendUntilWarm(() -> send(arm, load, "capacity", null));
+            loadSeconds[0] = progress.elapsedSeconds() - from;
+            return warm;
+        });
+        return new Calibration(
+                loads.closed().sustained().sent().commandsPerSecond(),
+                warmAt,
+                progress.elapsedSeconds() - warmAt - loadSeconds[0]);
+    }
+
+    private TrialJvms warmJvms(final NodeProfile nodes) throws IOException, InterruptedException {
+        final TrialJvms kept = jvmsByFlags.get(nodes.jvmArguments());
+        if (kept != null && kept.isUsable()) {
+            return kept;
         }
-        return turn.sent().commandsPerSecond();
+        CloseHelper.close(kept);
+        final String name = "%04d".formatted(++starts);
+        final TrialJvms jvms = new TrialJvms(
+                new ClusterArm(
+                        name,
+                        ClusterSpec.of(profile).withNodes(nodes),
+                        List.of(),
+                        files.nodes().resolve(name)),
+                profile.settings(),
+                dataPlace,
+                progress::tick);
+        jvmsByFlags.put(nodes.jvmArguments(), jvms);
+        return warmUp(jvms) ? jvms : warmJvms(nodes);
     }
 
-    /** Returns whether the warm-up of {@link #capacity} reached its limit. */
-    boolean isFirstCold() {
-        return isFirstCold;
+    /**
+     * Runs short trials of all candidates in turn, because the JVM discards compiled code when a setting or a launch takes a new path.
+     * Returns false if a candidate has broken the JVMs. Later warm-ups leave out a candidate that has failed.
+     */
+    private boolean warmUp(final TrialJvms jvms) throws IOException, InterruptedException {
+        progress.result("warming up new JVMs");
+        final double set = profile.settings().number(BenchSetting.WARMUP_LIMIT_SECONDS);
+        final double from = progress.elapsedSeconds();
+        final List<ProcessUse> uses = new ArrayList<>();
+        while (true) {
+            final Candidate candidate = paths.get(uses.size() % paths.size());
+            try {
+                uses.add(jvms.run(
+                                space.profile(candidate),
+                                arm -> send(arm, TrialLoad.shortest(load.outstanding()), "warmup", null))
+                        .use());
+            } catch (final IllegalStateException | ClusterException | ClientException e) {
+                if (candidate.changes().isEmpty()) {
+                    throw e;
+                }
+                progress.result(candidate.words() + ": FAILED: " + firstLine(e));
+                paths = paths.stream().filter(other -> !other.equals(candidate)).toList();
+                if (!jvms.isUsable()) {
+                    return false;
+                }
+                continue;
+            }
+            noteStatics(jvms);
+            final double spent = progress.elapsedSeconds() - from;
+            final Double share = uses.stream()
+                    .skip(Math.max(0, uses.size() - WARM_TRIALS))
+                    .reduce(ProcessUse.NONE, ProcessUse::plus)
+                    .compilerShare();
+            final boolean isOver = spent >= (set > 0 ? set : share == null ? seconds / 4 : seconds);
+            // Newly loaded classes are compiled in each trial, so such JVMs never become idle between two launches.
+            final boolean isWarm = share == null ? isOver : !Warmup.isCold(share) || !changedStatics.isEmpty();
+            if (isWarm && uses.size() >= paths.size()) {
+                progress.result("warmed up for %.0f s".formatted(spent));
+                return true;
+            }
+            if (isOver && !isWarm) {
+                throw new IllegalStateException(
+                        "the code did not get warm: seconds=%.0f, compiler=%s; stop other programs, or raise %s"
+                                .formatted(
+                                        spent,
+                                        Format.share(Objects.requireNonNull(share)),
+                                        set > 0 ? BenchSetting.WARMUP_LIMIT_SECONDS.key() : "--minutes"));
+            }
+        }
     }
 
-    /** Sets the rate of all open loops. */
-    void keepRate(final int rate) {
-        ratePerSecond = rate;
+    private void noteStatics(final TrialJvms jvms) {
+        if (changedStatics.addAll(jvms.changedStatics())) {
+            progress.result(staticsRemark());
+        }
+    }
+
+    private String staticsRemark() {
+        return "the service has static state, so each trial loads and warms its classes anew: fields=" + changedStatics
+                + "; use instance fields for a faster search";
+    }
+
+    /** Without files, the loads are a rehearsal. Their rate then stays below the throughput, so that it cannot overload cold nodes. */
+    private Loads send(
+            final StartedArm arm, final TrialLoad lengths, final String name, final @Nullable RunDirectory into)
+            throws IOException, InterruptedException {
+        final ProcessUse before = arm.use();
+        final Turn closed = arm.measure(lengths.closed(name + "-closed"), into);
+        final int safe = TuneRun.defaultRate(closed.sent().commandsPerSecond());
+        final int rate = into != null ? ratePerSecond : ratePerSecond == 0 ? safe : Math.min(ratePerSecond, 2 * safe);
+        final Turn open = arm.measure(lengths.open(name + "-open", rate), into);
+        return new Loads(closed, open, arm.use().since(before));
+    }
+
+    private interface Attempt {
+        Loads send() throws IOException, InterruptedException;
+    }
+
+    private static Loads sendUntilWarm(final Attempt attempt) throws IOException, InterruptedException {
+        for (int i = 0; i < ATTEMPTS; i++) {
+            final Loads loads = attempt.send();
+            if (!Warmup.isCold(loads.use().compilerShare())) {
+                return loads;
+            }
+        }
+        throw new IllegalStateException("the compiler worked during each repetition of a trial: repetitions=" + ATTEMPTS
+                + "; stop other programs, or raise --minutes");
     }
 
     @Override
     public TrialRecord measure(final Phase phase, final int round, final Candidate candidate)
             throws IOException, InterruptedException {
-        return inTurns(phase, round, List.of(candidate)).get(0);
-    }
-
-    @Override
-    public List<TrialRecord> compare(final Phase phase, final int round, final List<Candidate> candidates)
-            throws IOException, InterruptedException {
-        final List<TrialRecord> trials = new ArrayList<>();
-        for (int from = 0; from < candidates.size(); from += MOST_CLUSTERS) {
-            trials.addAll(
-                    inTurns(phase, round, candidates.subList(from, Math.min(candidates.size(), from + MOST_CLUSTERS))));
-        }
-        return trials;
-    }
-
-    private List<TrialRecord> inTurns(final Phase phase, final int round, final List<Candidate> candidates)
-            throws IOException, InterruptedException {
         final Instant startedAt = Instant.now();
-        final List<ClusterArm> arms = new ArrayList<>();
-        candidates.forEach(candidate -> arms.add(arm("%04d".formatted(order + arms.size() + 1), candidate)));
-        turns.start(arms);
-        turns.warmUp(List.of(load.closed("warmup"), load.open("warmup", ratePerSecond)));
-        final Map<String, Turn> closed = turns.round(
-                arm -> arm.measure(load.closed(arm.name() + "-closed"), files).sustained());
-        final Map<String, Figures> figures = turns.round(arm -> figures(
-                Objects.requireNonNull(closed.get(arm.name())),
-                arm.measure(load.open(arm.name() + "-open", ratePerSecond), files)));
-        final double seconds = startedAt.until(Instant.now(), ChronoUnit.MILLIS) / 1e3 / arms.size();
-        final List<TrialRecord> trials = new ArrayList<>();
-        for (final Candidate candidate : candidates) {
-            final String name = arms.get(trials.size()).name();
-            trials.add(new TrialRecord(
-                    ++order,
-                    phase,
-                    round,
-                    candidate.name(),
-                    candidate.labels(),
-                    startedAt.truncatedTo(ChronoUnit.SECONDS).toString(),
-                    seconds,
-                    figures.get(name),
-                    failures.remove(name)));
+        final String name = "%04d".formatted(++order);
+        Figures figures = null;
+        String failure = null;
+        try {
+            final NodeProfile nodes = space.profile(candidate);
+            final TrialJvms jvms = warmJvms(nodes);
+            final Loads loads = jvms.run(nodes, arm -> sendUntilWarm(() -> send(arm, load, name, files)));
+            noteStatics(jvms);
+            figures = figures(loads.closed().sustained(), loads.open());
+            measured = measured.plus(loads.use());
+            remarks.add("all trials", loads.closed());
+            remarks.add("all trials", loads.open());
+        } catch (final IllegalStateException | ClusterException | ClientException e) {
+            failure = firstLine(e);
         }
-        return trials;
+        return new TrialRecord(
+                order,
+                phase,
+                round,
+                candidate.name(),
+                candidate.labels(),
+                startedAt.truncatedTo(ChronoUnit.SECONDS).toString(),
+                startedAt.until(Instant.now(), ChronoUnit.MILLIS) / 1e3,
+                figures,
+                failure);
     }
 
-    private ClusterArm arm(final String name, final Candidate candidate) {
-        return new ClusterArm(
-                name,
-                cluster.withNodes(space.profile(candidate)),
-                List.of(),
-                files.nodes().resolve(name));
+    private static String firstLine(final RuntimeException failure) {
+        return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     }
 
     private Figures figures(final Turn closed, final Turn open) {
@@ -165,11 +293,22 @@ final class ClusterArena implements Arena, AutoCloseable {
 
     @Override
     public List<String> remarks() {
-        return turns.remarks();
+        final List<String> lines = new ArrayList<>(remarks.lines());
+        final Double share = measured.compilerShare();
+        lines.add(
+                share == null
+                        ? "the code may be cold: only Linux reports the time of the JIT compiler"
+                        : "the compiler's share of the measured trials was " + Format.share(share));
+        if (!changedStatics.isEmpty()) {
+            lines.add(staticsRemark());
+        }
+        return lines;
     }
 
     @Override
     public void close() {
-        turns.close();
+        final List<TrialJvms> all = List.copyOf(jvmsByFlags.values());
+        jvmsByFlags.clear();
+        CloseHelper.closeAll(all);
     }
 }

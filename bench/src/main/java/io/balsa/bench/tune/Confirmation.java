@@ -40,7 +40,7 @@ record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> r
             @Nullable Figures base,
             @Nullable Figures again,
             @Nullable Figures winner) {
-        private boolean isComplete() {
+        boolean isComplete() {
             return base != null && again != null && winner != null;
         }
     }

@@ -2,6 +2,7 @@ package io.balsa.bench.tune;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -62,6 +63,15 @@ public enum Objective {
 
     /** Returns the cost: the logarithm of the value to minimise. */
     abstract double cost(Figures figures);
+
+    /** Describes a difference of costs as the change of the figure, such as {@code throughput +25%}. */
+    public String gain(final double cost) {
+        return String.format(
+                Locale.ROOT,
+                "%s %+.0f%%",
+                this == THROUGHPUT ? word : this == BALANCED ? "overall cost" : figure,
+                100 * Math.expm1(this == THROUGHPUT ? -cost : cost));
+    }
 
     /** Returns the name that the command line uses. */
     public String word() {

@@ -28,6 +28,9 @@ final class Race {
     /** A failed trial gets the highest cost of its round, plus this penalty. The penalty stands for a result that is twice as bad. */
     private static final double FAILED = Math.log(2);
 
+    /** An earlier challenger has fewer changes. It wins if it has not dropped out, and has this share of the best gain. */
+    private static final double ENOUGH = 0.7;
+
     private final String base;
     private final Map<String, Runner> runners = new LinkedHashMap<>();
     private int rounds;
@@ -176,6 +179,8 @@ final class Race {
      * better than the profile.
      */
     Optional<String> winner() {
-        return Optional.of(leader()).filter(name -> !name.equals(base));
+        return running().stream()
+                .filter(name -> estimate(name) < 0 && estimate(name) <= ENOUGH * estimate(leader()))
+                .findFirst();
     }
 }

@@ -4,7 +4,6 @@ import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Wraps another arena, and prints and saves the results of each trial. */
 final class RecordingArena implements Arena {
@@ -27,23 +26,27 @@ final class RecordingArena implements Arena {
     @Override
     public TrialRecord measure(final Phase phase, final int round, final Candidate candidate)
             throws IOException, InterruptedException {
-        return compare(phase, round, List.of(candidate)).get(0);
+        progress.phase(phase.name().toLowerCase(Locale.ROOT) + " " + round + ": " + candidate.words(), trialSeconds);
+        final TrialRecord trial = arena.measure(phase, round, candidate);
+        directory.append(trial);
+        final Figures figures = trial.figures();
+        progress.result(figures == null ? "FAILED: " + trial.failure() : words(figures));
+        return trial;
     }
 
     @Override
-    public List<TrialRecord> compare(final Phase phase, final int round, final List<Candidate> candidates)
-            throws IOException, InterruptedException {
-        final String names = candidates.stream().map(Candidate::words).collect(Collectors.joining("; "));
-        progress.phase(
-                phase.name().toLowerCase(Locale.ROOT) + " " + round + ", " + names, candidates.size() * trialSeconds);
-        final List<TrialRecord> trials = arena.compare(phase, round, candidates);
-        for (final TrialRecord trial : trials) {
-            directory.append(trial);
-            final Figures figures = trial.figures();
-            progress.result(
-                    trial.candidate() + ": " + (figures == null ? "FAILED: " + trial.failure() : words(figures)));
-        }
-        return trials;
+    public void renew(final List<Candidate> candidates) {
+        arena.renew(candidates);
+    }
+
+    @Override
+    public double secondsLeft() {
+        return arena.secondsLeft();
+    }
+
+    @Override
+    public void report(final String line) {
+        progress.step(line);
     }
 
     private static String words(final Figures figures) {

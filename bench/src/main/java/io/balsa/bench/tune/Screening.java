@@ -172,6 +172,16 @@ record Screening(List<Effect> effects, double error, double margin) {
         return challengers;
     }
 
+    /**
+     * Returns the candidate of a search without a race: the best change, and all others that helped beyond the noise. There is none if the
+     * best change gained less than one standard error.
+     */
+    List<Candidate> clearGains(final SearchSpace space) {
+        return effects.stream().anyMatch(effect -> effect.objective() < -error)
+                ? new Screening(effects, margin, margin).challengers(space, 1)
+                : List.of();
+    }
+
     private static Level levelOf(final SearchSpace space, final Effect effect) {
         return space.factor(effect.factor()).alternatives().stream()
                 .filter(level -> level.label().equals(effect.level()))

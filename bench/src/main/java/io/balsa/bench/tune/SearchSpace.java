@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A profile, and the changes that a search may make to it on a machine.
@@ -24,6 +25,7 @@ public final class SearchSpace {
     /** Cores needed if every busy thread spins: two per node (duty cycle and sync thread), and two for the load generator. */
     private static final int CORES_TO_SPIN = 2 * Topology.DEFAULT.nodes() + 2;
 
+    private static final Properties DEFAULTS = NodeProfile.ofDefaults().effectiveProperties();
     private static final String COLLECTOR = "-XX:[+-]Use\\w+GC";
     private static final String HUGE_PAGES = "-XX:[+-]UseTransparentHugePages";
 
@@ -43,6 +45,19 @@ public final class SearchSpace {
      */
     public static SearchSpace of(final NodeProfile base, final int cores) {
         final SearchSpace space = new SearchSpace(base);
+        space.values("thread that syncs", List.of("threading.mode"), "SHARED_INLINE_SYNC", "SHARED");
+        space.values("requests and entries per duty cycle", List.of("ingress.batch", "apply.batch"), "128", "8192");
+        space.values("messages in flight to a follower", List.of("inflight.max"), "16", "64");
+        space.values("maximum bytes of entries in a message", List.of("append.max.bytes"), "64k", "1m");
+        space.values(
+                "whether a leader may apply entries before it has synced them", List.of("apply.before.persist"), "0");
+        space.values("whether a new commit index is sent at once", List.of("commit.eager"), "1");
+        space.values(
+                "time without work before a thread sleeps",
+                List.of("idle.spin.us"),
+                "20",
+                cores >= CORES_TO_SPIN ? "1000000" : "100");
+        space.values("size of a log segment", List.of("segment.bytes"), "256m", "16m");
         space.flag(
                 "GC",
                 "garbage collector",
@@ -51,32 +66,35 @@ public final class SearchSpace {
                 "-XX:+UseParallelGC",
                 "-XX:+UseZGC",
                 "-XX:+UseSerialGC");
-        space.flag("pages", "huge pages for the heap", HUGE_PAGES, "small", "-XX:+UseTransparentHugePages");
-        space.values("sync", "thread that syncs", List.of("threading.mode"), "SHARED_INLINE_SYNC", "SHARED");
-        space.values(
-                "own sync",
-                "whether a leader may apply entries before it has synced them",
-                List.of("apply.before.persist"),
-                "0",
-                "1");
-        if (cores >= CORES_TO_SPIN) {
-            space.values("idle", "time without work before a thread sleeps", List.of("idle.spin.us"), "20", "1000000");
-        } else {
-            space.values("idle", "time without work before a thread sleeps", List.of("idle.spin.us"), "20", "100");
-        }
-        space.values(
-                "batch",
-                "requests and entries per duty cycle",
-                List.of("ingress.batch", "apply.batch"),
-                "128",
-                "8192",
-                "1024");
-        space.values(
-                "message", "maximum bytes of entries in a message", List.of("append.max.bytes"), "64k", "1m", "256k");
-        space.values("window", "messages in flight to a follower", List.of("inflight.max"), "16", "64", "256");
-        space.values("segment", "size of a log segment", List.of("segment.bytes"), "256m", "16m", "64m");
-        space.values("commit", "whether a new commit index is sent at once", List.of("commit.eager"), "1", "0");
+        space.flag("huge pages", "pages of the heap", HUGE_PAGES, "off", "-XX:+UseTransparentHugePages");
         return space;
+    }
+
+    /** Returns the most promising factors: first the settings that differ from their defaults, and last the JVM flags. */
+    SearchSpace first(final int count) {
+        final SearchSpace space = new SearchSpace(base);
+        factors.stream().limit(count).forEach(space.factors::add);
+        return space;
+    }
+
+    /** Returns the number of factors that are node settings. */
+    int settings() {
+        return (int) factors.stream().filter(factor -> !factor.isFlag()).count();
+    }
+
+    /** Returns a few candidates that take the paths of all levels. The first one is unchanged. */
+    List<Candidate> paths() {
+        final List<Candidate> paths = new ArrayList<>(List.of(Candidate.unchanged("warm-up")));
+        // A level may turn off the path of another one, so only half of the factors change together.
+        for (int path = 0; path < 4; path++) {
+            final Map<String, Level> changes = new LinkedHashMap<>();
+            for (int i = path % 2; i < factors.size(); i += 2) {
+                final List<Level> levels = factors.get(i).alternatives();
+                changes.put(factors.get(i).name(), levels.get(path / 2 % levels.size()));
+            }
+            paths.add(new Candidate("warm-up", changes));
+        }
+        return paths;
     }
 
     /** Returns the factors. */
@@ -126,19 +144,20 @@ public final class SearchSpace {
                 name,
                 meaning,
                 replaced,
-                brief(before),
+                before,
                 List.of(alternatives).stream()
                         .filter(flag -> !flag.equals(before))
                         .limit(2)
-                        .map(flag -> new Level(brief(flag), Map.of(), List.of(flag)))
+                        .map(flag -> new Level(flag, Map.of(), List.of(flag)))
                         .toList()));
     }
 
-    /** Adds a factor that sets several node settings to the same value. The factor gets at most two alternative values. */
-    private void values(
-            final String name, final String meaning, final List<String> keys, final String... alternatives) {
+    /** Adds a factor that sets several node settings to the same value. It gets at most two other values, the default first. */
+    private void values(final String meaning, final List<String> keys, final String... alternatives) {
+        final String byDefault = compact(keys.get(0), DEFAULTS.getProperty(keys.get(0)));
         final List<Level> levels = new ArrayList<>();
-        for (final String value : alternatives) {
+        for (final String value :
+                Stream.concat(Stream.of(byDefault), Stream.of(alternatives)).toList()) {
             final Map<String, String> properties = new LinkedHashMap<>();
             keys.forEach(key -> properties.put(key, value));
             final Properties found = effectiveWith(properties);
@@ -151,7 +170,11 @@ public final class SearchSpace {
                 .map(key -> compact(key, effective.getProperty(key)))
                 .distinct()
                 .collect(Collectors.joining(", "));
-        add(new Factor(name, meaning, "", before, levels));
+        if (!levels.isEmpty()) {
+            factors.add(
+                    before.equals(byDefault) ? factors.size() : 0,
+                    new Factor(String.join(Factor.AND, keys), meaning, "", before, levels));
+        }
     }
 
     private void add(final Factor factor) {
@@ -160,17 +183,16 @@ public final class SearchSpace {
         }
     }
 
-    /** Returns all effective node settings of the profile, after the given changes. */
+    /** Returns all effective node settings of the profile, after the given changes. Changes that conflict with it have no effect. */
     private Properties effectiveWith(final Map<String, String> changed) {
         final Properties properties = new Properties();
         properties.putAll(base.nodeProperties());
         properties.putAll(changed);
-        return new NodeProfile(List.of(), properties).effectiveProperties();
-    }
-
-    /** Shortens a flag for display. For example, {@code -XX:+UseZGC} becomes {@code ZGC}. */
-    private static String brief(final String flag) {
-        return flag.replaceAll("^-XX:[+]Use", "").replaceAll("^-XX:-Use", "no ");
+        try {
+            return new NodeProfile(List.of(), properties).effectiveProperties();
+        } catch (final IllegalArgumentException e) {
+            return effective;
+        }
     }
 
     /**

@@ -37,10 +37,13 @@ public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, in
         final int confirmBlocks =
                 Math.max(Confirmation.fewestBlocks(), (int) (CONFIRM_SHARE * trials / CONFIRM_TRIALS));
         final int left = trials - screenBlocks * ScreenDesign.TRIALS - confirmBlocks * CONFIRM_TRIALS;
-        final int runners = Math.max(FEWEST_CHALLENGERS + 1, left / Race.fewestRounds());
+        if (left < Race.fewestRounds() * (FEWEST_CHALLENGERS + 1)) {
+            // Without time for a race, the screen alone chooses the candidate to confirm.
+            return new TunePlan(trialSeconds, screenBlocks, 0, 1, confirmBlocks + Math.max(0, left) / CONFIRM_TRIALS);
+        }
+        final int runners = left / Race.fewestRounds();
         final int challengers = Math.min(MOST_CHALLENGERS, runners - 1);
-        final int fewestRaceTrials = Race.fewestRounds() * (challengers + 1);
-        return new TunePlan(trialSeconds, screenBlocks, Math.max(left, fewestRaceTrials), challengers, confirmBlocks);
+        return new TunePlan(trialSeconds, screenBlocks, left, challengers, confirmBlocks);
     }
 
     /** Returns the total number of trials. */

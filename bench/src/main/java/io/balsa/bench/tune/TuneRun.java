@@ -1,13 +1,10 @@
 package io.balsa.bench.tune;
 
-import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.Topology;
 import io.balsa.bench.load.Workloads;
 import io.balsa.bench.profile.BenchSetting;
-import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.result.RunDirectory;
-import io.balsa.bench.turns.ClusterTurns;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.platform.Progress;
 import io.balsa.disk.PathText;
@@ -31,6 +28,9 @@ public final class TuneRun {
      */
     private static final double RATE_SHARE = 0.3;
 
+    /** How often a trial sends its loads on average. It repeats them if the compiler was at work. */
+    private static final double REPETITIONS = 1.3;
+
     private static final double SECONDS_PER_MINUTE = 60;
 
     private final TuneRequest request;
@@ -39,8 +39,8 @@ public final class TuneRun {
     private final TuningDirectory directory;
     private final Path dataPlace;
     private final Instant startedAt;
-    private final PrintStream out;
-    private final boolean terminal;
+    private final Progress progress;
+    private double warmupSeconds;
 
     /**
      * The parameters of a search.
@@ -75,8 +75,8 @@ public final class TuneRun {
         directory = TuningDirectory.in(files);
         this.dataPlace = dataPlace;
         this.startedAt = startedAt;
-        this.out = out;
-        this.terminal = terminal;
+        progress = new Progress(out, terminal, System::nanoTime, Double.POSITIVE_INFINITY)
+                .endingBy(SECONDS_PER_MINUTE * request.minutes());
     }
 
     /**
@@ -91,77 +91,49 @@ public final class TuneRun {
         final Profile from = request.from();
         final Topology topology = Topology.of(from.settings());
         // The search space counts the cores for three nodes. Each further node needs two of them.
-        final SearchSpace space =
+        final SearchSpace all =
                 SearchSpace.of(from.nodes(), environment.cores() - 2 * (topology.nodes() - Topology.DEFAULT.nodes()));
-        final TrialLoad load = TrialLoad.of(
-                request.minutes(),
-                from.settings().integers(BenchSetting.CLOSED_OUTSTANDING).stream()
-                        .mapToInt(Integer::intValue)
-                        .max()
-                        .orElse(64));
-        final Progress silent = new Progress(out, terminal, System::nanoTime, 0).silent();
-        final ClusterTurns turns = new ClusterTurns(withWarmup(from.settings(), load), dataPlace, silent);
-        try (ClusterArena arena = new ClusterArena(space, ClusterSpec.of(from), load, files, turns)) {
-            out.printf("measuring the throughput of %s: up to %.0f s%n", from.name(), longestTrialSeconds(load));
-            final int rate = rateFor(arena.capacity(Candidate.unchanged(from.name())));
-            arena.keepRate(rate);
-            if (arena.isFirstCold()) {
-                out.println(
-                        "warning: the first cluster did not get warm, so this search will partly measure the compiler; "
-                                + (from.settings().number(BenchSetting.WARMUP_LIMIT_SECONDS) > 0
-                                        ? "raise " + BenchSetting.WARMUP_LIMIT_SECONDS.key()
-                                        : "raise --minutes (two cores need about 60)"));
+        final int outstanding = from.settings().integers(BenchSetting.CLOSED_OUTSTANDING).stream()
+                .max(Integer::compare)
+                .orElse(64);
+        final double seconds = SECONDS_PER_MINUTE * request.minutes();
+        try (ClusterArena arena = new ClusterArena(all, from, files, dataPlace, progress, seconds)) {
+            progress.phase("warm up with all settings to try, and measure the throughput of " + from.name(), 0);
+            arena.use(TrialLoad.shortest(outstanding), request.goal().ratePerSecond());
+            arena.renew(TuneScope.settingsOf(all, request.minutes()).paths());
+            final ClusterArena.Calibration warm = arena.calibrate();
+            warmupSeconds = warm.warmupSeconds();
+            final int rate = rateFor(warm.capacity());
+            final TuneScope scope = TuneScope.of(all, request.minutes(), warmupSeconds);
+            final TrialLoad load = TrialLoad.of(scope.trialsSeconds(), warm.overheadSeconds(), outstanding);
+            final TunePlan plan =
+                    TunePlan.of(scope.trialsSeconds(), REPETITIONS * load.seconds() + warm.overheadSeconds());
+            arena.use(load, rate);
+            progress.result("%,.0f commands/s; open loop at %,d/s, %d trials of %.1f s"
+                    .formatted(warm.capacity(), rate, plan.trials(), plan.trialSeconds()));
+            scope.remarks().forEach(progress::result);
+            if (plan.seconds() > scope.trialsSeconds()) {
+                final double needed = seconds + plan.seconds() - scope.trialsSeconds();
+                progress.endingBy(needed)
+                        .result(
+                                "the warm-up is slow here: if there is a winner to confirm, the search takes about %.0f s"
+                                        .formatted(needed));
             }
-            final double overheadSeconds = Math.max(1, silent.elapsedSeconds() - load.seconds() + load.openSeconds());
-            final TunePlan plan = TunePlan.of(
-                    SECONDS_PER_MINUTE * request.minutes() - silent.elapsedSeconds(), load.seconds() + overheadSeconds);
-            out.printf(
-                    "%d factors, open loop at %,d/s, %d trials of %.1f s: planned for %.0f s, up to %.0f s%n",
-                    space.size(),
-                    rate,
-                    plan.trials(),
-                    plan.trialSeconds(),
-                    plan.seconds(),
-                    plan.trials() * longestTrialSeconds(load, plan));
-            return search(space, load, rate, arena, plan);
+            return search(scope, load, rate, arena, plan);
         }
-    }
-
-    private double longestTrialSeconds(final TrialLoad load) {
-        return ClusterTurns.warmupSeconds(withWarmup(request.from().settings(), load))
-                + load.seconds()
-                - load.warmupSeconds()
-                + ClusterArena.OVERHEAD_SECONDS;
-    }
-
-    /** The plan rests on the first cluster. Later ones may warm up for longer. */
-    private double longestTrialSeconds(final TrialLoad load, final TunePlan plan) {
-        return Math.max(plan.trialSeconds(), longestTrialSeconds(load));
-    }
-
-    /** Unless the profile sets a limit, a warm-up may take all the time that the fewest trials of a search leave. */
-    private BenchSettings withWarmup(final BenchSettings settings, final TrialLoad load) {
-        final double spare =
-                SECONDS_PER_MINUTE * request.minutes() / TunePlan.of(0, 1).trials()
-                        - load.seconds()
-                        - ClusterArena.OVERHEAD_SECONDS;
-        final double set = settings.number(BenchSetting.WARMUP_LIMIT_SECONDS);
-        final double limit = set > 0 ? set : load.warmupSeconds() + Math.max(0, spare);
-        return settings.with(BenchSetting.WARMUP_SECONDS, Double.toString(load.warmupSeconds()))
-                .with(BenchSetting.WARMUP_LIMIT_SECONDS, Long.toString((long) Math.ceil(limit)));
     }
 
     /** Runs the search, using {@code arena} for its trials. Writes all files except {@code env.json}. */
     TuningRecord search(
-            final SearchSpace space, final TrialLoad load, final int rate, final Arena arena, final TunePlan plan)
+            final TuneScope scope, final TrialLoad load, final int rate, final Arena arena, final TunePlan plan)
             throws IOException, InterruptedException {
-        final Progress progress =
-                new Progress(out, terminal, System::nanoTime, plan.trials() * longestTrialSeconds(load, plan));
-        final Arena recording = new RecordingArena(arena, directory, progress, longestTrialSeconds(load, plan));
+        final SearchSpace space = scope.space();
+        final Arena recording = new RecordingArena(arena, directory, progress, plan.trialSeconds());
         final TuneResult result =
                 new Tuner(space, request.objective(), request.from().name(), recording, request.seed()).run(plan);
         progress.finish();
         final List<String> reasons = new ArrayList<>(result.reasons());
+        reasons.addAll(scope.remarks());
         reasons.addAll(arena.remarks());
         final Topology topology = Topology.of(request.from().settings());
         if (!topology.equals(Topology.DEFAULT)) {
@@ -178,7 +150,11 @@ public final class TuneRun {
                                     + " raise closed.outstanding, or first tune with --objective throughput")
                             .formatted(stated, capacity));
         }
-        return stated > 0 ? stated : roundRate(RATE_SHARE * capacity);
+        return stated > 0 ? stated : defaultRate(capacity);
+    }
+
+    static int defaultRate(final double capacity) {
+        return roundRate(RATE_SHARE * capacity);
     }
 
     /** Rounds a rate to two significant digits, to make it readable. */
@@ -222,7 +198,7 @@ public final class TuneRun {
                         request.from().settings().integer(BenchSetting.COMMAND_BYTES),
                         load.outstanding(),
                         rate,
-                        load.warmupSeconds(),
+                        warmupSeconds,
                         load.closedSeconds(),
                         load.openSeconds()),
                 result.screening().effects(),

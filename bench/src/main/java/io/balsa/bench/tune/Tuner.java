@@ -3,6 +3,7 @@ package io.balsa.bench.tune;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Tuner {
     private static final String AGAIN = " again";
+    /** Blocks beyond the plan, if failed trials leave too few for a decision. */
+    private static final int SPARE_BLOCKS = 3;
 
     private final SearchSpace space;
     private final Objective objective;
@@ -51,7 +54,13 @@ final class Tuner {
      */
     TuneResult run(final TunePlan plan) throws IOException, InterruptedException {
         final Screening screening = screen(plan.screenBlocks());
-        final List<Candidate> challengers = screening.challengers(space, plan.challengers());
+        final List<Candidate> challengers =
+                plan.raceTrials() == 0 ? screening.clearGains(space) : screening.challengers(space, plan.challengers());
+        screening.effects().stream()
+                .min(Comparator.comparingDouble(Effect::objective))
+                .filter(best -> !challengers.isEmpty())
+                .ifPresent(best ->
+                        reportBest(CandidateRecord.words(Map.of(best.factor(), best.level())), best.objective()));
         final Race race =
                 new Race(base.name(), challengers.stream().map(Candidate::name).toList());
         final int spent = run(race, challengers, plan.raceTrials());
@@ -63,7 +72,9 @@ final class Tuner {
                         race.estimate(challenger.name()),
                         race.dropped(challenger.name())))
                 .toList();
-        final Optional<Candidate> winner = race.winner().flatMap(name -> named(challengers, name));
+        final Optional<Candidate> winner = plan.raceTrials() == 0
+                ? challengers.stream().findFirst()
+                : race.winner().flatMap(name -> named(challengers, name));
         if (winner.isEmpty()) {
             return new TuneResult(
                     screening,
@@ -82,6 +93,10 @@ final class Tuner {
                 confirmation.verdicts(),
                 confirmation.better(),
                 confirmation.reasons());
+    }
+
+    private void reportBest(final String changes, final double cost) {
+        arena.report("best so far: " + changes + ": " + objective.gain(cost) + ", not confirmed yet");
     }
 
     private static Optional<Candidate> named(final List<Candidate> candidates, final String name) {
@@ -125,6 +140,11 @@ final class Tuner {
             }
             spent += order.size();
             race.add(costs);
+            race.winner()
+                    .flatMap(name -> named(challengers, name))
+                    .ifPresentOrElse(
+                            best -> reportBest(best.words(), race.estimate(best.name())),
+                            () -> arena.report("best so far: the unchanged profile"));
         }
         return spent;
     }
@@ -132,7 +152,16 @@ final class Tuner {
     private Confirmation confirm(final Candidate winner, final int blocks) throws IOException, InterruptedException {
         final Candidate again = new Candidate(base.name() + AGAIN, base.changes());
         final List<Confirmation.Block> measured = new ArrayList<>();
-        for (int block = 1; block <= blocks; block++) {
+        for (int block = 1; block <= blocks + SPARE_BLOCKS; block++) {
+            final long complete =
+                    measured.stream().filter(Confirmation.Block::isComplete).count();
+            if (complete >= Confirmation.fewestBlocks() && (block > blocks || arena.secondsLeft() <= 0)) {
+                break;
+            }
+            // Two JVMs differ by chance. If the winner has its own, only new ones make the blocks independent.
+            if (block == 1 || winner.changesFlags()) {
+                arena.renew(List.of(base, winner));
+            }
             final List<Candidate> order = new ArrayList<>(List.of(base, again, winner));
             Collections.shuffle(order, random);
             final Map<String, @Nullable Figures> figures = new HashMap<>();

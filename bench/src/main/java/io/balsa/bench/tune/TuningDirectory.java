@@ -20,7 +20,7 @@ import java.util.List;
  *     trials.ndjson       all trials, in the order in which they ended, {@link TrialRecord}
  *     env.json            the environment
  *     hlog/NNNN-LOAD.hlog raw latencies of every trial
- *     nodes/NNNN/         output of its nodes
+ *     nodes/NNNN/         output of each set of JVMs
  *     report/index.html   the page
  * </pre>
  */

@@ -60,7 +60,7 @@ public record TuningRecord(
      * @param commandBytes size of each command
      * @param outstanding number of outstanding commands in the warm-up and the closed loop
      * @param ratePerSecond rate of the open loop; by default 30% of the unchanged profile's throughput
-     * @param warmupSeconds length of the warm-up before the loops
+     * @param warmupSeconds length of the warm-up of the first JVMs
      * @param closedSeconds length of the closed loop; the first fifth is not measured
      * @param openSeconds length of the open loop; the first fifth is not measured
      */

@@ -16,8 +16,9 @@
  *   TuningDirectory, ProfileWriter the result files
  * </pre>
  *
- * <p><b>A trial</b> is a new cluster of three processes with a candidate's settings. The trial starts with a warm-up, which lasts until the
- * hot code is compiled. Then a closed loop measures the commands per second. Last, an open loop measures p99.9 and the processor time, at a
+ * <p><b>A trial</b> launches nodes with a candidate's settings and empty data, in JVMs that are already warm. Only other JVM flags
+ * and the confirmation get new JVMs.
+ * A closed loop measures the commands per second. Last, an open loop measures p99.9 and the processor time, at a
  * rate of 30% of the profile's throughput. That throughput is measured only once, so all candidates get the same rate and do the same work.
  * Only these three figures of a trial are used. All statistical tests compare whole trials.
  *

@@ -1,27 +1,19 @@
 package io.balsa.bench.turns;
 
 import io.balsa.bench.cluster.ProcessCluster;
-import io.balsa.bench.load.Outcomes;
-import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.result.Remarks;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.compare.platform.Progress;
-import io.balsa.compare.report.Format;
 import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /**
  * Gives turns to clusters of Balsa, under the workload of a profile.
@@ -33,12 +25,9 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
     private final BenchSettings settings;
     private final Path dataPlace;
     private final Progress progress;
-    private final List<Disturbance> disturbances = new ArrayList<>();
-    private final List<WarmupRecord> warmups = new ArrayList<>();
-    private final Map<String, Outcomes> outcomes = new TreeMap<>();
+    private final TurnRemarks remarks = new TurnRemarks();
     private BiConsumer<String, Turn> listener = (arm, turn) -> {};
     private boolean isWarming;
-    private ProcessUse measured = ProcessUse.NONE;
 
     /**
      * Creates an engine without clusters.
@@ -60,6 +49,7 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
                     ProcessCluster.create(dataPlace, Files.createDirectories(arm.logs()), arm.cluster());
             StartedArm started = null;
             try {
+                cluster.start();
                 started = new StartedArm(arm, cluster, settings, progress::tick, turn -> onTurn(arm.name(), turn));
                 return started;
             } finally {
@@ -102,7 +92,7 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
                 });
         isWarming = false;
         over.forEach((name, warmup) -> progress.result(name + ": " + warmup.describe()));
-        warmups.addAll(over.values());
+        over.values().forEach(remarks::add);
         return over;
     }
 
@@ -119,31 +109,12 @@ public final class ClusterTurns extends TurnEngine<StartedArm> {
     private void onTurn(final String arm, final Turn turn) {
         listener.accept(arm, turn);
         if (!isWarming) {
-            outcomes.merge(arm, turn.sent().outcomes(), Outcomes::plus);
-            Stream.ofNullable(turn.disturbance()).forEach(disturbances::add);
-            measured = measured.plus(new ProcessUse(turn.cpuNs(), turn.compilerNs()));
+            remarks.add(arm, turn);
         }
     }
 
     /** Returns what has distorted the turns so far, one line each: a busy machine, code that was not warm, or rejections. */
     public List<String> remarks() {
-        final List<String> remarks = new ArrayList<>();
-        Remarks.ofLoads(disturbances).forEach(remark -> remarks.add("the machine was busy: " + remark));
-        final List<String> cold = warmups.stream()
-                .flatMap(warmup -> Stream.ofNullable(warmup.remark()))
-                .toList();
-        if (!cold.isEmpty()) {
-            remarks.add(cold.size() + " of " + warmups.size() + " clusters were not warm: " + cold.get(0));
-        }
-        final Double share = measured.compilerShare();
-        if (share != null && Warmup.isCold(share)) {
-            remarks.add("the compiler used " + Format.share(share) + " of the processor time in the measured turns");
-        }
-        if (outcomes.values().stream().anyMatch(arm -> arm.rejected() > 0)) {
-            final StringJoiner shares = new StringJoiner(", ", "the rates include rejected operations: ", "");
-            outcomes.forEach((name, arm) -> shares.add(name + " " + arm.share(arm.rejected())));
-            remarks.add(shares.toString());
-        }
-        return remarks;
+        return remarks.lines();
     }
 }

@@ -13,6 +13,7 @@ import io.balsa.bench.stages.StageBreakdown;
 import io.balsa.bench.stages.StagePart;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.LatencyHistogram;
+import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.StageSample;
 import io.balsa.rig.JavaProgram;
 import io.balsa.rig.machine.ProcessUse;
@@ -21,13 +22,14 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** One start of an arm: its nodes and its client. Use it only within {@link ClusterTurns#round}. */
+/** One start of an arm: its nodes and its client. Use an arm of {@link ClusterTurns} only within a round. */
 public final class StartedArm implements TurnEngine.Participant {
     /** The time of a command outside the leader's stages: in the client, in the gateway, and between them. */
     private static final String OUTSIDE = "client and gateway";
@@ -38,11 +40,12 @@ public final class StartedArm implements TurnEngine.Participant {
     private final ProcessCluster cluster;
     private final LoadMain.Started client;
     private final LoadMeter meter;
-    private final ClusterWatch watch;
+    private final BenchSettings settings;
     private final Consumer<Turn> onMeasured;
+    private ClusterWatch watch;
 
-    /** The caller closes the cluster if this constructor fails. */
-    StartedArm(
+    /** Starts the client of a running cluster. The caller closes the cluster if this constructor fails. */
+    public StartedArm(
             final ClusterArm arm,
             final ProcessCluster cluster,
             final BenchSettings settings,
@@ -52,7 +55,7 @@ public final class StartedArm implements TurnEngine.Participant {
         name = arm.name();
         this.cluster = cluster;
         this.onMeasured = onMeasured;
-        cluster.start();
+        this.settings = settings;
         final JavaProgram nodes = arm.cluster().program();
         final JavaProgram program =
                 JavaProgram.of(LoadMain.class).withJava(nodes.java()).withClassPath(nodes.classPath());
@@ -79,6 +82,20 @@ public final class StartedArm implements TurnEngine.Participant {
     @Override
     public ProcessUse use() throws IOException {
         return cluster.use();
+    }
+
+    /** Disconnects the client, and calls {@link ProcessCluster#stopNodes}. All JVMs stay. */
+    public Set<String> stopNodes() throws IOException, InterruptedException {
+        client.sender().disconnect();
+        watch.close();
+        return cluster.stopNodes();
+    }
+
+    /** Launches new nodes after {@link #stopNodes}, and connects the client to them. */
+    public void launch(final NodeProfile nodes) throws IOException, InterruptedException {
+        cluster.launch(nodes);
+        LoadMain.connect(client.sender(), cluster, settings);
+        watch = cluster.watch();
     }
 
     /** Returns the nodes. */

@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 
 /** A complete search on a simulated machine, with all its files. The same seed gives the same search. */
 public final class SampleTuning {
@@ -32,10 +33,10 @@ public final class SampleTuning {
                 profiles,
                 cpuModel,
                 new SyntheticArena(1)
-                        .with("batch", "128", 1.25, 0.80, 0.85)
-                        .with("sync", "SHARED_INLINE_SYNC", 1.15, 0.85, 0.95)
-                        .with("idle", "20", 0.85, 1.20, 1.50)
-                        .failing("window", "16", 0.2));
+                        .with("ingress.batch and apply.batch", "128", 1.25, 0.80, 0.85)
+                        .with("threading.mode", "SHARED_INLINE_SYNC", 1.15, 0.85, 0.95)
+                        .with("idle.spin.us", "20", 0.85, 1.20, 1.50)
+                        .failing("inflight.max", "16", 0.2));
     }
 
     /** Writes a search in which every change makes the results worse. */
@@ -68,11 +69,11 @@ public final class SampleTuning {
                         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
                         false)
                 .search(
-                        space(),
-                        TrialLoad.of(MINUTES, 256),
+                        new TuneScope(space(), 60 * MINUTES, List.of()),
+                        TrialLoad.of(60 * MINUTES, 1, 256),
                         RATE,
                         arena,
-                        TunePlan.of(60 * MINUTES, TrialLoad.of(MINUTES, 256).seconds() + 4));
+                        TunePlan.of(60 * MINUTES, 17));
         return directory;
     }
 }

@@ -15,14 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ScreeningTest {
     private static final SearchSpace SPACE =
-            SearchSpace.of(new NodeProfile(List.of("-XX:+UseSerialGC"), withSyncThread()), 2);
-
-    /** With this mode, the factor "sync" has only one other level. */
-    private static Properties withSyncThread() {
-        final Properties settings = new Properties();
-        settings.setProperty("threading.mode", "SHARED");
-        return settings;
-    }
+            SearchSpace.of(new NodeProfile(List.of("-XX:+UseSerialGC"), new Properties()), 2);
 
     private static List<Screening.Trial> trials(
             final int blocks, final Function<Candidate, @Nullable Figures> machine) {
@@ -53,28 +46,30 @@ class ScreeningTest {
         final List<Screening.Trial> trials = trials(
                 2,
                 candidate -> figures(10_000
-                        * (candidate.changes().containsKey("sync") ? 1.2 : 1)
-                        * ("ZGC".equals(candidate.labels().get("GC")) ? 0.8 : 1)));
+                        * (candidate.changes().containsKey("threading.mode") ? 1.2 : 1)
+                        * ("-XX:+UseZGC".equals(candidate.labels().get("GC")) ? 0.8 : 1)));
 
         final Screening screening = Screening.of(SPACE.factors(), trials, Objective.THROUGHPUT);
 
-        assertThat(effect(screening, "sync", "SHARED_INLINE_SYNC").objective()).isCloseTo(-Math.log(1.2), within(1e-9));
-        assertThat(effect(screening, "sync", "SHARED_INLINE_SYNC").trials()).isEqualTo(24);
-        assertThat(effect(screening, "GC", "ZGC").throughput()).isCloseTo(-Math.log(0.8), within(1e-9));
-        assertThat(effect(screening, "GC", "ZGC").trials()).isEqualTo(12);
-        assertThat(effect(screening, "GC", "ParallelGC").objective()).isCloseTo(0, within(1e-9));
-        assertThat(effect(screening, "segment", "16m").cpu()).isCloseTo(0, within(1e-9));
+        assertThat(effect(screening, "threading.mode", "SHARED_INLINE_SYNC").objective())
+                .isCloseTo(-Math.log(1.2), within(1e-9));
+        assertThat(effect(screening, "commit.eager", "1").trials()).isEqualTo(24);
+        assertThat(effect(screening, "GC", "-XX:+UseZGC").throughput()).isCloseTo(-Math.log(0.8), within(1e-9));
+        assertThat(effect(screening, "GC", "-XX:+UseZGC").trials()).isEqualTo(12);
+        assertThat(effect(screening, "GC", "-XX:+UseParallelGC").objective()).isCloseTo(0, within(1e-9));
+        assertThat(effect(screening, "segment.bytes", "16m").cpu()).isCloseTo(0, within(1e-9));
     }
 
     @Test
     void shouldChargeAChangeWithFailuresWhenOnlyItsTrialsFail() {
         final List<Screening.Trial> trials =
-                trials(1, candidate -> candidate.changes().containsKey("window") ? null : figures(10_000));
+                trials(1, candidate -> candidate.changes().containsKey("inflight.max") ? null : figures(10_000));
 
         final Screening screening = Screening.of(SPACE.factors(), trials, Objective.THROUGHPUT);
 
-        assertThat(effect(screening, "window", "16").objective()).isCloseTo(Math.log(2), within(1e-9));
-        assertThat(effect(screening, "sync", "SHARED_INLINE_SYNC").objective()).isCloseTo(0, within(1e-9));
+        assertThat(effect(screening, "inflight.max", "16").objective()).isCloseTo(Math.log(2), within(1e-9));
+        assertThat(effect(screening, "threading.mode", "SHARED_INLINE_SYNC").objective())
+                .isCloseTo(0, within(1e-9));
     }
 
     @Test
@@ -84,11 +79,12 @@ class ScreeningTest {
                 1,
                 candidate -> trial[0]++ < 2
                         ? null
-                        : figures(10_000 * (candidate.changes().containsKey("sync") ? 1.2 : 1)));
+                        : figures(10_000 * (candidate.changes().containsKey("threading.mode") ? 1.2 : 1)));
 
         final Screening screening = Screening.of(SPACE.factors(), trials, Objective.THROUGHPUT);
 
-        assertThat(effect(screening, "sync", "SHARED_INLINE_SYNC").objective()).isCloseTo(-Math.log(1.2), within(1e-9));
+        assertThat(effect(screening, "threading.mode", "SHARED_INLINE_SYNC").objective())
+                .isCloseTo(-Math.log(1.2), within(1e-9));
     }
 
     @Test
@@ -111,27 +107,28 @@ class ScreeningTest {
         final List<Screening.Trial> trials = trials(
                 2,
                 candidate -> figures(10_000
-                        * (candidate.changes().containsKey("sync") ? 1.1 : 1)
-                        * ("128".equals(candidate.labels().get("batch")) ? 1.3 : 1)
-                        * ("8192".equals(candidate.labels().get("batch")) ? 1.05 : 1)
-                        * (candidate.changes().containsKey("commit") ? 0.9 : 1)));
+                        * ("SHARED_INLINE_SYNC".equals(candidate.labels().get("threading.mode")) ? 1.1 : 1)
+                        * ("128".equals(candidate.labels().get("ingress.batch and apply.batch")) ? 1.3 : 1)
+                        * ("8192".equals(candidate.labels().get("ingress.batch and apply.batch")) ? 1.05 : 1)
+                        * (candidate.changes().containsKey("commit.eager") ? 0.9 : 1)));
 
         final List<Candidate> challengers =
                 Screening.of(SPACE.factors(), trials, Objective.THROUGHPUT).challengers(SPACE, 5);
 
-        assertThat(challengers.get(0).words()).isEqualTo("+1: batch 128");
-        assertThat(challengers.get(1).words()).isEqualTo("+2: batch 128, sync SHARED_INLINE_SYNC");
-        assertThat(challengers).allSatisfy(each -> assertThat(each.changes()).doesNotContainKey("commit"));
+        assertThat(challengers.get(0).words()).isEqualTo("ingress.batch=128, apply.batch=128");
+        assertThat(challengers.get(1).words())
+                .isEqualTo("ingress.batch=128, apply.batch=128, threading.mode=SHARED_INLINE_SYNC");
+        assertThat(challengers).allSatisfy(each -> assertThat(each.changes()).doesNotContainKey("commit.eager"));
     }
 
     @Test
     void shouldTryAllTogetherWhenThereAreMoreThanChallengers() {
         final List<Effect> effects = List.of(
-                new Effect("sync", "", "SHARED_INLINE_SYNC", 12, 0, 0, 0, -0.4),
-                new Effect("batch", "", "128", 12, 0, 0, 0, -0.3),
-                new Effect("window", "", "16", 12, 0, 0, 0, -0.2),
-                new Effect("commit", "", "1", 12, 0, 0, 0, -0.1),
-                new Effect("pages", "", "TransparentHugePages", 12, 0, 0, 0, -0.001));
+                new Effect("threading.mode", "", "SHARED_INLINE_SYNC", 12, 0, 0, 0, -0.4),
+                new Effect("ingress.batch and apply.batch", "", "128", 12, 0, 0, 0, -0.3),
+                new Effect("inflight.max", "", "16", 12, 0, 0, 0, -0.2),
+                new Effect("commit.eager", "", "1", 12, 0, 0, 0, -0.1),
+                new Effect("huge pages", "", "-XX:+UseTransparentHugePages", 12, 0, 0, 0, -0.001));
 
         final List<Candidate> challengers = new Screening(effects, 0.01, 0.03).challengers(SPACE, 3);
 
@@ -141,11 +138,11 @@ class ScreeningTest {
     @Test
     void shouldTryTheBestWhenNothingStandsOut() {
         final List<Effect> effects = List.of(
-                new Effect("sync", "", "SHARED_INLINE_SYNC", 12, 0, 0, 0, -0.02),
-                new Effect("batch", "", "128", 12, 0, 0, 0, -0.01));
+                new Effect("threading.mode", "", "SHARED_INLINE_SYNC", 12, 0, 0, 0, -0.02),
+                new Effect("ingress.batch and apply.batch", "", "128", 12, 0, 0, 0, -0.01));
 
         assertThat(new Screening(effects, 0.05, 0.15).challengers(SPACE, 3))
                 .extracting(Candidate::words)
-                .containsExactly("+1: sync SHARED_INLINE_SYNC");
+                .containsExactly("threading.mode=SHARED_INLINE_SYNC");
     }
 }

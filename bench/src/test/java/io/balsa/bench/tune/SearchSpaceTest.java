@@ -36,14 +36,15 @@ class SearchSpaceTest {
         final SearchSpace space = SearchSpace.of(profile(List.of("-Xmx256m", "-XX:+UseSerialGC")), 2);
 
         assertThat(space.profile(candidate(space, "GC", 1)).jvmArguments()).containsExactly("-Xmx256m", "-XX:+UseZGC");
-        assertThat(space.factor("GC").before()).isEqualTo("SerialGC");
+        assertThat(space.factor("GC").before()).isEqualTo("-XX:+UseSerialGC");
     }
 
     @Test
     void shouldSetAllKeysWhenABatchIsChanged() {
         final SearchSpace space = SearchSpace.of(profile(List.of(), "tick.ms=20"), 2);
 
-        assertThat(space.profile(candidate(space, "batch", 0)).nodeProperties())
+        assertThat(space.profile(candidate(space, "ingress.batch and apply.batch", 0))
+                        .nodeProperties())
                 .containsEntry("ingress.batch", "128")
                 .containsEntry("apply.batch", "128")
                 .containsEntry("tick.ms", "20");
@@ -54,17 +55,19 @@ class SearchSpaceTest {
         final SearchSpace space = SearchSpace.of(
                 profile(List.of("-XX:+UseZGC"), "segment.bytes=16m", "commit.eager=1", "idle.spin.us=20"), 2);
 
-        assertThat(labels(space, "GC")).containsExactly("ParallelGC", "SerialGC");
-        assertThat(labels(space, "segment")).containsExactly("256m", "64m");
-        assertThat(space.factor("segment").before()).isEqualTo("16m");
-        assertThat(labels(space, "commit")).containsExactly("0");
-        assertThat(labels(space, "idle")).containsExactly("100");
+        assertThat(labels(space, "GC")).containsExactly("-XX:+UseParallelGC", "-XX:+UseSerialGC");
+        assertThat(labels(space, "segment.bytes")).containsExactly("64m", "256m");
+        assertThat(space.factor("segment.bytes").before()).isEqualTo("16m");
+        assertThat(labels(space, "commit.eager")).containsExactly("0");
+        assertThat(labels(space, "idle.spin.us")).containsExactly("0", "100");
     }
 
     @Test
     void shouldLetThreadsSpinForeverOnlyWhenEachHasACore() {
-        assertThat(labels(SearchSpace.of(profile(List.of()), 7), "idle")).containsExactly("20", "100");
-        assertThat(labels(SearchSpace.of(profile(List.of()), 8), "idle")).containsExactly("20", "1000000");
+        assertThat(labels(SearchSpace.of(profile(List.of()), 7), "idle.spin.us"))
+                .containsExactly("20", "100");
+        assertThat(labels(SearchSpace.of(profile(List.of()), 8), "idle.spin.us"))
+                .containsExactly("20", "1000000");
     }
 
     @Test
@@ -91,5 +94,33 @@ class SearchSpaceTest {
                 }
             }
         }
+    }
+
+    @Test
+    void shouldTryChangedSettingsFirstAndNameTheRestWhenTimeIsShort() {
+        final SearchSpace all = SearchSpace.of(profile(List.of(), "idle.spin.us=500"), 2);
+
+        final TuneScope scope = TuneScope.of(all, 5, 60);
+
+        assertThat(scope.space().factors()).extracting(Factor::name).hasSize(4).startsWith("idle.spin.us");
+        assertThat(scope.trialsSeconds()).isEqualTo(180);
+        assertThat(scope.remarks())
+                .singleElement()
+                .asString()
+                .contains("segment.bytes, GC, huge pages", "flags about 26")
+                .doesNotContain("idle");
+        assertThat(TuneScope.of(all, 25, 60).space().factors()).hasSize(8).noneMatch(Factor::isFlag);
+        assertThat(TuneScope.of(all, 26, 60).space().factors()).hasSize(10);
+        assertThat(TuneScope.of(all, 26, 60).remarks()).isEmpty();
+    }
+
+    @Test
+    void shouldWarmEachLevel() {
+        final SearchSpace space = TuneScope.settingsOf(SearchSpace.of(profile(List.of()), 2), 20);
+
+        assertThat(space.paths().stream().flatMap(path -> path.changes().values().stream()))
+                .containsAll(space.factors().stream()
+                        .flatMap(factor -> factor.alternatives().stream())
+                        .toList());
     }
 }

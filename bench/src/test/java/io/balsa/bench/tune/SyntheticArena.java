@@ -19,6 +19,9 @@ final class SyntheticArena implements Arena {
     private static final double CPU_NOISE = 0.03;
     private static final double DRIFT = 0.03;
 
+    final List<String> reports = new ArrayList<>();
+    int renewals;
+
     private final Random random;
     private final Map<String, double[]> multipliers = new HashMap<>();
     private final Map<String, Double> failing = new HashMap<>();
@@ -79,5 +82,15 @@ final class SyntheticArena implements Arena {
                 10,
                 failed ? null : new Figures(throughput, (long) (tail / 4), (long) (tail / 2), (long) tail, cpu),
                 failed ? "rate missed: intended=10,000/s, achieved=8,000/s" : null);
+    }
+
+    @Override
+    public void renew(final List<Candidate> candidates) {
+        renewals++;
+    }
+
+    @Override
+    public void report(final String line) {
+        reports.add(line);
     }
 }

@@ -10,10 +10,10 @@ class TunePlanTest {
     @ParameterizedTest
     @ValueSource(doubles = {5, 7, 10, 20, 45, 120, 1440})
     void shouldFitTheTimeWhenItSuffices(final double minutes) {
-        final double trialSeconds = TrialLoad.of(minutes, 64).seconds() + ClusterArena.OVERHEAD_SECONDS;
+        final double trialSeconds = TrialLoad.of(60 * minutes, 2, 64).seconds() + 2;
         final TunePlan plan = TunePlan.of(60 * minutes, trialSeconds);
 
-        assertThat(plan.seconds()).isLessThanOrEqualTo(Math.max(60 * minutes, 43 * trialSeconds));
+        assertThat(plan.seconds()).isLessThanOrEqualTo(60 * minutes);
         assertThat(plan.seconds()).isGreaterThan(0.9 * 60 * minutes);
         assertThat(plan.challengers()).isBetween(2, 5);
         assertThat(plan.raceTrials()).isGreaterThanOrEqualTo(Race.fewestRounds() * (plan.challengers() + 1));
@@ -24,7 +24,7 @@ class TunePlanTest {
     void shouldTakeLongerWhenTheTimeCannotDecide() {
         final TunePlan plan = TunePlan.of(10, 5);
 
-        assertThat(plan.trials()).isEqualTo(12 + 4 * 3 + 6 * 3);
+        assertThat(plan.trials()).isEqualTo(12 + 6 * 3);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
+import io.balsa.bench.report.tuning.TuningConsole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class TuneRunTest {
         assertThat(Files.readString(folder.resolve("README.md")))
                 .startsWith("# tuned\n\nThis is the profile `default`, tuned by"
                         + " `balsa bench tune --objective balanced` on Xeon, 2 cores")
-                .contains("| batch: requests and entries per duty cycle | 1024 | 128 |")
+                .contains("| ingress.batch and apply.batch: requests and entries per duty cycle | 1024 | 128 |")
                 .contains("- mean of all three -");
         assertThat(Files.readAllLines(folder.resolve("node.properties")))
                 .contains("# As in default.", "sync.policy = EVERY_BATCH", "apply.batch = 128")
@@ -101,5 +102,14 @@ class TuneRunTest {
             assertThat(trials.get(i).order()).isEqualTo(i + 1);
             assertThat(trials.get(i).figures() == null).isEqualTo(trials.get(i).failure() != null);
         }
+    }
+
+    @Test
+    void shouldEndWithTheLinesToCopyAndTheirGain() throws IOException, ProfileException, InterruptedException {
+        assertThat(TuningConsole.render(
+                        SampleTuning.better(tunings, profiles, "Xeon").read()))
+                .containsPattern("# measured gain: overall cost -\\d+%, throughput \\+\\d+%")
+                .endsWith(
+                        "node.properties:\napply.batch = 128\ningress.batch = 128\nthreading.mode = SHARED_INLINE_SYNC\n");
     }
 }

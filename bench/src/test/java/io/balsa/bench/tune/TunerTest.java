@@ -7,13 +7,14 @@ import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
 /** The whole search on machines whose best settings are known. A failure names the seeds; {@link #search} replays one. */
 class TunerTest {
-    private static final String BATCH = "batch";
-    private static final String SYNC = "sync";
+    private static final String BATCH = "ingress.batch and apply.batch";
+    private static final String SYNC = "threading.mode";
     private static final SearchSpace SPACE =
             SearchSpace.of(new NodeProfile(List.of("-XX:+UseSerialGC"), new Properties()), 2);
     private static final TunePlan PLAN = TunePlan.of(1_200, 17);
@@ -27,8 +28,8 @@ class TunerTest {
         return new SyntheticArena(seed)
                 .with(BATCH, "128", 1.15, 0.85, 0.90)
                 .with(SYNC, "SHARED_INLINE_SYNC", 1.10, 0.90, 0.95)
-                .with("idle", "20", 0.90, 1.05, 1.30)
-                .with("GC", "ZGC", 0.95, 1.00, 1.10);
+                .with("idle.spin.us", "20", 0.90, 1.05, 1.30)
+                .with("GC", "-XX:+UseZGC", 0.95, 1.00, 1.10);
     }
 
     @Test
@@ -45,8 +46,8 @@ class TunerTest {
             } else {
                 assertThat(winner.labels())
                         .as("seed %d", seed)
-                        .doesNotContainEntry("idle", "20")
-                        .doesNotContainEntry("GC", "ZGC");
+                        .doesNotContainEntry("idle.spin.us", "20")
+                        .doesNotContainEntry("GC", "-XX:+UseZGC");
             }
         }
 
@@ -85,12 +86,12 @@ class TunerTest {
     void shouldLeaveSettingsAloneWhenTheirTrialsFail() throws IOException, InterruptedException {
         final List<Long> missed = new ArrayList<>();
         for (long seed = 1; seed <= 20; seed++) {
-            final TuneResult result = search(Objective.BALANCED, twoHelp(seed).failing("commit", "1", 0.5), seed);
+            final TuneResult result = search(Objective.BALANCED, twoHelp(seed).failing("commit.eager", "1", 0.5), seed);
             final Candidate winner = result.winner();
             if (!result.better() || winner == null) {
                 missed.add(seed);
             } else {
-                assertThat(winner.changes()).as("seed %d", seed).doesNotContainKey("commit");
+                assertThat(winner.changes()).as("seed %d", seed).doesNotContainKey("commit.eager");
             }
         }
 
@@ -136,5 +137,34 @@ class TunerTest {
                 .run(PLAN);
 
         assertThat(trials[0]).isLessThanOrEqualTo(PLAN.trials());
+    }
+
+    @Test
+    void shouldFindOneBadSettingAndRarelyAnythingElse() throws IOException, InterruptedException {
+        for (final TunePlan plan : List.of(PLAN, TunePlan.of(0, 1))) {
+            int exact = 0;
+            for (long seed = 1; seed <= 20; seed++) {
+                final Arena arena = new SyntheticArena(seed).with(BATCH, "128", 1.5, 0.6, 0.7);
+                final TuneResult result = new Tuner(SPACE, Objective.BALANCED, "default", arena, seed).run(plan);
+                exact += result.better() && result.winner().labels().equals(Map.of(BATCH, "128")) ? 1 : 0;
+            }
+            assertThat(exact).as("%s", plan).isGreaterThanOrEqualTo(18);
+        }
+    }
+
+    @Test
+    void shouldConfirmInNewProcessesAndRenewThemForEachBlockOfAFlag() throws IOException, InterruptedException {
+        final SyntheticArena setting = new SyntheticArena(1).with(BATCH, "128", 2, 0.5, 0.5);
+        final SyntheticArena flag = new SyntheticArena(1).with("GC", "-XX:+UseZGC", 2, 0.5, 0.5);
+
+        search(Objective.THROUGHPUT, setting, 1);
+        final TuneResult result = search(Objective.THROUGHPUT, flag, 1);
+
+        assertThat(setting.renewals).isEqualTo(1);
+        assertThat(flag.renewals).isEqualTo(result.verdicts().get(0).estimate().n());
+        assertThat(setting.reports)
+                .last()
+                .asString()
+                .startsWith("best so far: ingress.batch=128, apply.batch=128: throughput +");
     }
 }

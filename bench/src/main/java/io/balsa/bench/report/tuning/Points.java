@@ -1,5 +1,6 @@
 package io.balsa.bench.report.tuning;
 
+import io.balsa.bench.tune.CandidateRecord;
 import io.balsa.bench.tune.Figures;
 import io.balsa.bench.tune.ParetoFront;
 import io.balsa.bench.tune.Phase;
@@ -10,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
@@ -114,9 +114,7 @@ record Points(List<Point> screen, List<Point> candidates) {
     }
 
     private static Point point(final String name, final List<TrialRecord> members) {
-        final String changes = members.get(0).changes().entrySet().stream()
-                .map(change -> change.getKey() + " " + change.getValue())
-                .collect(Collectors.joining(", "));
+        final String changes = CandidateRecord.words(members.get(0).changes());
         return new Point(
                 name,
                 changes.isEmpty() ? name : name + ": " + changes,

@@ -10,7 +10,6 @@ import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.Percent;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The tables of a search for better settings. */
@@ -24,7 +23,7 @@ final class TuningTables {
     /** Returns the table of the confirmation, which compares the winner with the profile in new trials. */
     Table confirmation() {
         final Table table = new Table(
-                "Confirmation: " + tuning.winner() + " against " + tuning.from(),
+                "Confirmation: " + winner() + " against " + tuning.from(),
                 "<figure",
                 "<verdict",
                 "change",
@@ -44,6 +43,14 @@ final class TuningTables {
         return table;
     }
 
+    /** Returns the changes of the winner. */
+    String winner() {
+        return tuning.candidates().stream()
+                .filter(candidate -> candidate.name().equals(tuning.winner()))
+                .map(candidate -> CandidateRecord.words(candidate.changes()))
+                .collect(Collectors.joining());
+    }
+
     private static String interval(final Estimate estimate) {
         return Percent.signed(estimate.low()) + " to " + Percent.signed(estimate.high());
     }
@@ -56,23 +63,20 @@ final class TuningTables {
         final Table table =
                 new Table("Race, against " + tuning.from(), "<candidate", "rounds", "cost", "<changes", "<end");
         for (final CandidateRecord candidate : tuning.candidates()) {
+            if (candidate.rounds() == 0) {
+                continue;
+            }
             final String dropped = candidate.dropped();
             table.row(
                     candidate.name(),
                     Integer.toString(candidate.rounds()),
                     Percent.signed(candidate.estimate()),
-                    changes(candidate.changes()),
+                    CandidateRecord.words(candidate.changes()),
                     dropped != null
                             ? dropped
                             : candidate.name().equals(tuning.winner()) ? "winner" : "took part in all rounds");
         }
         return table;
-    }
-
-    private static String changes(final Map<String, String> changes) {
-        return changes.entrySet().stream()
-                .map(change -> change.getKey() + " " + change.getValue())
-                .collect(Collectors.joining(", "));
     }
 
     /**

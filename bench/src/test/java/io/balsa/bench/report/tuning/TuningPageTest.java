@@ -80,7 +80,8 @@ class TuningPageTest {
         assertThat(count(factors, "<td class=\"draw\"><svg"))
                 .isEqualTo(tuning.effects().size());
         assertThat(factors)
-                .contains("<td class=\"left\">batch</td><td class=\"left\">1024</td><td class=\"left\">128</td>")
+                .contains("<td class=\"left\">ingress.batch and apply.batch</td>"
+                        + "<td class=\"left\">1024</td><td class=\"left\">128</td>")
                 .contains("class=\"band\"", "within noise", ">better</td>", ">worse</td>");
     }
 
