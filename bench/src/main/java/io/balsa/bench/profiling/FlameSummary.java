@@ -108,7 +108,7 @@ public final class FlameSummary {
     private static String methodOf(final String stack) {
         final String[] frames = stack.split(";", -1);
         for (int i = frames.length - 1; i >= 0; i--) {
-            if (frames[i].indexOf('/') > 0 || frames[i].matches(".*_\\[[ij01]]")) {
+            if (frames[i].matches("\\w+/\\S+|.*_\\[[ij01]]")) {
                 return KIND.matcher(frames[i]).replaceFirst("").replace('/', '.');
             }
         }

@@ -29,7 +29,9 @@ final class Race {
     private static final double FAILED = Math.log(2);
 
     /** An earlier challenger has fewer changes. It wins if it has not dropped out, and has this share of the best gain. */
-    private static final double ENOUGH = 0.7;
+    private static final double ENOUGH = 0.8;
+    /** Confidence that is needed to drop such a challenger. */
+    private static final double STRICT = 0.99;
 
     private final String base;
     private final Map<String, Runner> runners = new LinkedHashMap<>();
@@ -124,7 +126,7 @@ final class Race {
             if (!name.equals(leader)) {
                 final double[] behind = behind(name, leader);
                 final Estimate estimate = SignedRank.of(behind, CONFIDENCE);
-                if (estimate.low() > 0) {
+                if (estimate.low() > 0 && !isSpared(name, leader, behind)) {
                     runner(name).dropped = "worse than " + leader + " by " + Percent.unsigned(estimate.effect())
                             + " after " + rounds + " rounds";
                 }
@@ -132,7 +134,16 @@ final class Race {
         }
     }
 
-    /** Returns the best of all remaining candidates. This may be the unchanged profile. */
+    private boolean gainsEnough(final String name, final String leader) {
+return !leader.equals(base) && estimate(name) <= ENOUGH * estimate(leader);
+}
+
+/** Further changes with a small gain must prove it clearly. Otherwise, chance would add them to a profile. */
+private boolean isSpared(final String name, final String leader, final double[] behind) {
+return gainsEnough(name, leader) && running().indexOf(name) < running().indexOf(leader) && (rounds < SignedRank.fewestPairs(STRICT) || SignedRank.of(behind, STRICT).low() <= 0);
+}
+
+/** Returns the best of all remaining candidates. This may be the unchanged profile. */
     private String leader() {
         return running().stream()
                 .min(Comparator.comparingDouble(this::estimate))
@@ -180,7 +191,7 @@ final class Race {
      */
     Optional<String> winner() {
         return running().stream()
-                .filter(name -> estimate(name) < 0 && estimate(name) <= ENOUGH * estimate(leader()))
+                .filter(name -> gainsEnough(name, leader()))
                 .findFirst();
     }
 }

@@ -38,6 +38,8 @@ record Screening(List<Effect> effects, double error, double margin) {
 
     /** A change counts as the cause of failures if at least this many trials failed, and every failed trial contains the change. */
     private static final int NO_ACCIDENT = 3;
+    /** The joint effects of a large change can make a useless one seem to gain this share of it; see {@link ScreenDesign}. */
+    private static final double JOINT_SHARE = 1.0 / 3;
 
     /**
      * One trial of the screening.
@@ -177,10 +179,9 @@ record Screening(List<Effect> effects, double error, double margin) {
      * best change gained less than one standard error.
      */
     List<Candidate> clearGains(final SearchSpace space) {
-        return effects.stream().anyMatch(effect -> effect.objective() < -error)
-                ? new Screening(effects, margin, margin).challengers(space, 1)
-                : List.of();
-    }
+        final double best = -effects.stream().mapToDouble(Effect::objective).min().orElse(0);
+return best > error ? new Screening(effects, Math.max(margin, JOINT_SHARE * best), margin).challengers(space, 1) : List.of();
+}
 
     private static Level levelOf(final SearchSpace space, final Effect effect) {
         return space.factor(effect.factor()).alternatives().stream()

@@ -12,13 +12,10 @@ package io.balsa.bench.tune;
  *     race does not need
  */
 public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, int challengers, int confirmBlocks) {
-    /**
-     * Maximum number of blocks of trials in the screening phase. The second block tries the second alternative value of each factor. More
-     * blocks would add too little information for their cost.
-     */
-    private static final int MOST_SCREEN_BLOCKS = 2;
+    /** Maximum number of blocks in the screening phase. A pair of blocks tries both alternative values of each factor. */
+private static final int MOST_SCREEN_BLOCKS = 4;
 
-    private static final int ENOUGH_FOR_ANOTHER = 60;
+private static final int TRIALS_PER_PAIR = 55;
     private static final int MOST_CHALLENGERS = 5;
     private static final int FEWEST_CHALLENGERS = 2;
     private static final double CONFIRM_SHARE = 0.3;
@@ -33,7 +30,7 @@ public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, in
      */
     public static TunePlan of(final double seconds, final double trialSeconds) {
         final int trials = (int) (seconds / trialSeconds);
-        final int screenBlocks = trials >= ENOUGH_FOR_ANOTHER ? MOST_SCREEN_BLOCKS : 1;
+        final int screenBlocks = Math.max(1, Math.min(MOST_SCREEN_BLOCKS, trials / TRIALS_PER_PAIR * 2));
         final int confirmBlocks =
                 Math.max(Confirmation.fewestBlocks(), (int) (CONFIRM_SHARE * trials / CONFIRM_TRIALS));
         final int left = trials - screenBlocks * ScreenDesign.TRIALS - confirmBlocks * CONFIRM_TRIALS;

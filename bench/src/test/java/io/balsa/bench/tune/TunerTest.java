@@ -17,7 +17,7 @@ class TunerTest {
     private static final String SYNC = "threading.mode";
     private static final SearchSpace SPACE =
             SearchSpace.of(new NodeProfile(List.of("-XX:+UseSerialGC"), new Properties()), 2);
-    private static final TunePlan PLAN = TunePlan.of(1_200, 17);
+    private static final TunePlan PLAN = TunePlan.of(1_200, 10);
 
     private static TuneResult search(final Objective objective, final SyntheticArena arena, final long seed)
             throws IOException, InterruptedException {
