@@ -99,12 +99,12 @@ public final class LoadProfiler implements AutoCloseable {
     }
 
     /**
- * The start of the profiler interrupts the load. After their first such pause, the nodes take new branches and discard compiled code.
- * So that pause comes before the warm-up.
- */
-private void attach(final List<ProfileEvent> events) throws IOException, InterruptedException {
-sender.send(new LoadSpec("warmup", outstanding, null, 0, 2), null);
-for (int node = 1; node <= cluster.topology().nodes(); node++) {
+     * The start of the profiler interrupts the load. After their first such pause, the nodes take new branches and discard compiled code.
+     * So that pause comes before the warm-up.
+     */
+    private void attach(final List<ProfileEvent> events) throws IOException, InterruptedException {
+        sender.send(new LoadSpec("warmup", outstanding, null, 0, 2), null);
+        for (int node = 1; node <= cluster.topology().nodes(); node++) {
             final int nodeId = node;
             for (final ProfileEvent event : events) {
                 Profiler.start(words -> runTool(nodeId, words), cluster.pid(nodeId), event, recordingOf(nodeId));

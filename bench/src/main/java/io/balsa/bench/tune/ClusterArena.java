@@ -39,7 +39,9 @@ final class ClusterArena implements Arena, AutoCloseable {
     /** JVMs are warm when the compiler was nearly idle in this many trials, taken together. */
     private static final int WARM_TRIALS = 3;
     /** How often a trial sends its loads before it fails as cold. */
-    private static final int ATTEMPTS = 30;
+    private static final int ATTEMPTS = 100;
+    /** A launch always gives the compiler some work. So the warm-up accepts a higher share than a measured trial. */
+    private static final double LAUNCHED_SHARE = 0.1;
 
     /**
      * Minimum share of its rate that an open loop must reach. A normal run requires 99%. But in a trial of a few seconds, a single stall
@@ -125,7 +127,7 @@ final class ClusterArena implements Arena, AutoCloseable {
         final Loads loads = jvms.run(profile.nodes(), arm -> {
             final double from = progress.elapsedSeconds();
             final Loads warm = sendUntilWarm(() -> send(arm, load, "capacity", null));
-            loadSeconds[0] = progress.elapsedSeconds() - from;
+            loadSeconds[0] = changedStatics.isEmpty() ? progress.elapsedSeconds() - from : load.seconds();
             return warm;
         });
         return new Calibration(
@@ -166,10 +168,7 @@ final class ClusterArena implements Arena, AutoCloseable {
         while (true) {
             final Candidate candidate = paths.get(uses.size() % paths.size());
             try {
-                uses.add(jvms.run(
-                                space.profile(candidate),
-                                arm -> send(arm, TrialLoad.shortest(load.outstanding()), "warmup", null))
-                        .use());
+                uses.add(jvms.run(space.profile(candidate), this::rehearse).use());
             } catch (final IllegalStateException | ClusterException | ClientException e) {
                 if (candidate.changes().isEmpty()) {
                     throw e;
@@ -188,8 +187,7 @@ final class ClusterArena implements Arena, AutoCloseable {
                     .reduce(ProcessUse.NONE, ProcessUse::plus)
                     .compilerShare();
             final boolean isOver = spent >= (set > 0 ? set : share == null ? seconds / 4 : seconds);
-            // Newly loaded classes are compiled in each trial, so such JVMs never become idle between two launches.
-            final boolean isWarm = share == null ? isOver : !Warmup.isCold(share) || !changedStatics.isEmpty();
+            final boolean isWarm = share == null ? isOver : share <= LAUNCHED_SHARE;
             if (isWarm && uses.size() >= paths.size()) {
                 progress.result("warmed up for %.0f s".formatted(spent));
                 return true;
@@ -203,6 +201,12 @@ final class ClusterArena implements Arena, AutoCloseable {
                                         set > 0 ? BenchSetting.WARMUP_LIMIT_SECONDS.key() : "--minutes"));
             }
         }
+    }
+
+    /** Newly loaded classes are cold after each launch, so only their later loads can show that the rest is warm. */
+    private Loads rehearse(final StartedArm arm) throws IOException, InterruptedException {
+        final Attempt attempt = () -> send(arm, TrialLoad.shortest(load.outstanding()), "warmup", null);
+        return changedStatics.isEmpty() ? attempt.send() : sendUntilWarm(attempt);
     }
 
     private void noteStatics(final TrialJvms jvms) {

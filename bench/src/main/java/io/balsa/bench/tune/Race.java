@@ -135,15 +135,18 @@ final class Race {
     }
 
     private boolean gainsEnough(final String name, final String leader) {
-return !leader.equals(base) && estimate(name) <= ENOUGH * estimate(leader);
-}
+        return !leader.equals(base) && estimate(name) <= ENOUGH * estimate(leader);
+    }
 
-/** Further changes with a small gain must prove it clearly. Otherwise, chance would add them to a profile. */
-private boolean isSpared(final String name, final String leader, final double[] behind) {
-return gainsEnough(name, leader) && running().indexOf(name) < running().indexOf(leader) && (rounds < SignedRank.fewestPairs(STRICT) || SignedRank.of(behind, STRICT).low() <= 0);
-}
+    /** Further changes with a small gain must prove it clearly. Otherwise, chance would add them to a profile. */
+    private boolean isSpared(final String name, final String leader, final double[] behind) {
+        return gainsEnough(name, leader)
+                && running().indexOf(name) < running().indexOf(leader)
+                && (rounds < SignedRank.fewestPairs(STRICT)
+                        || SignedRank.of(behind, STRICT).low() <= 0);
+    }
 
-/** Returns the best of all remaining candidates. This may be the unchanged profile. */
+    /** Returns the best of all remaining candidates. This may be the unchanged profile. */
     private String leader() {
         return running().stream()
                 .min(Comparator.comparingDouble(this::estimate))
@@ -190,8 +193,6 @@ return gainsEnough(name, leader) && running().indexOf(name) < running().indexOf(
      * better than the profile.
      */
     Optional<String> winner() {
-        return running().stream()
-                .filter(name -> gainsEnough(name, leader()))
-                .findFirst();
+        return running().stream().filter(name -> gainsEnough(name, leader())).findFirst();
     }
 }

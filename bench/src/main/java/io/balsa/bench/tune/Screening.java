@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.apache.commons.statistics.descriptive.Median;
 import org.apache.commons.statistics.distribution.TDistribution;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of the screening, which is the first phase of a search: the effect of each change, and the noise of the effects.
  *
- * <p>The design has no repeated trials, so the noise is estimated from the effects themselves (Lenth 1989, "Quick and easy analysis of
+ * <p>With few factors, the noise is the variation that their effects do not explain.
+ * With many, the design has no spare trials, so the noise is estimated from the effects themselves (Lenth 1989, "Quick and easy analysis of
  * unreplicated factorials"). Most changes have almost no effect, so the median size of all effects shows the size of the noise.
  *
  * @param effects effects of the alternatives that were tried, by block and factor
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Screening(List<Effect> effects, double error, double margin) {
     private static final double CONFIDENCE = 0.95;
+    /** Trials of a block beyond those that the effects need. So many show the noise directly. */
+    private static final int FEWEST_SPARE_TRIALS = 3;
 
     /**
      * Constant of Lenth's method. An effect that exceeds this many standard errors is not noise. It is left out of the estimate of the
@@ -72,12 +76,40 @@ record Screening(List<Effect> effects, double error, double margin) {
                 }
             }
         }
+        double squares = 0;
+        int freedom = 0;
+        final Map<Integer, List<Trial>> byBlock =
+                trials.stream().filter(trial -> trial.figures() != null).collect(Collectors.groupingBy(Trial::block));
+        for (final List<Trial> block : byBlock.values()) {
+            squares += unexplained(block, factors, objective);
+            freedom += block.size() - 1 - factors.size();
+        }
+        if (freedom >= FEWEST_SPARE_TRIALS * byBlock.size()) {
+            final int count = effects.stream().mapToInt(Effect::trials).min().orElseThrow();
+            return withError(effects, 2 * Math.sqrt(squares / freedom / count), freedom);
+        }
         final double[] sizes = effects.stream()
                 .mapToDouble(effect -> Math.abs(effect.objective()))
                 .toArray();
-        final double error = pseudoError(sizes);
-        final double quantile = TDistribution.of(sizes.length / 3.0).inverseCumulativeProbability((1 + CONFIDENCE) / 2);
-        return new Screening(effects, error, quantile * error);
+        return withError(effects, pseudoError(sizes), sizes.length / 3.0);
+    }
+
+    private static Screening withError(final List<Effect> effects, final double error, final double freedom) {
+        return new Screening(
+                effects, error, error * TDistribution.of(freedom).inverseCumulativeProbability((1 + CONFIDENCE) / 2));
+    }
+
+    /** Returns the sum of squares that the effects leave in the valid trials of a block. */
+    private static double unexplained(final List<Trial> block, final List<Factor> factors, final Objective objective) {
+        final double[] rests = block.stream()
+                .mapToDouble(trial -> objective.cost(Objects.requireNonNull(trial.figures()))
+                        - factors.stream()
+                                .filter(factor -> trial.candidate().changes().containsKey(factor.name()))
+                                .mapToDouble(factor -> effectInBlock(block, factor, objective))
+                                .sum())
+                .toArray();
+        final double mean = mean(rests);
+        return DoubleStream.of(rests).map(rest -> (rest - mean) * (rest - mean)).sum();
     }
 
     private static List<Integer> blocksOf(final List<Trial> trials, final Factor factor, final Level level) {
@@ -179,9 +211,12 @@ record Screening(List<Effect> effects, double error, double margin) {
      * best change gained less than one standard error.
      */
     List<Candidate> clearGains(final SearchSpace space) {
-        final double best = -effects.stream().mapToDouble(Effect::objective).min().orElse(0);
-return best > error ? new Screening(effects, Math.max(margin, JOINT_SHARE * best), margin).challengers(space, 1) : List.of();
-}
+        final double best =
+                -effects.stream().mapToDouble(Effect::objective).min().orElse(0);
+        return best > error
+                ? new Screening(effects, Math.max(margin, JOINT_SHARE * best), margin).challengers(space, 1)
+                : List.of();
+    }
 
     private static Level levelOf(final SearchSpace space, final Effect effect) {
         return space.factor(effect.factor()).alternatives().stream()

@@ -13,9 +13,9 @@ package io.balsa.bench.tune;
  */
 public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, int challengers, int confirmBlocks) {
     /** Maximum number of blocks in the screening phase. A pair of blocks tries both alternative values of each factor. */
-private static final int MOST_SCREEN_BLOCKS = 4;
+    private static final int MOST_SCREEN_BLOCKS = 4;
 
-private static final int TRIALS_PER_PAIR = 55;
+    private static final int TRIALS_PER_PAIR = 55;
     private static final int MOST_CHALLENGERS = 5;
     private static final int FEWEST_CHALLENGERS = 2;
     private static final double CONFIRM_SHARE = 0.3;

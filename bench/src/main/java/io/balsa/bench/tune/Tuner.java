@@ -129,6 +129,9 @@ final class Tuner {
             throws IOException, InterruptedException {
         int spent = 0;
         for (int round = 1; !race.isOver() && spent + race.running().size() + 1 <= trials; round++) {
+            if (round > Race.fewestRounds() && arena.secondsLeft() <= 0) {
+                break;
+            }
             final List<Candidate> order = new ArrayList<>(challengers);
             order.removeIf(challenger -> !race.running().contains(challenger.name()));
             order.add(base);

@@ -145,4 +145,21 @@ class ScreeningTest {
                 .extracting(Candidate::words)
                 .containsExactly("threading.mode=SHARED_INLINE_SYNC");
     }
+
+    @Test
+    void shouldNotMistakeEffectsForNoiseWhenAllOfFewFactorsMatter() {
+        final SearchSpace few = SPACE.first(4);
+        final Random random = new Random(1);
+        final List<Screening.Trial> trials = ScreenDesign.block(few.factors(), 0, random).stream()
+                .map(candidate -> new Screening.Trial(
+                        0,
+                        candidate,
+                        figures(Math.exp(0.3 * candidate.changes().size() + 0.05 * random.nextGaussian()))))
+                .toList();
+
+        final Screening screening = Screening.of(few.factors(), trials, Objective.THROUGHPUT);
+
+        assertThat(screening.error()).isBetween(0.01, 0.05);
+        assertThat(screening.clearGains(few).get(0).changes()).hasSize(4);
+    }
 }
