@@ -132,7 +132,7 @@ final class ClusterArena implements Arena, AutoCloseable {
         });
         return new Calibration(
                 loads.closed().sustained().sent().commandsPerSecond(),
-                warmAt,
+                progress.elapsedSeconds(),
                 progress.elapsedSeconds() - warmAt - loadSeconds[0]);
     }
 
