@@ -161,6 +161,7 @@ final class TuneCommand implements Callable<Integer> {
         System.out.println();
         System.out.print(TuningConsole.render(tuning));
         final Path page = TuningPage.write(TuningDirectory.in(files));
+        System.out.println();
         System.out.println("report: " + page.toAbsolutePath().normalize());
         return exitCode(tuning);
     }

@@ -1,5 +1,6 @@
 package io.balsa.bench.profiling;
 
+import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ClusterSpec;
 import io.balsa.bench.cluster.ClusterWatch;
 import io.balsa.bench.cluster.ProcessCluster;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import one.profiler.AsyncProfilerLoader;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
@@ -85,9 +87,9 @@ public final class LoadProfiler implements AutoCloseable {
             final LoadSender sender = LoadSender.open(cluster, profile.settings(), logs, progress::tick);
             final ClusterWatch watch = cluster.watch();
             final LoadProfiler profiler = new LoadProfiler(cluster, watch, sender, outstanding);
-            profiler.attach(events);
-            final WarmupRecord warmup =
-                    WarmLoads.of(cluster, watch, sender, progress).warmUp(profile.settings(), outstanding, List.of());
+
+            final WarmupRecord warmup = WarmLoads.of(cluster, watch, profiler.new Rehearsal(events), progress)
+                    .warmUp(profile.settings(), outstanding, List.of());
             profiler.spareSeconds =
                     Warmup.of(profile.settings(), ProcessUse.NONE).spareSeconds() - warmup.seconds();
             progress.finish();
@@ -99,17 +101,49 @@ public final class LoadProfiler implements AutoCloseable {
     }
 
     /**
-     * The start of the profiler interrupts the load. After their first such pause, the nodes take new branches and discard compiled code.
-     * So that pause comes before the warm-up.
+     * Profiles some slices of the warm-up. The profiler's start pauses the load, and its signals interrupt system calls. A JVM discards
+     * compiled code when it first takes such a branch. One early slice is not enough, because a JVM records branches only in hot code.
      */
-    private void attach(final List<ProfileEvent> events) throws IOException, InterruptedException {
-        sender.send(new LoadSpec("warmup", outstanding, null, 0, 2), null);
-        for (int node = 1; node <= cluster.topology().nodes(); node++) {
-            final int nodeId = node;
-            for (final ProfileEvent event : events) {
-                Profiler.start(words -> runTool(nodeId, words), cluster.pid(nodeId), event, recordingOf(nodeId));
-                Profiler.stop(words -> runTool(nodeId, words), cluster.pid(nodeId), event);
-            }
+    private final class Rehearsal implements LoadSender {
+        private static final int EVERY = 4;
+
+        private final List<ProfileEvent> events;
+        private int slices;
+
+        Rehearsal(final List<ProfileEvent> events) {
+            this.events = events;
+        }
+
+        @Override
+        public SentLoad send(final LoadSpec load, final @Nullable Path hlog, final CompletableFuture<?> end)
+                throws IOException, InterruptedException {
+            final List<Integer> nodeIds = slices++ % EVERY == 0 ? profiledIds(leaderId()) : List.of();
+            final ProfileEvent event = events.get(slices / EVERY % events.size());
+            startProfilers(nodeIds, event);
+            final SentLoad sent = sender.send(load, hlog, end);
+            stopProfilers(nodeIds, event);
+            return sent;
+        }
+
+        @Override
+        public ProcessUse useWith(final BenchCluster nodes) {
+            return sender.useWith(nodes);
+        }
+    }
+
+    private List<Integer> profiledIds(final int leaderId) {
+        return cluster.topology().nodes() == 1 ? List.of(leaderId) : List.of(leaderId, leaderId == 1 ? 2 : 1);
+    }
+
+    private void startProfilers(final List<Integer> nodeIds, final ProfileEvent event) throws IOException {
+        for (final int nodeId : nodeIds) {
+            Profiler.start(words -> runTool(nodeId, words), cluster.pid(nodeId), event, recordingOf(nodeId));
+        }
+    }
+
+    private void stopProfilers(final List<Integer> nodeIds, final ProfileEvent event) throws IOException {
+        for (final int nodeId : nodeIds) {
+            Profiler.stop(words -> runTool(nodeId, words), cluster.pid(nodeId), event);
         }
     }
 
@@ -144,17 +178,12 @@ public final class LoadProfiler implements AutoCloseable {
     private List<NodeSamples> recordOnce(final ProfileEvent event, final double seconds, final Path directory)
             throws IOException, InterruptedException {
         final int leaderId = leaderId();
-        final List<Integer> nodeIds =
-                cluster.topology().nodes() == 1 ? List.of(leaderId) : List.of(leaderId, leaderId == 1 ? 2 : 1);
-        for (final int nodeId : nodeIds) {
-            Profiler.start(words -> runTool(nodeId, words), cluster.pid(nodeId), event, recordingOf(nodeId));
-        }
+        final List<Integer> nodeIds = profiledIds(leaderId);
+        startProfilers(nodeIds, event);
         final ProcessUse before = cluster.use();
         final CommitTimes commits = load(new LoadSpec("profiled", outstanding, null, 0, seconds));
         final Double compilerShare = cluster.use().since(before).compilerShare();
-        for (final int nodeId : nodeIds) {
-            Profiler.stop(words -> runTool(nodeId, words), cluster.pid(nodeId), event);
-        }
+        stopProfilers(nodeIds, event);
         final List<NodeSamples> nodes = new ArrayList<>();
         for (final int nodeId : nodeIds) {
             final String role = nodeId == leaderId ? "leader" : "follower";

@@ -218,6 +218,14 @@ record Screening(List<Effect> effects, double error, double margin) {
                 : List.of();
     }
 
+    /** Returns the sum of the effects of a candidate's changes. */
+    double estimate(final Candidate candidate) {
+        return effects.stream()
+                .filter(effect -> effect.level().equals(candidate.labels().get(effect.factor())))
+                .mapToDouble(Effect::objective)
+                .sum();
+    }
+
     private static Level levelOf(final SearchSpace space, final Effect effect) {
         return space.factor(effect.factor()).alternatives().stream()
                 .filter(level -> level.label().equals(effect.level()))

@@ -3,7 +3,6 @@ package io.balsa.bench.tune;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,11 +55,7 @@ final class Tuner {
         final Screening screening = screen(plan.screenBlocks());
         final List<Candidate> challengers =
                 plan.raceTrials() == 0 ? screening.clearGains(space) : screening.challengers(space, plan.challengers());
-        screening.effects().stream()
-                .min(Comparator.comparingDouble(Effect::objective))
-                .filter(best -> !challengers.isEmpty())
-                .ifPresent(best ->
-                        reportBest(CandidateRecord.words(Map.of(best.factor(), best.level())), best.objective()));
+        challengers.stream().limit(1).forEach(best -> reportBest(best.words(), screening.estimate(best)));
         final Race race =
                 new Race(base.name(), challengers.stream().map(Candidate::name).toList());
         final int spent = run(race, challengers, plan.raceTrials());
