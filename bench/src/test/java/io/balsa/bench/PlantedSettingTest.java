@@ -18,7 +18,7 @@ class PlantedSettingTest {
     @Timeout(value = 28, unit = TimeUnit.MINUTES)
     void shouldFindTheBadSettingAndNothingElse(@TempDir final Path folder) throws Exception {
         final Path planted = Files.createDirectories(folder.resolve("profiles/planted"));
-        Files.writeString(planted.resolve("node.properties"), "ingress.batch = 4\n");
+        Files.writeString(planted.resolve("node.properties"), "ingress.batch = 1\n");
 
         final int code = Main.commandLine()
                 .execute(
@@ -31,6 +31,6 @@ class PlantedSettingTest {
         assertThat(code).isZero();
         assertThat(new ProfileCatalog(planted.getParent()).load("tuned").nodes().nodeProperties())
                 .containsOnlyKeys("ingress.batch", "apply.batch")
-                .doesNotContainEntry("ingress.batch", "4");
+                .doesNotContainEntry("ingress.batch", "1");
     }
 }

@@ -138,7 +138,7 @@ class TuningPageTest {
                         "Screening: effect of each change",
                         "Confirmation: ",
                         "IMPROVED",
-                        "better: candidate " + tuning.winner());
+                        "better: ingress.batch=128, apply.batch=128, threading.mode=SHARED_INLINE_SYNC;");
     }
 
     @Test
