@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
                     + " may be unacknowledged; the length of a log segment; and when followers learn of commits."
                     + " The log's method of writing to disk is fixed; WriteWayBenchmark compares the alternatives.",
             "A new profile is written only if it is clearly better on the objective and not worse on any other figure."
+                    + " But with balanced, a higher throughput may cost processor time."
                     + " Otherwise the original profile remains the best one. The search never changes sync.policy, which"
                     + " decides what an acknowledgement guarantees.",
             "Exit codes: 0 a better profile was written; 2 no better profile was found; 3 the measurement"

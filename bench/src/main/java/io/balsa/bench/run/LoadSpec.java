@@ -55,7 +55,7 @@ public record LoadSpec(
     }
 
     /** Returns the number of outstanding commands in the warm-up: that of the largest closed loop in the settings. */
-    static int warmupOutstanding(final BenchSettings settings) {
+    public static int warmupOutstanding(final BenchSettings settings) {
         return settings.integers(BenchSetting.CLOSED_OUTSTANDING).stream()
                 .max(Integer::compare)
                 .orElse(64);

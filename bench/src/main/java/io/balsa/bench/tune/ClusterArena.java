@@ -5,6 +5,7 @@ import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.turns.ClusterArm;
 import io.balsa.bench.turns.StartedArm;
 import io.balsa.bench.turns.Turn;
@@ -51,6 +52,7 @@ final class ClusterArena implements Arena, AutoCloseable {
 
     private static final double TAIL = 99.9;
     private static final double NS_PER_US = 1e3;
+    private static final double NS_PER_SECOND = 1e9;
 
     private final SearchSpace space;
     private final Profile profile;
@@ -62,7 +64,10 @@ final class ClusterArena implements Arena, AutoCloseable {
     private final TurnRemarks remarks = new TurnRemarks();
     private final Set<String> changedStatics = new TreeSet<>();
     private List<Candidate> paths = List.of();
-    private TrialLoad load = TrialLoad.shortest(1);
+    private TrialLoad load;
+    /** The load of the warm-ups. It adapts to the cluster until the first trial. */
+    private TrialLoad shortLoad;
+
     private ProcessUse measured = ProcessUse.NONE;
     private int ratePerSecond;
     private int order;
@@ -71,10 +76,11 @@ final class ClusterArena implements Arena, AutoCloseable {
     /**
      * What the first warm cluster has shown.
      *
+     * @param load the shortest load that shows the capacity
      * @param capacity commands per second of the profile in a closed loop
      * @param overheadSeconds duration of a trial without its loads
      */
-    record Calibration(double capacity, double warmupSeconds, double overheadSeconds) {}
+    record Calibration(TrialLoad load, double capacity, double warmupSeconds, double overheadSeconds) {}
 
     /** The loads of a trial. */
     private record Loads(Turn closed, Turn open, ProcessUse use) {}
@@ -96,9 +102,11 @@ final class ClusterArena implements Arena, AutoCloseable {
         this.dataPlace = dataPlace;
         this.progress = progress;
         this.seconds = seconds;
+        shortLoad = TrialLoad.shortest(LoadSpec.warmupOutstanding(profile.settings()));
+        load = shortLoad;
     }
 
-    /** Sets the loads of all further trials. With the rate 0, each open loop derives its rate from the closed loop before it. */
+    /** Sets the loads of all further trials. */
     void use(final TrialLoad trialLoad, final int rate) {
         load = trialLoad;
         ratePerSecond = rate;
@@ -118,19 +126,22 @@ final class ClusterArena implements Arena, AutoCloseable {
     /**
      * Warms up the JVMs of the unchanged profile, and then measures it.
      *
+     * @param rate the rate of the open loops; with 0, each derives its rate from the closed loop before it
      * @throws IllegalStateException if the profile cannot be measured with warm code
      */
-    Calibration calibrate() throws IOException, InterruptedException {
+    Calibration calibrate(final int rate) throws IOException, InterruptedException {
+        ratePerSecond = rate;
         final TrialJvms jvms = warmJvms(profile.nodes());
         final double warmAt = progress.elapsedSeconds();
         final double[] loadSeconds = new double[1];
         final Loads loads = jvms.run(profile.nodes(), arm -> {
             final double from = progress.elapsedSeconds();
-            final Loads warm = sendUntilWarm(() -> send(arm, load, "capacity", null));
-            loadSeconds[0] = changedStatics.isEmpty() ? progress.elapsedSeconds() - from : load.seconds();
+            final Loads warm = sendUntilWarm(() -> send(arm, shortLoad, "capacity", null));
+            loadSeconds[0] = changedStatics.isEmpty() ? progress.elapsedSeconds() - from : shortLoad.seconds();
             return warm;
         });
         return new Calibration(
+                shortLoad,
                 loads.closed().sustained().sent().commandsPerSecond(),
                 progress.elapsedSeconds(),
                 progress.elapsedSeconds() - warmAt - loadSeconds[0]);
@@ -205,8 +216,14 @@ final class ClusterArena implements Arena, AutoCloseable {
 
     /** Newly loaded classes are cold after each launch, so only their later loads can show that the rest is warm. */
     private Loads rehearse(final StartedArm arm) throws IOException, InterruptedException {
-        final Attempt attempt = () -> send(arm, TrialLoad.shortest(load.outstanding()), "warmup", null);
-        return changedStatics.isEmpty() ? attempt.send() : sendUntilWarm(attempt);
+        final Attempt attempt = () -> send(arm, shortLoad, "warmup", null);
+        final Loads loads = changedStatics.isEmpty() ? attempt.send() : sendUntilWarm(attempt);
+        if (order == 0) {
+            shortLoad = shortLoad.filling(
+                    loads.open().latencies().getMinValue() / NS_PER_SECOND,
+                    loads.closed().latencies().getValueAtPercentile(50) / NS_PER_SECOND);
+        }
+        return loads;
     }
 
     private void noteStatics(final TrialJvms jvms) {

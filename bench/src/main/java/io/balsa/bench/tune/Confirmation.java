@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The trials run in groups of three, called blocks. In every block, the profile runs twice and the winner once, in random order.
  * Comparing the winner with the profile gives the effect. Comparing the profile with itself gives the current noise. The noise sets the
  * margin that the effect must exceed. Each figure gets a verdict by the rule of {@link Question}. The objective is the figure that the
- * search tries to improve. The winner counts as better if the verdict on the objective is IMPROVED, no other verdict is REGRESSED, and none
- * of the winner's trials failed. The other verdicts can reject the winner, but cannot make it count as better. So if the winner is in fact
+ * search tries to improve. The winner counts as better if the verdict on the objective is IMPROVED, no other verdict is REGRESSED
+ * (but see {@link #isPrice}), and none of the winner's trials failed. The other verdicts can reject the winner, but cannot make it count as better. So if the winner is in fact
  * equal to the profile, it is accepted with a probability of at most 2.5%.
  *
  * @param verdicts the verdicts, starting with the verdict on the objective; empty if there were too few blocks
@@ -73,7 +73,7 @@ record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> r
         reasons.add(words(verdicts.get(0)));
         boolean better = improved;
         for (final MetricVerdict other : verdicts.subList(1, verdicts.size())) {
-            if (other.outcome() == Outcome.REGRESSED && objective != Objective.P99) {
+            if (other.outcome() == Outcome.REGRESSED && !isPrice(other.metric(), verdicts)) {
                 better = false;
                 reasons.add(improved ? 0 : reasons.size(), "worse on another figure: " + words(other));
             } else {
@@ -89,6 +89,17 @@ record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> r
             reasons.add("blocks ignored because of a failed trial: " + failed);
         }
         return new Confirmation(verdicts, better, reasons);
+    }
+
+    /**
+     * Returns whether a worse figure is an accepted price. A limit on the throughput makes large batches, which need little processor time.
+     * So a balanced gain may cost processor time if it lifts such a limit.
+     */
+    private static boolean isPrice(final Objective worse, final List<MetricVerdict> verdicts) {
+        final Objective objective = verdicts.get(0).metric();
+        final boolean isFaster = verdicts.stream()
+                .anyMatch(verdict -> verdict.metric() == Objective.THROUGHPUT && verdict.outcome() == Outcome.IMPROVED);
+        return objective == Objective.P99 || (objective == Objective.BALANCED && worse == Objective.CPU && isFaster);
     }
 
     private static MetricVerdict verdict(final Objective metric, final List<Block> complete) {

@@ -93,24 +93,20 @@ public final class TuneRun {
         // The search space counts the cores for three nodes. Each further node needs two of them.
         final SearchSpace all =
                 SearchSpace.of(from.nodes(), environment.cores() - 2 * (topology.nodes() - Topology.DEFAULT.nodes()));
-        final int outstanding = from.settings().integers(BenchSetting.CLOSED_OUTSTANDING).stream()
-                .max(Integer::compare)
-                .orElse(64);
         final double seconds = SECONDS_PER_MINUTE * request.minutes();
         try (ClusterArena arena = new ClusterArena(all, from, files, dataPlace, progress, seconds)) {
             progress.phase("warm up with all settings to try, and measure the throughput of " + from.name(), 0);
-            arena.use(TrialLoad.shortest(outstanding), request.goal().ratePerSecond());
             arena.renew(TuneScope.settingsOf(all, request.minutes()).paths());
-            final ClusterArena.Calibration warm = arena.calibrate();
+            final ClusterArena.Calibration warm = arena.calibrate(request.goal().ratePerSecond());
             warmupSeconds = warm.warmupSeconds();
             final int rate = rateFor(warm.capacity());
             final TuneScope scope = TuneScope.of(all, request.minutes(), warmupSeconds);
-            final TrialLoad load = TrialLoad.of(scope.trialsSeconds(), warm.overheadSeconds(), outstanding);
+            final TrialLoad load = warm.load().within(scope.trialsSeconds(), warm.overheadSeconds());
             final TunePlan plan =
                     TunePlan.of(scope.trialsSeconds(), REPETITIONS * load.seconds() + warm.overheadSeconds());
             arena.use(load, rate);
-            progress.result("%,.0f commands/s; open loop at %,d/s, %d trials of %.1f s"
-                    .formatted(warm.capacity(), rate, plan.trials(), plan.trialSeconds()));
+            progress.result("%,.0f commands/s with %,d outstanding; open loop at %,d/s, %d trials of %.1f s"
+                    .formatted(warm.capacity(), load.outstanding(), rate, plan.trials(), plan.trialSeconds()));
             scope.remarks().forEach(progress::result);
             if (plan.seconds() > scope.trialsSeconds()) {
                 final double needed = seconds + plan.seconds() - scope.trialsSeconds();

@@ -59,7 +59,7 @@ class ClusterArenaTest {
         final Profile profile = ColdProfile.with(Map.of("cluster.nodes", "1", "warmup.limit.seconds", "1"));
 
         try (ClusterArena arena = arena(profile, RunDirectory.create(folder, Instant.EPOCH, "test", "abc"))) {
-            assertThatThrownBy(arena::calibrate).hasMessageContainingAll("did not get warm", "warmup.limit.seconds");
+            assertThatThrownBy(() -> arena.calibrate(0)).hasMessageContainingAll("did not get warm", "warmup.limit.seconds");
         }
     }
 

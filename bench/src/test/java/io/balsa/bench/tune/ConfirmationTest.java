@@ -44,6 +44,33 @@ class ConfirmationTest {
     }
 
     @Test
+    void shouldLetABalancedGainCostProcessorTimeOnlyWhenItRaisesTheThroughput() {
+        assertThat(Confirmation.of(Objective.BALANCED, costlier(3, 1)).better()).isTrue();
+        assertThat(Confirmation.of(Objective.BALANCED, costlier(1, 0.3)).better()).isFalse();
+        assertThat(Confirmation.of(Objective.BALANCED, costlier(9, 1.5)).better()).isFalse();
+        assertThat(Confirmation.of(Objective.BALANCED, costlier(1.2, 1)).better()).isFalse();
+        assertThat(Confirmation.of(Objective.THROUGHPUT, costlier(3, 1)).better()).isFalse();
+    }
+
+    /** Returns blocks whose winner needs half as much processor time again. */
+    private static List<Confirmation.Block> costlier(final double throughput, final double tail) {
+        return blocks(BLOCKS, throughput, tail).stream()
+                .map(block -> {
+                    final Figures winner = block.winner();
+                    return block(
+                            block.base(),
+                            block.again(),
+                            new Figures(
+                                    winner.commandsPerSecond(),
+                                    winner.p50Ns(),
+                                    winner.p99Ns(),
+                                    winner.p999Ns(),
+                                    1.5 * winner.cpuMicrosPerCommand()));
+                })
+                .toList();
+    }
+
+    @Test
     void shouldPromoteWhenTheObjectiveImprovesAndNothingIsWorse() {
         final Confirmation confirmation = Confirmation.of(Objective.THROUGHPUT, blocks(BLOCKS, 1.3, 1));
 

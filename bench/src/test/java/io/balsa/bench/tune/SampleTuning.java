@@ -70,7 +70,7 @@ public final class SampleTuning {
                         false)
                 .search(
                         new TuneScope(space(), 60 * MINUTES, List.of()),
-                        TrialLoad.of(60 * MINUTES, 1, 256),
+                        TrialLoad.shortest(256).within(60 * MINUTES, 1),
                         RATE,
                         arena,
                         TunePlan.of(60 * MINUTES, 17));
