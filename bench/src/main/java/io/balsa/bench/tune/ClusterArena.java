@@ -276,7 +276,8 @@ final class ClusterArena implements Arena, AutoCloseable {
             final TrialJvms jvms = warmJvms(nodes);
             final Loads loads = jvms.run(nodes, arm -> sendUntilWarm(() -> send(arm, load, name, files)));
             noteStatics(jvms);
-            figures = figures(loads.closed().sustained(), loads.open());
+            final boolean mayMissRate = phase == Phase.SCREEN && !candidate.changes().isEmpty();
+            figures = figures(loads.closed().sustained(), loads.open(), mayMissRate);
             measured = measured.plus(loads.use());
             remarks.add("all trials", loads.closed());
             remarks.add("all trials", loads.open());
@@ -299,11 +300,13 @@ final class ClusterArena implements Arena, AutoCloseable {
         return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     }
 
-    private Figures figures(final Turn closed, final Turn open) {
-        final Histogram response = (open.sent().commandsPerSecond() < REQUIRED_SHARE * ratePerSecond
-                        ? open.sustained()
-                        : open)
-                .latencies();
+    /**
+     * @param mayMissRate whether an open loop counts although it fell behind. The screen needs such trials: without them, a harmful change
+     *     would be judged only by the combinations in which it does no harm
+     */
+    static Figures figures(final Turn closed, final Turn open, final boolean mayMissRate) {
+        final boolean isBehind = open.sent().commandsPerSecond() < REQUIRED_SHARE * open.load().ratePerSecond();
+        final Histogram response = (isBehind && !mayMissRate ? open.sustained() : open).latencies();
         return new Figures(
                 closed.sent().commandsPerSecond(),
                 response.getValueAtPercentile(50),

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.cluster.ClusterUsage;
+import io.balsa.bench.load.Outcomes;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.run.SentLoad;
 import io.balsa.bench.turns.ClusterArm;
 import io.balsa.bench.turns.ColdProfile;
+import io.balsa.bench.turns.Turn;
+import io.balsa.compare.fork.LatencyHistogram;
 import io.balsa.compare.platform.Progress;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
@@ -20,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.HdrHistogram.Histogram;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +86,23 @@ class ClusterArenaTest {
                 assertThat(jvms.changedStatics()).containsExactly(Once.class.getName() + ".CREATED");
             }
         }
+    }
+
+    @Test
+    void shouldCountAMissedRateAsItsLatencyOnlyWhenAllowed() {
+        final Histogram late = LatencyHistogram.create();
+        late.recordValue(900_000_000);
+        final Turn behind = new Turn(
+                TrialLoad.shortest(1).open("open", 1_000),
+                new SentLoad(
+                        800, 1, new Outcomes(1, 0, 0), 0, 1, Map.of("open", LatencyHistogram.encode(late)), null, "rate missed"),
+                new ClusterUsage(1, 0, Map.of(), 0, 0),
+                0,
+                null,
+                0);
+
+        assertThat(ClusterArena.figures(behind, behind, true).p999Ns()).isGreaterThanOrEqualTo(900_000_000);
+        assertThatThrownBy(() -> ClusterArena.figures(behind, behind, false)).hasMessageContaining("rate missed");
     }
 
     /** Fails if it sees the static state of an earlier node. */
