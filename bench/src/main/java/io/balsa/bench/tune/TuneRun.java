@@ -127,6 +127,13 @@ public final class TuneRun {
         final Arena recording = new RecordingArena(arena, directory, progress, plan.trialSeconds());
         final TuneResult result =
                 new Tuner(space, request.objective(), request.from().name(), recording, request.seed()).run(plan);
+        if (request.goal().p99Ms() > 0 && result.winner() == null) {
+            // The goal is judged by trials of the unchanged profile, and without a race there are none yet.
+            for (int round = 1; round <= Confirmation.fewestBlocks(); round++) {
+                recording.measure(
+                        Phase.CONFIRM, round, Candidate.unchanged(request.from().name()));
+            }
+        }
         progress.finish();
         final List<String> reasons = new ArrayList<>(result.reasons());
         reasons.addAll(scope.remarks());

@@ -42,11 +42,15 @@ public final class SampleTuning {
     /** Writes a search in which every change makes the results worse. */
     public static TuningDirectory stands(final Path tunings, final Path profiles)
             throws IOException, ProfileException, InterruptedException {
+        return write(tunings, profiles, "Xeon", allWorse());
+    }
+
+    static Arena allWorse() throws ProfileException {
         final SyntheticArena arena = new SyntheticArena(2);
         for (final Factor factor : space().factors()) {
             factor.alternatives().forEach(level -> arena.with(factor.name(), level.label(), 0.6, 1.8, 1.6));
         }
-        return write(tunings, profiles, "Xeon", arena);
+        return arena;
     }
 
     private static SearchSpace space() throws ProfileException {
@@ -55,13 +59,24 @@ public final class SampleTuning {
 
     static TuningDirectory write(final Path tunings, final Path profiles, final String cpuModel, final Arena arena)
             throws IOException, ProfileException, InterruptedException {
+        return write(tunings, profiles, cpuModel, arena, new Goal(0, 0), TunePlan.of(60 * MINUTES, 17));
+    }
+
+    static TuningDirectory write(
+            final Path tunings,
+            final Path profiles,
+            final String cpuModel,
+            final Arena arena,
+            final Goal goal,
+            final TunePlan plan)
+            throws IOException, ProfileException, InterruptedException {
         final Profile from = new ProfileCatalog(PROFILES).load("default");
         final Instant startedAt = Instant.parse("2026-11-25T16:45:00Z");
         final RunDirectory files = RunDirectory.create(tunings, startedAt, Objective.BALANCED.word(), "86efc49");
         final TuningDirectory directory = TuningDirectory.in(files);
         directory.write(SampleEnvironment.of(cpuModel, "17.0.15+6"));
         new TuneRun(
-                        new TuneRequest(from, NAME, Objective.BALANCED, new Goal(0, 0), MINUTES, 5, profiles),
+                        new TuneRequest(from, NAME, Objective.BALANCED, goal, MINUTES, 5, profiles),
                         directory.readEnvironment(),
                         files,
                         tunings,
@@ -73,7 +88,7 @@ public final class SampleTuning {
                         TrialLoad.shortest(256).within(60 * MINUTES, 1),
                         RATE,
                         arena,
-                        TunePlan.of(60 * MINUTES, 17));
+                        plan);
         return directory;
     }
 }

@@ -6,6 +6,7 @@ import io.balsa.bench.profile.Profile;
 import io.balsa.bench.profile.ProfileCatalog;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.bench.report.tuning.TuningConsole;
+import io.balsa.bench.report.tuning.TuningPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,17 @@ class TuneRunTest {
         assertThat(tuning.after()).isEqualTo(tuning.before());
         assertThat(tuning.reasons()).containsExactly("no combination of changes was better than the original profile");
         assertThat(profiles.resolve(SampleTuning.NAME)).doesNotExist();
+    }
+
+    @Test
+    void shouldJudgeTheGoalWhenNoCandidateIsLeftAfterTheScreen()
+            throws IOException, ProfileException, InterruptedException {
+        final TuningDirectory directory = SampleTuning.write(
+                tunings, profiles, "Xeon", SampleTuning.allWorse(), new Goal(10_000, 50), TunePlan.of(100, 3));
+
+        assertThat(directory.read().winner()).isNull();
+        assertThat(directory.read().reasons().get(0)).startsWith("default meets the goal");
+        assertThat(TuningPage.write(directory)).content().contains("meets the goal");
     }
 
     @Test
