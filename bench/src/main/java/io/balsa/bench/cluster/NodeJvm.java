@@ -23,8 +23,9 @@ public final class NodeJvm {
     /** Takes the arguments of a {@link ClusterSpec#program}: none for the store, {@code CLASS} for a service, or {@code CLASS GROUPS}. */
     public static void main(final String[] arguments) {
         Worker.serve(caller -> {
-            final ServiceClasses service =
-                    new ServiceClasses(arguments.length == 0 ? KvStateMachine.class.getName() : arguments[0]);
+            final ServiceClasses service = new ServiceClasses(
+                    arguments.length == 0 ? KvStateMachine.class.getName() : arguments[0],
+                    NodeJvm.class.getClassLoader());
             final int groups = arguments.length < 2 ? 0 : Integer.parseInt(arguments[1]);
             AutoCloseable running = null;
             while (true) {

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps the static state of a service from passing from one node to the next in the same JVM. If a node has changed a static field, the
  * next node gets newly loaded classes. Otherwise the classes stay, and so does their compiled code.
  *
- * <p>The classes of a service are those that its state machine refers to, directly or not, and whose package starts with the same two
- * names. State inside other libraries is seen only through collections, arrays, buffers, atomics and a {@code hashCode}.
+ * <p>The classes of a service are those that its state machine refers to, directly or not. They share its jar or directory, or the first two
+ * names of its package. State inside other libraries is seen only through collections, arrays, buffers, atomics and a {@code hashCode}.
  */
 final class ServiceClasses {
     private static final String BALSA = "io.balsa.";
@@ -38,20 +38,42 @@ final class ServiceClasses {
 
     private final String service;
     private final String prefix;
+    private final Map<String, String> origins = new ConcurrentHashMap<>();
     private final Set<String> names = new TreeSet<>();
     private final Set<String> changed = new TreeSet<>();
     private final Map<String, Long> initial;
-    private volatile ClassLoader loader = ServiceClasses.class.getClassLoader();
+    private final ClassLoader original;
+    private volatile ClassLoader loader;
 
-    ServiceClasses(final String service) throws IOException {
+    ServiceClasses(final String service, final ClassLoader original) throws IOException {
         this.service = service;
+        this.original = original;
+        loader = original;
         prefix = service.startsWith(BALSA) ? service : service.replaceFirst("^((?:[^.]+\\.){0,2}).*", "$1");
         collect(service);
+        // The first pass initializes the classes, and one initializer may change a field of another class.
+        checksums();
         initial = checksums();
+        reloadIfChanged();
     }
 
     private boolean isOwn(final String name) {
-        return prefix.isEmpty() ? !name.contains(".") : name.startsWith(prefix);
+        final String origin = originOf(name);
+        // A jar that contains Balsa may contain any library.
+        return (origin.equals(originOf(service)) && !origin.equals(originOf(StateMachine.class.getName())))
+                || (prefix.isEmpty() ? !name.contains(".") : name.startsWith(prefix));
+    }
+
+    /** Returns the jar or directory of a class; empty if there is no such class. */
+    private String originOf(final String name) {
+        return origins.computeIfAbsent(name, key -> {
+            final String url = Objects.toString(original.getResource(fileOf(name)), "");
+            return url.substring(0, Math.max(0, url.length() - fileOf(name).length()));
+        });
+    }
+
+    private static String fileOf(final String name) {
+        return name.replace('.', '/') + ".class";
     }
 
     /** A class file has the names of all classes that it uses as plain text, each after two bytes for its length. */
@@ -67,8 +89,8 @@ final class ServiceClasses {
         }
     }
 
-    private static byte @Nullable [] bytesOf(final String name) throws IOException {
-        try (InputStream in = ServiceClasses.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
+    private byte @Nullable [] bytesOf(final String name) throws IOException {
+        try (InputStream in = original.getResourceAsStream(fileOf(name))) {
             return in == null ? null : in.readAllBytes();
         }
     }
@@ -96,6 +118,10 @@ final class ServiceClasses {
                 }
             });
         }
+        reloadIfChanged();
+    }
+
+    private void reloadIfChanged() {
         if (!changed.isEmpty()) {
             loader = new FreshLoader();
             // The threads of the next node inherit it.
@@ -119,11 +145,12 @@ final class ServiceClasses {
                                 checksum(field.get(null), new IdentityHashMap<>(), DEPTH));
                     }
                 }
+            } catch (final ExceptionInInitializerError | RuntimeException | StackOverflowError e) {
+                // The state is unknown. Also, the JVM never repeats a failed initializer, which may only have run too early.
+                changed.add(name);
             } catch (final ReflectiveOperationException | LinkageError e) {
                 // The service cannot use this class either.
                 continue;
-            } catch (final ConcurrentModificationException e) {
-                changed.add(name);
             }
         }
         return checksums;
@@ -171,7 +198,7 @@ final class ServiceClasses {
 
     private final class FreshLoader extends ClassLoader {
         FreshLoader() {
-            super(ServiceClasses.class.getClassLoader());
+            super(original);
         }
 
         @Override
@@ -182,8 +209,9 @@ final class ServiceClasses {
                 return loaded;
             }
             try {
+                final Class<?> old = original.loadClass(name);
                 final byte[] bytes = isOwn(name) ? bytesOf(name) : null;
-                return bytes == null ? super.loadClass(name, resolve) : defineClass(name, bytes, 0, bytes.length);
+                return bytes == null ? old : defineClass(name, bytes, 0, bytes.length, old.getProtectionDomain());
             } catch (final IOException e) {
                 throw new ClassNotFoundException(name, e);
             }
