@@ -96,15 +96,15 @@ final class DiffFlameCommand implements Callable<Integer> {
         final List<Path> pages = new ArrayList<>();
         for (final ForkPlan plan : plans) {
             for (final ProfileEvent event : events) {
-                pages.addAll(options.draw(() -> summarize(profiler.draw(armA, armB, plan, event, forks))));
+                pages.addAll(options.draw(() -> summarize(profiler.draw(armA, armB, plan, event, forks), event)));
             }
         }
         return options.tell(directory, pages);
     }
 
     /** Prints the difference that the pages of {@link BranchProfiler#draw} show, and returns them. */
-    private static List<Path> summarize(final List<Path> pages) throws IOException {
-        System.out.print(FlameSummary.difference(stacksOf("A", pages.get(1)), stacksOf("B", pages.get(2))));
+    private static List<Path> summarize(final List<Path> pages, final ProfileEvent event) throws IOException {
+        System.out.print(FlameSummary.difference(stacksOf("A", pages.get(1)), stacksOf("B", pages.get(2)), event));
         return pages;
     }
 

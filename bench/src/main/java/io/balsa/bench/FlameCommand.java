@@ -141,7 +141,7 @@ final class FlameCommand implements Callable<Integer> {
                         String.format(Locale.ROOT, "1 fork of %.1f s", plan.iterations() * plan.iterationMs() / 1e3);
                 final Stacks stacks = profiler.profile(arm, plan, event);
                 final List<String> cold = FlameSummary.coldness(FlameSummary.compilerShare(stacks), "raise --seconds");
-                System.out.print(FlameSummary.of(event.word(), stacks, "", cold));
+                System.out.print(FlameSummary.of(event.word(), stacks, event, "", cold));
                 final PageHead head = PageHead.of(
                         plan.key(),
                         environment,

@@ -1,6 +1,7 @@
 package io.balsa.bench.profiling;
 
 import io.balsa.bench.probe.Warmup;
+import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.Stacks;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class FlameSummary {
     private static final int METHODS = 10;
     private static final Pattern COMPILER = Pattern.compile("CompileBroker::|Compile::|Compilation::|C[12] Compiler");
+    private static final Pattern COLLECTOR =
+            Pattern.compile("(GangWorker|WorkerThread|ConcurrentGCThread)::|VM_(G1|Z|Shenandoah|\\w*(GC|Collect))");
     /** The profiler's mark for the kind of a frame, such as inlined or interpreted. */
     private static final Pattern KIND = Pattern.compile("_\\[\\w]$");
     /** Without access to the kernel's stacks, a sample in the kernel ends in the C library's function for the system call. */
@@ -41,13 +44,29 @@ public final class FlameSummary {
                 : List.of();
     }
 
+    /** Removes the class that ends each stack of an allocation or a lock. It is no method, and may have the mark of the kernel. */
+    private static Stacks code(final Stacks stacks, final ProfileEvent event) {
+        return event == ProfileEvent.ALLOC || event == ProfileEvent.LOCK
+                ? stacks.renamed(stack -> stack.replaceFirst(";[^;]*$", ""))
+                : stacks;
+    }
+
     /**
      * Returns the shares of the parts of a process, and the methods with the most samples of their own. Each sample counts for one part.
+     * Without samples, the text is empty.
      *
      * @param service class of the state machine; empty for the store
      */
     public static String of(
-            final String title, final Stacks stacks, final String service, final List<String> warnings) {
+            final String title,
+            final Stacks samples,
+            final ProfileEvent event,
+            final String service,
+            final List<String> warnings) {
+        if (samples.total() == 0) {
+            return "";
+        }
+        final Stacks stacks = code(samples, event);
         final Pattern machine = Pattern.compile("StateMachine[.$]"
                 + (service.isEmpty() ? "" : "|" + Pattern.quote(service.replace('.', '/')) + "[.$]"));
         final Map<String, Double> parts = shares(stacks.renamed(stack -> partOf(stack, machine)));
@@ -63,9 +82,9 @@ public final class FlameSummary {
     }
 
     /** Returns the methods whose own share has grown most from A to B, and those whose share has shrunk most. */
-    public static String difference(final Stacks stacksA, final Stacks stacksB) {
-        final Map<String, Double> before = shares(stacksA.renamed(FlameSummary::methodOf));
-        final Map<String, Double> after = shares(stacksB.renamed(FlameSummary::methodOf));
+    public static String difference(final Stacks stacksA, final Stacks stacksB, final ProfileEvent event) {
+        final Map<String, Double> before = shares(code(stacksA, event).renamed(FlameSummary::methodOf));
+        final Map<String, Double> after = shares(code(stacksB, event).renamed(FlameSummary::methodOf));
         final Map<String, Double> changes = new TreeMap<>(after);
         before.forEach((method, share) -> changes.merge(method, -share, Double::sum));
         final StringBuilder text = new StringBuilder();
@@ -112,7 +131,10 @@ public final class FlameSummary {
                 return KIND.matcher(frames[i]).replaceFirst("").replace('/', '.');
             }
         }
-        return COMPILER.matcher(stack).find() ? "(JIT compiler)" : "(threads of the JVM)";
+        if (COMPILER.matcher(stack).find()) {
+            return "(JIT compiler)";
+        }
+        return COLLECTOR.matcher(stack).find() ? "(garbage collector)" : "(threads of the JVM)";
     }
 
     private static Map<String, Double> shares(final Stacks stacks) {

@@ -63,7 +63,7 @@ public final class LoadFlames {
         final List<String> cold =
                 FlameSummary.coldness(node.compilerShare(), "raise " + BenchSetting.WARMUP_LIMIT_SECONDS.key());
         if (percentile == null) {
-            System.out.print(FlameSummary.of(title, all, service, cold));
+            System.out.print(FlameSummary.of(title, all, node.event(), service, cold));
             return List.of(FlamePage.write(
                     directory.resolve(name + ".html"), all, head(what, node, cold, List.of(load)), node.event()));
         }
@@ -72,7 +72,7 @@ public final class LoadFlames {
         final String slowest = String.format(Locale.ROOT, "commits slower than p%s", number(percentile));
         final PageHead head =
                 head(what + ", " + slowest, node, cold, List.of(load, describe(tail), share(during, all)));
-        System.out.print(FlameSummary.of(title + ", " + slowest, during, service, cold));
+        System.out.print(FlameSummary.of(title + ", " + slowest, during, node.event(), service, cold));
         final String tailName = name + "-tail" + number(percentile);
         return List.of(
                 FlamePage.write(directory.resolve(tailName + ".html"), during, head, node.event()),

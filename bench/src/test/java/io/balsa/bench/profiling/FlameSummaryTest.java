@@ -2,6 +2,7 @@ package io.balsa.bench.profiling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.Stacks;
 import java.io.IOException;
 import java.util.List;
@@ -19,13 +20,35 @@ class FlameSummaryTest {
                 VMThread::run 5
                 """);
 
-        assertThat(FlameSummary.of("leader", stacks, "bank.Ledger", List.of())
+        assertThat(FlameSummary.of("leader", stacks, ProfileEvent.CPU, "bank.Ledger", List.of())
                         .lines()
                         .map(String::strip))
                 .startsWith(
                         "leader: kernel 40.0%, state machine 25.0%, Balsa 20.0%, JIT compiler 10.0%, other 5.0%",
                         "40.0%  sun.nio.Net.write0", "25.0%  java.util.TreeMap.get");
         assertThat(FlameSummary.compilerShare(stacks)).isEqualTo(0.1);
+    }
+
+    @Test
+    void shouldCountAnAllocationForItsMethod() throws IOException {
+        final Stacks stacks = Stacks.parse("bank/Ledger.apply_[j];byte[]_[k] 3\nbank/Ledger.apply_[j];long[]_[i] 1");
+
+        assertThat(FlameSummary.of("alloc", stacks, ProfileEvent.ALLOC, "bank.Ledger", List.of()))
+                .contains("kernel 0.0%, state machine 100.0%", "100.0%  bank.Ledger.apply");
+    }
+
+    @Test
+    void shouldNameTheGarbageCollector() throws IOException {
+        final Stacks stacks = Stacks.parse("GangWorker::run;G1RemSet::scan 1\nVMThread::run;VM_GenCollectForAllocation::doit 1");
+
+        assertThat(FlameSummary.of("cpu", stacks, ProfileEvent.CPU, "", List.of()))
+                .contains("100.0%  (garbage collector)");
+    }
+
+    @Test
+    void shouldStateNoSharesWithoutSamples() {
+        assertThat(FlameSummary.of("lock", new Stacks(), ProfileEvent.LOCK, "", List.of()))
+                .isEmpty();
     }
 
     @Test
@@ -38,7 +61,7 @@ class FlameSummaryTest {
     @Test
     void shouldListTheMethodsThatGainedAndLost() throws IOException {
         final String text =
-                FlameSummary.difference(Stacks.parse("a/B.old 1\na/B.same 1"), Stacks.parse("a/B.fresh 7\na/B.same 7"));
+                FlameSummary.difference(Stacks.parse("a/B.old 1\na/B.same 1"), Stacks.parse("a/B.fresh 7\na/B.same 7"), ProfileEvent.CPU);
 
         assertThat(text)
                 .containsSubsequence("gained", "0.0% ->  50.0%  a.B.fresh", "lost", "50.0% ->   0.0%  a.B.old")
