@@ -26,9 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
@@ -105,8 +103,7 @@ public final class ProcessCluster implements BenchCluster {
     }
 
     /**
-     * Launches nodes with empty data, instead of {@link #start}. After {@link #stopNodes}, a further call uses the same JVMs. Node 1 always
-     * leads, because only its JVM has compiled the code of a leader.
+     * Launches nodes with empty data, instead of {@link #start}. After {@link #stopNodes}, a further call uses the same JVMs.
      *
      * @param nodes the settings; the JVM flags are always those of the cluster
      */
@@ -117,17 +114,21 @@ public final class ProcessCluster implements BenchCluster {
                             NodeJvm.class, spec.program().arguments())
                     .withJava(spec.program().java())
                     .withClassPath(spec.program().classPath());
+            final List<String> flags = new ArrayList<>(spec.nodes().jvmArguments());
+            // The collection between two nodes must run, or their direct buffers pile up.
+            flags.remove("-XX:+DisableExplicitGC");
             for (int nodeId = 1; nodeId <= members.size(); nodeId++) {
-                final List<String> command =
-                        machine(nodeId).command(program, spec.nodes().jvmArguments());
+                final List<String> command = machine(nodeId).command(program, flags);
                 jvms.add(new Worker(
                         "node " + nodeId, machine(nodeId), command, logs.resolve("node-" + nodeId + ".log"), () -> {}));
             }
         }
         for (int nodeId = 1; nodeId <= jvms.size(); nodeId++) {
             final Properties settings = settingsOf(nodeId, nodes);
-            settings.setProperty("leader.preferred", "1");
-            if (nodeId > 1) {
+            if (isLedByFirst()) {
+                settings.setProperty("leader.preferred", "1");
+            }
+            if (isLedByFirst() && nodeId > 1) {
                 // Node 1 then wins the first election, which saves a transfer.
                 settings.setProperty(
                         NodeSetting.ELECTION_TICKS.key(),
@@ -139,29 +140,33 @@ public final class ProcessCluster implements BenchCluster {
         awaitLeader();
     }
 
-    /** Stops the nodes of {@link #launch}, and deletes their data. Returns the static fields of the service that nodes have changed. */
-    public Set<String> stopNodes() throws IOException, InterruptedException {
-        final Set<String> changed = new TreeSet<>();
+    /** In kept JVMs, node 1 leads, so that only one JVM must compile the code of a leader. But hosts share the leaders of their groups. */
+    private boolean isLedByFirst() {
+        return !jvms.isEmpty() && spec.program().arguments().size() < 2;
+    }
+
+    /** Stops the nodes of {@link #launch}, and deletes their data. */
+    public Leftovers stopNodes() throws IOException, InterruptedException {
+        Leftovers left = Leftovers.NONE;
         // The leader stops last, so that it hands over to no other node.
         for (final List<Worker> part : List.of(jvms.subList(1, jvms.size()), jvms.subList(0, 1))) {
             for (final Worker jvm : part) {
                 jvm.tell(new NodeJvm.Request(null));
             }
-            changed.addAll(await(part));
+            left = left.plus(await(part));
         }
         for (final Member member : members) {
             machine(member.nodeId()).delete(folderOf(member.nodeId()));
         }
-        return changed;
+        return left;
     }
 
-    private static Set<String> await(final List<Worker> jvms) throws IOException, InterruptedException {
-        final Set<String> changed = new TreeSet<>();
+    private static Leftovers await(final List<Worker> jvms) throws IOException, InterruptedException {
+        Leftovers left = Leftovers.NONE;
         for (final Worker jvm : jvms) {
-            changed.addAll(jvm.await(NodeJvm.Done.class, (double) START_TIMEOUT.toSeconds())
-                    .changedStatics());
+            left = left.plus(jvm.await(Leftovers.class, (double) START_TIMEOUT.toSeconds()));
         }
-        return changed;
+        return left;
     }
 
     private String write(final int nodeId, final Properties settings) throws IOException {
@@ -323,14 +328,14 @@ public final class ProcessCluster implements BenchCluster {
                 final StatusReport first = answers.get(0).report();
                 if (problem.isEmpty()
                         && first != null
-                        && (jvms.isEmpty()
-                                ? first.leaderId() != spec.topology().slowNodeId()
-                                : first.leaderId() == 1)) {
+                        && (isLedByFirst()
+                                ? first.leaderId() == 1
+                                : first.leaderId() != spec.topology().slowNodeId())) {
                     return first.leaderId();
                 }
                 if (System.nanoTime() - startNs > START_TIMEOUT.toNanos()) {
                     throw new ClusterException(problem.orElse(
-                                    jvms.isEmpty() ? "the slow follower stays leader" : "node 1 does not become leader")
+                                    isLedByFirst() ? "node 1 does not become leader" : "the slow follower stays leader")
                             + "; see the logs in " + logs);
                 }
                 ClusterWatch.pause();

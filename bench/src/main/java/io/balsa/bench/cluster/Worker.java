@@ -137,6 +137,19 @@ public final class Worker {
         public void answer(final Object value) throws IOException {
             out.println(ANSWER + Json.line(value));
         }
+
+        /** Reports a failure, and ends this JVM. Any thread may call it. */
+        void fail(final Throwable e) {
+            try {
+                e.printStackTrace(System.err);
+                final boolean isPlain = (e instanceof IllegalStateException || e.getClass() == IOException.class)
+                        && e.getMessage() != null;
+                out.println(
+                        FAILURE + String.valueOf(isPlain ? e.getMessage() : e).replaceAll("\\R", " "));
+            } finally {
+                Runtime.getRuntime().halt(1);
+            }
+        }
     }
 
     /** Runs a service. Ends this JVM when the service fails or the input ends, even during a request, and even if other threads run. */
@@ -151,11 +164,7 @@ public final class Worker {
         try {
             service.run(caller);
         } catch (final Exception | Error e) {
-            e.printStackTrace(System.err);
-            final boolean isPlain =
-                    (e instanceof IllegalStateException || e.getClass() == IOException.class) && e.getMessage() != null;
-            caller.out.println(
-                    FAILURE + String.valueOf(isPlain ? e.getMessage() : e).replaceAll("\\R", " "));
+            caller.fail(e);
         } finally {
             Runtime.getRuntime().halt(1);
         }

@@ -1,6 +1,7 @@
 package io.balsa.bench.tune;
 
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.cluster.Leftovers;
 import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.Profile;
@@ -25,8 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +61,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     private final double seconds;
     private final Map<List<String>, TrialJvms> jvmsByFlags = new HashMap<>();
     private final TurnRemarks remarks = new TurnRemarks();
-    private final Set<String> changedStatics = new TreeSet<>();
+    private Leftovers leftovers = Leftovers.NONE;
     private List<Candidate> paths = List.of();
     private TrialLoad load;
     /** The load of the warm-ups. It adapts to the cluster until the first trial. */
@@ -137,7 +136,7 @@ final class ClusterArena implements Arena, AutoCloseable {
         final Loads loads = jvms.run(profile.nodes(), arm -> {
             final double from = progress.elapsedSeconds();
             final Loads warm = sendUntilWarm(() -> send(arm, shortLoad, "capacity", null));
-            loadSeconds[0] = changedStatics.isEmpty() ? progress.elapsedSeconds() - from : shortLoad.seconds();
+            loadSeconds[0] = leftovers.statics().isEmpty() ? progress.elapsedSeconds() - from : shortLoad.seconds();
             return warm;
         });
         return new Calibration(
@@ -191,13 +190,13 @@ final class ClusterArena implements Arena, AutoCloseable {
                 }
                 continue;
             }
-            noteStatics(jvms);
+            noteLeftovers(jvms);
             final double spent = progress.elapsedSeconds() - from;
             final Double share = uses.stream()
                     .skip(Math.max(0, uses.size() - WARM_TRIALS))
                     .reduce(ProcessUse.NONE, ProcessUse::plus)
                     .compilerShare();
-            final boolean isOver = spent >= (set > 0 ? set : share == null ? seconds / 4 : seconds);
+            final boolean isOver = spent >= (set > 0 ? set : share == null ? TuneScope.blindWarmupSeconds(seconds) : seconds);
             final boolean isWarm = share == null ? isOver : share <= LAUNCHED_SHARE;
             if (isWarm && uses.size() >= paths.size()) {
                 progress.result("warmed up for %.0f s".formatted(spent));
@@ -217,7 +216,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     /** Newly loaded classes are cold after each launch, so only their later loads can show that the rest is warm. */
     private Loads rehearse(final StartedArm arm) throws IOException, InterruptedException {
         final Attempt attempt = () -> send(arm, shortLoad, "warmup", null);
-        final Loads loads = changedStatics.isEmpty() ? attempt.send() : sendUntilWarm(attempt);
+        final Loads loads = leftovers.statics().isEmpty() ? attempt.send() : sendUntilWarm(attempt);
         if (order == 0) {
             shortLoad = shortLoad.filling(
                     loads.open().latencies().getMinValue() / NS_PER_SECOND,
@@ -226,15 +225,23 @@ final class ClusterArena implements Arena, AutoCloseable {
         return loads;
     }
 
-    private void noteStatics(final TrialJvms jvms) {
-        if (changedStatics.addAll(jvms.changedStatics())) {
-            progress.result(staticsRemark());
-        }
+    private void noteLeftovers(final TrialJvms jvms) {
+        final List<String> known = leftoverRemarks();
+        leftovers = leftovers.plus(jvms.leftovers());
+        leftoverRemarks().stream().filter(line -> !known.contains(line)).forEach(progress::result);
     }
 
-    private String staticsRemark() {
-        return "the service has static state, so each trial loads and warms its classes anew: fields=" + changedStatics
-                + "; use instance fields for a faster search";
+    private List<String> leftoverRemarks() {
+        final List<String> lines = new ArrayList<>();
+        if (!leftovers.statics().isEmpty()) {
+            lines.add("the service has static state, so each trial loads and warms its classes anew: fields="
+                    + leftovers.statics() + "; use instance fields for a faster search");
+        }
+        if (!leftovers.threads().isEmpty()) {
+            lines.add("threads of earlier trials still run, and may slow later ones: threads=" + leftovers.threads()
+                    + "; stop them in the state machine's close");
+        }
+        return lines;
     }
 
     /** Without files, the loads are a rehearsal. Their rate then stays below the throughput, so that it cannot overload cold nodes. */
@@ -275,7 +282,7 @@ final class ClusterArena implements Arena, AutoCloseable {
             final NodeProfile nodes = space.profile(candidate);
             final TrialJvms jvms = warmJvms(nodes);
             final Loads loads = jvms.run(nodes, arm -> sendUntilWarm(() -> send(arm, load, name, files)));
-            noteStatics(jvms);
+            noteLeftovers(jvms);
             figures = figures(loads.closed().sustained(), loads.open());
             measured = measured.plus(loads.use());
             remarks.add("all trials", loads.closed());
@@ -320,9 +327,7 @@ final class ClusterArena implements Arena, AutoCloseable {
                 share == null
                         ? "the code may be cold: only Linux reports the time of the JIT compiler"
                         : "the compiler's share of the measured trials was " + Format.share(share));
-        if (!changedStatics.isEmpty()) {
-            lines.add(staticsRemark());
-        }
+        lines.addAll(leftoverRemarks());
         return lines;
     }
 

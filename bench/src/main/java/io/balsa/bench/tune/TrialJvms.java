@@ -1,5 +1,6 @@
 package io.balsa.bench.tune;
 
+import io.balsa.bench.cluster.Leftovers;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.turns.ClusterArm;
@@ -10,7 +11,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The JVMs of one cluster and its client. They run one trial after the other, and are idle between two trials. */
@@ -20,7 +20,7 @@ final class TrialJvms implements AutoCloseable {
     private final Runnable tick;
     private final ProcessCluster cluster;
     private @Nullable StartedArm started;
-    private Set<String> changedStatics = Set.of();
+    private Leftovers leftovers = Leftovers.NONE;
     private boolean isIdle = true;
 
     TrialJvms(final ClusterArm arm, final BenchSettings settings, final Path dataPlace, final Runnable tick)
@@ -50,7 +50,7 @@ final class TrialJvms implements AutoCloseable {
 
     private void stop(final StartedArm running) throws IOException {
         try {
-            changedStatics = running.stopNodes();
+            leftovers = running.stopNodes();
             isIdle = true;
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -63,8 +63,8 @@ final class TrialJvms implements AutoCloseable {
         return isIdle;
     }
 
-    Set<String> changedStatics() {
-        return changedStatics;
+    Leftovers leftovers() {
+        return leftovers;
     }
 
     @Override

@@ -17,6 +17,13 @@ record TuneScope(SearchSpace space, double trialsSeconds, List<String> remarks) 
     /** Each setting adds paths to the warm-up, and noise to the screen. */
     private static final double MINUTES_PER_SETTING = 1.25;
 
+    private static final double LONGEST_BLIND_SECONDS = 120;
+
+    /** Returns the length of a warm-up on a system that does not report the time of the JIT compiler. */
+    static double blindWarmupSeconds(final double searchSeconds) {
+        return Math.min(searchSeconds / 4, LONGEST_BLIND_SECONDS);
+    }
+
     /** Returns the node settings to try. */
     static SearchSpace settingsOf(final SearchSpace all, final double minutes) {
         return all.first(Math.min(all.settings(), (int) (minutes / MINUTES_PER_SETTING)));

@@ -2,6 +2,7 @@ package io.balsa.bench.turns;
 
 import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.cluster.ClusterWatch;
+import io.balsa.bench.cluster.Leftovers;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.result.RunDirectory;
@@ -22,7 +23,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
@@ -85,7 +85,7 @@ public final class StartedArm implements TurnEngine.Participant {
     }
 
     /** Disconnects the client, and calls {@link ProcessCluster#stopNodes}. All JVMs stay. */
-    public Set<String> stopNodes() throws IOException, InterruptedException {
+    public Leftovers stopNodes() throws IOException, InterruptedException {
         client.sender().disconnect();
         watch.close();
         return cluster.stopNodes();

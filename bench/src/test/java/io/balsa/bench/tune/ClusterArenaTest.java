@@ -4,28 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.bench.cluster.ClusterSpec;
+import io.balsa.bench.cluster.Leftovers;
 import io.balsa.bench.profile.Profile;
 import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.turns.ClusterArm;
 import io.balsa.bench.turns.ColdProfile;
+import io.balsa.bench.turns.Turn;
 import io.balsa.compare.platform.Progress;
+import io.balsa.kv.tools.NodeProfile;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.Thorough;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClusterArenaTest {
     private static final Candidate BASE = Candidate.unchanged("base");
+    private static final LoadSpec LOAD = new LoadSpec("load", 16, null, 0, 0.5);
 
     @TempDir
     private Path folder;
@@ -68,8 +78,7 @@ class ClusterArenaTest {
     void shouldGiveEachLaunchEmptyDataAndFreshStaticState() throws Exception {
         for (final String groups : List.of("0", "1")) {
             final Profile profile = ColdProfile.with(Map.of("cluster.groups", groups, "service", Once.class.getName()));
-            final ClusterArm arm = new ClusterArm("arm", ClusterSpec.of(profile), List.of(), folder);
-            try (TrialJvms jvms = new TrialJvms(arm, profile.settings(), folder, () -> {})) {
+            try (TrialJvms jvms = jvms(profile)) {
                 for (int launch = 0; launch < 3; launch++) {
                     jvms.run(
                             profile.nodes(),
@@ -77,9 +86,85 @@ class ClusterArenaTest {
                                     Path.of(nodes.cluster().machine(1).folder(), "node-1", "once")));
                 }
 
-                assertThat(jvms.changedStatics()).containsExactly(Once.class.getName() + ".CREATED");
+                assertThat(jvms.leftovers().statics()).containsExactly(Once.class.getName() + ".CREATED");
             }
         }
+    }
+
+    @Test
+    @Thorough
+    void shouldLaunchHostsThatPlaceTheirLeaders() throws Exception {
+        final Profile profile = ColdProfile.with(Map.of("cluster.groups", "3"));
+        final Properties nodes = profile.nodes().nodeProperties();
+        nodes.setProperty("placement", "1");
+
+        try (TrialJvms jvms = jvms(profile)) {
+            for (int launch = 0; launch < 2; launch++) {
+                final Turn turn = jvms.run(new NodeProfile(List.of(), nodes), arm -> arm.measure(LOAD, null));
+
+                assertThat(turn.sent().commandsPerSecond()).isPositive();
+            }
+        }
+    }
+
+    @Test
+    @Thorough
+    void shouldReleaseBuffersAndNameThreadsThatPileUp() throws Exception {
+        final Profile cold = ColdProfile.with(Map.of("cluster.nodes", "1", "service", Careless.class.getName()));
+        final List<String> flags = new ArrayList<>(cold.nodes().jvmArguments());
+        flags.addAll(List.of("-XX:+DisableExplicitGC", "-Xmn128m", "-XX:MaxDirectMemorySize=600m"));
+        final Profile profile =
+                new Profile("careless", cold.settings(), new NodeProfile(flags, cold.nodes().nodeProperties()));
+
+        try (TrialJvms jvms = jvms(profile)) {
+            jvms.run(profile.nodes(), arm -> arm);
+            assertThat(jvms.leftovers()).isEqualTo(Leftovers.NONE);
+
+            jvms.run(profile.nodes(), arm -> arm);
+            jvms.run(profile.nodes(), arm -> arm);
+            assertThat(jvms.leftovers().threads()).contains("sweeper-N");
+        }
+    }
+
+    @Test
+    @Thorough
+    void shouldNameTheCauseWhenANodeFails() throws Exception {
+        final Profile profile = ColdProfile.with(Map.of("cluster.nodes", "1", "service", Careless.class.getName()));
+
+        try (TrialJvms jvms = jvms(profile)) {
+            assertThatThrownBy(() -> jvms.run(profile.nodes(), arm -> arm.measure(LOAD, null)))
+                    .hasMessageContainingAll("node 1 failed", "node-1.log", "a bug of the service");
+            assertThat(jvms.isUsable()).isFalse();
+        }
+    }
+
+    private TrialJvms jvms(final Profile profile) throws IOException {
+        final ClusterArm arm = new ClusterArm("arm", ClusterSpec.of(profile), List.of(), folder);
+        return new TrialJvms(arm, profile.settings(), folder, () -> {});
+    }
+
+    /** Leaves threads and a large buffer behind, and fails at the first command. */
+    public static final class Careless implements StateMachine {
+        private final ByteBuffer buffer = ByteBuffer.allocateDirect(256 << 20);
+
+        public Careless() {
+            for (int i = 0; i < 4; i++) {
+                final Thread thread = new Thread(new Semaphore(0)::acquireUninterruptibly, "sweeper-" + i);
+                thread.start();
+            }
+        }
+
+        @Override
+        public void apply(final CommittedCommand command, final ResponseWriter response) {
+            throw new InternalError("a bug of the service: buffer=" + buffer);
+        }
+
+        @Override
+        public void query(
+                final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {}
+
+        @Override
+        public void close() {}
     }
 
     /** Fails if it sees the static state of an earlier node. */

@@ -97,6 +97,15 @@ class SearchSpaceTest {
     }
 
     @Test
+    void shouldTryFlagsInALongSearchWhenTheCompilerCannotBeWatched() {
+        final SearchSpace all = SearchSpace.of(profile(List.of(), "idle.spin.us=500"), 2);
+
+        final TuneScope scope = TuneScope.of(all, 60, TuneScope.blindWarmupSeconds(3_600));
+
+        assertThat(scope.space().factors()).anyMatch(Factor::isFlag);
+    }
+
+    @Test
     void shouldTryChangedSettingsFirstAndNameTheRestWhenTimeIsShort() {
         final SearchSpace all = SearchSpace.of(profile(List.of(), "idle.spin.us=500"), 2);
 
