@@ -9,11 +9,11 @@ import io.balsa.compare.flames.Stacks;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,23 +96,22 @@ final class DiffFlameCommand implements Callable<Integer> {
         final List<Path> pages = new ArrayList<>();
         for (final ForkPlan plan : plans) {
             for (final ProfileEvent event : events) {
-                pages.addAll(options.draw(() -> summarize(profiler.draw(armA, armB, plan, event, forks), event)));
+                pages.addAll(options.draw(() -> profiler.draw(armA, armB, plan, event, forks, (a, b) -> summarize(a, b, event))));
             }
         }
         return options.tell(directory, pages);
     }
 
-    /** Prints the difference that the pages of {@link BranchProfiler#draw} show, and returns them. */
-    private static List<Path> summarize(final List<Path> pages, final ProfileEvent event) throws IOException {
-        System.out.print(FlameSummary.difference(stacksOf("A", pages.get(1)), stacksOf("B", pages.get(2)), event));
-        return pages;
+    /** Prints the difference, and returns a warning for each side whose code was cold. */
+    static List<String> summarize(final Stacks stacksA, final Stacks stacksB, final ProfileEvent event) {
+        final List<String> warnings = Stream.concat(coldness("A", stacksA), coldness("B", stacksB)).toList();
+        warnings.forEach(System.out::println);
+        System.out.print(FlameSummary.difference(stacksA, stacksB, event));
+        return warnings;
     }
 
-    private static Stacks stacksOf(final String arm, final Path page) throws IOException {
-        final Stacks stacks =
-                Stacks.parse(Files.readString(Path.of(page.toString().replaceFirst("\\.html$", ".collapsed"))));
-        FlameSummary.coldness(FlameSummary.compilerShare(stacks), "raise --seconds")
-                .forEach(warning -> System.out.println(arm + ": " + warning));
-        return stacks;
+    private static Stream<String> coldness(final String arm, final Stacks stacks) {
+        return FlameSummary.coldness(FlameSummary.compilerShare(stacks), "raise --seconds").stream()
+                .map(warning -> arm + ": " + warning);
     }
 }

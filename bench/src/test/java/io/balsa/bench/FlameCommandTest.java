@@ -9,6 +9,7 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.RegressionFlames;
+import io.balsa.compare.flames.Stacks;
 import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outcome;
@@ -49,6 +50,17 @@ class FlameCommandTest {
         assertThat(errors.toString()).contains(expected).contains("--help");
         assertThat(errors.toString().lines()).hasSize(1);
         assertThat(code).isEqualTo(Main.EXIT_USAGE);
+    }
+
+    @Test
+    void shouldWarnOnlyOfTheSideWhoseCodeWasCold() throws Exception {
+        final Stacks warm = Stacks.parse("io/balsa/Log.append 99\nCompileBroker::compiler_thread_loop 1\n");
+        final Stacks cold = Stacks.parse("io/balsa/Log.append 60\nCompileBroker::compiler_thread_loop 40\n");
+
+        assertThat(DiffFlameCommand.summarize(warm, cold, ProfileEvent.CPU))
+                .singleElement()
+                .asString()
+                .startsWith("B: COLD CODE: the JIT compiler used 40.0%");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -49,6 +50,22 @@ public final class BranchProfiler {
     public List<Path> draw(
             final Arm armA, final Arm armB, final ForkPlan plan, final ProfileEvent event, final int forks)
             throws IOException, InterruptedException {
+        return draw(armA, armB, plan, event, forks, (stacksA, stacksB) -> List.of());
+    }
+
+    /**
+     * Like {@link #draw(Arm, Arm, ForkPlan, ProfileEvent, int)}, but the caller examines the samples first.
+     *
+     * @param warnings gets the samples of A and of B, and returns lines for the head of each page
+     */
+    public List<Path> draw(
+            final Arm armA,
+            final Arm armB,
+            final ForkPlan plan,
+            final ProfileEvent event,
+            final int forks,
+            final BiFunction<Stacks, Stacks, List<String>> warnings)
+            throws IOException, InterruptedException {
         final String count = forks + (forks == 1 ? " fork" : " forks");
         progress.accept(String.format(
                 Locale.ROOT,
@@ -66,8 +83,8 @@ public final class BranchProfiler {
             (isFirstA ? stacksA : stacksB).addAll(profiler.profile(isFirstA ? armA : armB, plan, event));
             (isFirstA ? stacksB : stacksA).addAll(profiler.profile(isFirstA ? armB : armA, plan, event));
         }
-        final String made =
-                String.format(Locale.ROOT, "%s of %.1f s each", count, plan.iterations() * plan.iterationMs() / 1e3);
+        final List<String> made = new ArrayList<>(warnings.apply(stacksA, stacksB));
+        made.add(String.format(Locale.ROOT, "%s of %.1f s each", count, plan.iterations() * plan.iterationMs() / 1e3));
         final String name = BenchmarkProfiler.fileName(plan) + "-" + event.word();
         final List<Path> pages = new ArrayList<>();
         pages.add(DiffPage.write(
@@ -97,8 +114,8 @@ public final class BranchProfiler {
     }
 
     private PageHead head(
-            final ForkPlan plan, final String what, final String commits, final ProfileEvent event, final String made) {
-        return PageHead.of(plan.key() + ": " + what, environment, commits, event, List.of(made));
+            final ForkPlan plan, final String what, final String commits, final ProfileEvent event, final List<String> made) {
+        return PageHead.of(plan.key() + ": " + what, environment, commits, event, made);
     }
 
     /** Describes an arm as text: its commit, its label, and a note if it was built with uncommitted changes. */
