@@ -18,6 +18,11 @@ final class EntryAddresses {
     private long firstPage;
     private long endPage;
 
+    // The page of the last put, -1 for none, and its id in the pool. Most accesses need this page, and so do not load
+    // the ring.
+    private long recentPage = -1;
+    private int recentId;
+
     EntryAddresses(final PagePool pool) {
         this.pool = pool;
     }
@@ -33,12 +38,24 @@ final class EntryAddresses {
 
     long get(final long index) {
         final long page = index / SLOTS;
+        if (page == recentPage) {
+            return pool.get(recentId, (int) (index % SLOTS));
+        }
         return page < firstPage || page >= endPage ? NONE : pool.get(pages[ringSlot(page)], (int) (index % SLOTS));
     }
 
     /** Sets an address. Recovery finds copied entries in any order. */
     void put(final long index, final long position, final int place) {
         final long page = index / SLOTS;
+        if (page != recentPage) {
+            reach(page);
+            recentPage = page;
+            recentId = pages[ringSlot(page)];
+        }
+        pool.put(recentId, (int) (index % SLOTS), position << Integer.SIZE | Integer.toUnsignedLong(place));
+    }
+
+    private void reach(final long page) {
         if (firstPage == endPage) {
             firstPage = page;
             endPage = page;
@@ -51,12 +68,11 @@ final class EntryAddresses {
             }
             pages[ringSlot(page < firstPage ? --firstPage : endPage++)] = pool.take();
         }
-        pool.put(
-                pages[ringSlot(page)], (int) (index % SLOTS), position << Integer.SIZE | Integer.toUnsignedLong(place));
     }
 
     /** Releases the pages that are outside a range of indexes, which may be empty. */
     void keep(final long firstIndex, final long lastIndex) {
+        recentPage = -1;
         while (firstPage < endPage && (firstPage < firstIndex / SLOTS || firstIndex > lastIndex)) {
             pool.release(pages[ringSlot(firstPage++)]);
         }

@@ -29,7 +29,6 @@ final class EntryReader {
     private ByteBuffer bytes = ByteBuffer.allocateDirect(LEAST_BYTES);
     private UnsafeBuffer frames = new UnsafeBuffer(bytes);
     private int length;
-    private long readCount;
 
     EntryReader(final QueuedLog log, final EntryBytes source) {
         this.log = log;
@@ -39,7 +38,6 @@ final class EntryReader {
 
     /** Reads at least one entry, and returns their number. The entries must have their addresses. */
     int read(final StoredGroup group, final long fromIndex, final long maxEntries, final int maxBytes) {
-        readCount++;
         length = 0;
         int count = 0;
         while (count < maxEntries && tryAdd(group, fromIndex + count, maxBytes)) {
@@ -56,7 +54,6 @@ final class EntryReader {
             final int maxBytes,
             final int peerId,
             final ColdReads.Waiter waiter) {
-        readCount++;
         length = 0;
         int count = 0;
         long admitted = 0;
@@ -88,18 +85,28 @@ final class EntryReader {
     }
 
     private long positionOf(final StoredGroup group, final long index) {
-        return EntryAddresses.positionOf(group.addresses.get(index), log.lastIndex());
+        return positionOf(group.addresses.get(index));
     }
 
-    private boolean tryAdd(final StoredGroup group, final long index, final int maxBytes) {
-        final long address = group.addresses.get(index);
-        final long position = EntryAddresses.positionOf(address, log.lastIndex());
-        final int at = source.find(position, EntryAddresses.placeOf(address));
+    long positionOf(final long address) {
+        return EntryAddresses.positionOf(address, log.lastIndex());
+    }
+
+    /** Returns the offset of an entry in {@link EntryBytes#buffer}. Only its length and index are checked. */
+    int find(final StoredGroup group, final long index, final long address) {
+        final int at = source.find(positionOf(address), EntryAddresses.placeOf(address));
         final DirectBuffer record = source.buffer();
         if (EntryFrame.wholeLength(record, at, record.capacity() - at) == EntryFrame.INVALID
                 || EntryFrame.index(record, at) != index) {
             throw damage(group, index, at);
         }
+        return at;
+    }
+
+    private boolean tryAdd(final StoredGroup group, final long index, final int maxBytes) {
+        final long address = group.addresses.get(index);
+        final int at = find(group, index, address);
+        final DirectBuffer record = source.buffer();
         final int frameBytes = Records.frameBytes(record, at);
         final int end = length + frameBytes;
         if (length > 0 && end > maxBytes) {
@@ -110,7 +117,7 @@ final class EntryReader {
             frames = new UnsafeBuffer(bytes);
         }
         frames.putBytes(length, record, at, frameBytes);
-        Records.salt(frames, end, position);
+        Records.salt(frames, end, positionOf(address));
         if (source.isInFile() && !EntryFrame.areSealed(frames, length, frameBytes, checksum)) {
             throw damage(group, index, at);
         }
@@ -128,11 +135,6 @@ final class EntryReader {
 
     int length() {
         return length;
-    }
-
-    /** Returns the number of reads. While it is unchanged, so are the frames. */
-    long readCount() {
-        return readCount;
     }
 
     void lend(final LogRange range, final int entryCount) {

@@ -74,7 +74,7 @@ final class GroupLog implements ReplicaLog {
     @Override
     public long compactPrefix(final long firstIndexToKeep) {
         if (firstIndexToKeep > firstIndex()) {
-            read(parts.ranges(), firstIndexToKeep - 1, 1, 1);
+            read(firstIndexToKeep - 1, 1, 1);
             compactPrefix(firstIndexToKeep, EntryFrame.term(parts.ranges().frames(), 0));
         }
         return firstIndex();
@@ -98,7 +98,7 @@ final class GroupLog implements ReplicaLog {
 
     @Override
     public int map(final long fromIndex, final int maxEntries, final int maxBytes, final LogRange range) {
-        final int count = read(parts.ranges(), fromIndex, maxEntries, maxBytes);
+        final int count = read(fromIndex, maxEntries, maxBytes);
         parts.ranges().lend(range, count);
         return count;
     }
@@ -106,8 +106,11 @@ final class GroupLog implements ReplicaLog {
     @Override
     public int tryMap(
             final int peerId, final long fromIndex, final int maxEntries, final int maxBytes, final LogRange range) {
-        beginRead(fromIndex);
         final long most = Math.min(maxEntries, lastIndex() - fromIndex + 1);
+        if (writer.tryLendRun(group, fromIndex, most, maxBytes, range)) {
+            return range.entryCount();
+        }
+        beginRead(fromIndex);
         final int count = parts.ranges().tryRead(group, fromIndex, most, maxBytes, peerId, waiter);
         if (count > 0) {
             parts.ranges().lend(range, count);
@@ -126,9 +129,9 @@ final class GroupLog implements ReplicaLog {
         waiter.wakeWith(action);
     }
 
-    private int read(final EntryReader reader, final long fromIndex, final int maxEntries, final int maxBytes) {
+    private int read(final long fromIndex, final int maxEntries, final int maxBytes) {
         beginRead(fromIndex);
-        return reader.read(group, fromIndex, Math.min(maxEntries, lastIndex() - fromIndex + 1), maxBytes);
+        return parts.ranges().read(group, fromIndex, Math.min(maxEntries, lastIndex() - fromIndex + 1), maxBytes);
     }
 
     private void beginRead(final long index) {
@@ -239,11 +242,11 @@ final class GroupLog implements ReplicaLog {
     @Override
     public void close() {}
 
-    /** All cursors of a loop share one buffer. A cursor reads its entry again if another cursor has used the buffer. */
+    /** All cursors of a loop share one {@link CursorEntry}. A cursor reads its entry again if that no longer holds it. */
     private final class Cursor implements LogCursor {
-        private final EntryReader reader = parts.entries();
+        private final CursorEntry entry = parts.entry();
         private long index;
-        private long readCount;
+        private long read;
 
         @Override
         public void seek(final long nextIndex) {
@@ -256,27 +259,43 @@ final class GroupLog implements ReplicaLog {
             if (index >= lastIndex) {
                 return false;
             }
-            load(index + 1);
+            load(index + 1, addressOf(index + 1));
             return true;
         }
 
         @Override
         public boolean tryNext(final long lastIndex) {
-            return index < lastIndex && isReadable(index + 1) && next(lastIndex);
+            if (index >= lastIndex) {
+                return false;
+            }
+            final long address = addressOf(index + 1);
+            final boolean isLoaded = entry.isLoaded(address, waiter);
+            if (isLoaded) {
+                load(index + 1, address);
+            }
+            return isLoaded;
         }
 
-        private void load(final long wanted) {
-            read(reader, wanted, 1, 1);
+        private long addressOf(final long wanted) {
+            beginRead(wanted);
+            return group.addresses.get(wanted);
+        }
+
+        private void load(final long wanted, final long address) {
+            read = entry.read(group, wanted, address);
             index = wanted;
-            readCount = reader.readCount();
+        }
+
+        private CursorEntry current() {
+            if (!entry.holds(read)) {
+                load(index, addressOf(index));
+            }
+            return entry;
         }
 
         @Override
         public DirectBuffer buffer() {
-            if (readCount != reader.readCount()) {
-                load(index);
-            }
-            return reader.frames();
+            return current().buffer();
         }
 
         @Override
@@ -286,22 +305,22 @@ final class GroupLog implements ReplicaLog {
 
         @Override
         public long term() {
-            return EntryFrame.term(buffer(), 0);
+            return current().term();
         }
 
         @Override
         public int type() {
-            return EntryFrame.type(buffer(), 0);
+            return current().type();
         }
 
         @Override
         public int payloadOffset() {
-            return EntryFrame.HEADER_LENGTH;
+            return current().payloadOffset();
         }
 
         @Override
         public int payloadLength() {
-            return EntryFrame.length(buffer(), 0) - EntryFrame.HEADER_LENGTH;
+            return current().payloadLength();
         }
     }
 }

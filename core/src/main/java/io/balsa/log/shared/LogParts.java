@@ -8,7 +8,7 @@ import java.nio.file.Path;
  * The parts of a shared log that all its groups use.
  *
  * @param ranges reads for messages and copies
- * @param entries reads for cursors
+ * @param entry reads for cursors
  */
 record LogParts(
         Path directory,
@@ -17,4 +17,4 @@ record LogParts(
         RecordWriter writer,
         EntryBytes source,
         EntryReader ranges,
-        EntryReader entries) {}
+        CursorEntry entry) {}

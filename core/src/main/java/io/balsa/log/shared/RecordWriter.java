@@ -3,8 +3,10 @@ package io.balsa.log.shared;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.FrameChecksum;
 import io.balsa.disk.SnapshotRecord;
+import io.balsa.log.LogRange;
 import io.balsa.log.segment.EntryBytes;
 import io.balsa.log.segment.QueuedLog;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.agrona.DirectBuffer;
@@ -37,7 +39,12 @@ final class RecordWriter {
     private final Queue<StoredGroup> withNewPeerIndex = new ArrayDeque<>();
     private final int mostRunBytes;
     private final int segmentBytes;
-    private final UnsafeBuffer run;
+    /** Holds most runs. It is outside the heap, so that a socket can send from it. */
+    private final UnsafeBuffer shortRun;
+    /** Holds a run with a single long entry. */
+    private final UnsafeBuffer longRun = new UnsafeBuffer(0, 0);
+
+    private UnsafeBuffer run;
     private @Nullable StoredGroup runGroup;
     private int runLength;
     private int voteReserveBytes;
@@ -52,7 +59,9 @@ final class RecordWriter {
         places = new EntryBytes(log);
         this.segmentBytes = segmentBytes;
         mostRunBytes = Math.min(MOST_RUN_BYTES, segmentBytes / SEGMENT_PART);
-        run = new UnsafeBuffer(new byte[mostRunBytes]);
+        shortRun = new UnsafeBuffer(ByteBuffer.allocateDirect(mostRunBytes));
+        checksum.prepare(shortRun);
+        run = shortRun;
     }
 
     void append(
@@ -74,9 +83,11 @@ final class RecordWriter {
         count(group, length);
     }
 
-    /** Writes an entry without changing the end of the group's log. */
+    /** Writes an entry without changing the end of the group's log. After old entries, {@link #flush} before the next {@link #tryLendRun}. */
     void copy(final StoredGroup group, final DirectBuffer frame, final int offset, final int length) {
-        run.putBytes(claim(group, length), frame, offset, length);
+        // The claim may choose another buffer.
+        final int at = claim(group, length);
+        run.putBytes(at, frame, offset, length);
     }
 
     private void count(final StoredGroup group, final int length) {
@@ -91,6 +102,7 @@ final class RecordWriter {
         writeIfChanged(group);
         if (group != runGroup || runLength + length > mostRunBytes) {
             endRun();
+            run = Records.CONTENT_OFFSET + length > mostRunBytes ? longRun : shortRun;
             if (Records.CONTENT_OFFSET + length > run.capacity()) {
                 run.wrap(new byte[Records.CONTENT_OFFSET + length]);
             }
@@ -100,6 +112,24 @@ final class RecordWriter {
         }
         runLength += length;
         return runLength - length;
+    }
+
+    /**
+     * Sets a range to the open run, if that consists of exactly the wanted entries. So a leader sends its new entries without a search or a
+     * copy. The range is borrowed until the next call of the log by any group.
+     */
+    boolean tryLendRun(
+            final StoredGroup group, final long fromIndex, final long count, final int maxBytes, final LogRange range) {
+        final int length = runLength - Records.CONTENT_OFFSET;
+        final boolean isWanted = group == runGroup
+                && runLength <= mostRunBytes
+                && length <= maxBytes
+                && fromIndex == EntryFrame.index(run, Records.CONTENT_OFFSET)
+                && fromIndex + count - 1 == group.lastIndex;
+        if (isWanted) {
+            range.wrap(run, run.byteBuffer(), Records.CONTENT_OFFSET, length, (int) count);
+        }
+        return isWanted;
     }
 
     /** Gives all entries of a group their addresses. */

@@ -101,7 +101,7 @@ public final class SharedLog implements LoopStorage {
             writer = new RecordWriter(log, syncs, forced, config.log().segmentBytes());
             final EntryBytes source = new EntryBytes(log);
             parts = new LogParts(
-                    directory, log, syncs, writer, source, new EntryReader(log, source), new EntryReader(log, source));
+                    directory, log, syncs, writer, source, new EntryReader(log, source), new CursorEntry(log, source));
             collector = new Collector(
                     parts, files, groups, tombstones, config, layout.disk().freeBytes(directory));
             cleaner = new FolderCleaner(layout, onSynced);

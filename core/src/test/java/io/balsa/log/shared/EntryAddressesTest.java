@@ -22,4 +22,19 @@ class EntryAddressesTest {
                 .allMatch(i -> EntryAddresses.placeOf(addresses.get(middle + i)) == i)
                 .allMatch(i -> EntryAddresses.positionOf(addresses.get(middle + i), middle + reach) == middle + i);
     }
+
+    @Test
+    void shouldNotUseTheLastPageAfterItsRelease() {
+        final PagePool pool = new PagePool();
+        final EntryAddresses addresses = new EntryAddresses(pool);
+        final EntryAddresses others = new EntryAddresses(pool);
+        addresses.put(1, 1, 1);
+
+        addresses.keep(2, 1);
+        others.put(1, 2, 2);
+
+        assertThat(addresses.get(1)).isEqualTo(EntryAddresses.NONE);
+        addresses.put(1, 3, 3);
+        assertThat(EntryAddresses.placeOf(others.get(1))).isEqualTo(2);
+    }
 }
