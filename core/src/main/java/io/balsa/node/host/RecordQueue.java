@@ -18,6 +18,7 @@ final class RecordQueue {
     private UnsafeBuffer buffer = BufferPool.NONE;
     private int head;
     private int tail;
+    private int reachedBytes;
 
     RecordQueue(final BufferPool pool) {
         this.pool = pool;
@@ -47,6 +48,17 @@ final class RecordQueue {
         buffer.putInt(tail + Integer.BYTES, type);
         tail += recordBytes;
         return tail - recordBytes + HEADER_BYTES;
+    }
+
+    /**
+     * Gives an empty queue a buffer for as many bytes as it held last time. A similar batch then needs no copy to grow.
+     *
+     * @param mostLentBytes nothing is reserved once the pool has lent this much
+     */
+    void reserveAsBefore(final int mostBytes, final long mostLentBytes) {
+        if (buffer.capacity() == 0 && pool.lentBytes() < mostLentBytes) {
+            buffer = pool.take(Math.min(reachedBytes, mostBytes));
+        }
     }
 
     void add(final int type, final DirectBuffer source, final int offset, final int length) {
@@ -87,6 +99,7 @@ final class RecordQueue {
     void clear() {
         pool.release(buffer);
         buffer = BufferPool.NONE;
+        reachedBytes = tail;
         head = 0;
         tail = 0;
     }

@@ -43,6 +43,8 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
     private static final int HEAP_SHARE = 8;
     /** Each group raises the limit of all queues by this much, so that all can have a short request waiting. */
     private static final long BYTES_PER_GROUP = 512;
+    /** Queues reserve room in advance only while all together take less than this part of their limit. */
+    private static final int RESERVING_SHARE = 8;
 
     private final LongHashSet shedIds = new LongHashSet();
     private final AtomicLong shedCount = new AtomicLong();
@@ -149,6 +151,7 @@ final class RequestQueues implements IngressRouter, ToIntFunction<IngressHandler
             if (!slot.hasRequests()) {
                 slot.waitingSinceTick = slot.ticks();
                 slot.sweptTick = slot.ticks();
+                slot.requests(pool).reserveAsBefore(SHARE_BYTES, poolBytes / RESERVING_SHARE);
             }
             slot.requests(pool).add(type, buffer, offset, length);
             slot.markReady();

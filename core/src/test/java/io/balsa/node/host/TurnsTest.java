@@ -11,11 +11,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -173,5 +175,37 @@ class TurnsTest {
         }
 
         assertThat(pool.isExhausted()).isFalse();
+    }
+
+    @Test
+    void shouldTakeOneBufferForABatchLikeTheLastOne() {
+        final BufferPool pool = new BufferPool(1 << 20);
+        final RecordQueue queue = new RecordQueue(pool);
+
+        assertThat(buffersFor(queue, 10, 1 << 16)).isGreaterThan(2);
+        assertThat(buffersFor(queue, 10, 1 << 16)).isEqualTo(1);
+        assertThat(buffersFor(queue, 10, 1 << 10)).isGreaterThan(1);
+        assertThat(pool.lentBytes()).isZero();
+
+        buffersFor(queue, 1, 1 << 16);
+        queue.reserveAsBefore(1 << 16, 1);
+        assertThat(pool.lentBytes()).isEqualTo(512);
+        new RecordQueue(pool).reserveAsBefore(1 << 16, 512);
+        assertThat(pool.lentBytes()).as("a busy pool reserves nothing").isEqualTo(512);
+    }
+
+    /** Fills a queue and empties it. Returns how many buffers it has used. */
+    private static int buffersFor(final RecordQueue queue, final int records, final int mostReservedBytes) {
+        final UnsafeBuffer record = new UnsafeBuffer(new byte[300]);
+        final Set<Integer> lengths = new HashSet<>();
+        queue.reserveAsBefore(mostReservedBytes, Long.MAX_VALUE);
+        for (int i = 0; i < records; i++) {
+            queue.add(0, record, 0, record.capacity());
+            lengths.add(queue.buffer().capacity());
+        }
+        while (!queue.isEmpty()) {
+            queue.removeFirst();
+        }
+        return lengths.size();
     }
 }
