@@ -82,8 +82,15 @@ public final class PeerOrigins implements OriginHandler {
 
     private void onOwnChanged() {
         origins.onOwn(reportOf(own), own.pendingNumber());
-        peers.forEach(peer -> peer.isTold = false);
+        peers.forEach(this::untell);
         onChange.run();
+    }
+
+    private void untell(final Peer peer) {
+        peer.isTold = false;
+        if (guarded != null) {
+            guarded.onUntold();
+        }
     }
 
     static @Nullable Peer find(final List<Peer> peers, final int peerId) {
@@ -100,13 +107,14 @@ public final class PeerOrigins implements OriginHandler {
         if (peer == null) {
             peer = new Peer(peerId);
             peers.add(peer);
+            untell(peer);
         }
         return peer;
     }
 
     @Override
     public void onConnection(final int peerId) {
-        peer(peerId).isTold = false;
+        untell(peer(peerId));
         origins.forget(peerId);
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
+import io.balsa.codec.sbe.peer.HeartbeatDecoder;
+import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.consensus.InvariantViolation;
 import io.balsa.consensus.OriginReport;
 import io.balsa.consensus.Raft;
@@ -19,9 +21,16 @@ import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.log.state.Origin;
 import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerMessage;
+import io.balsa.network.Transport;
 import io.balsa.snapshot.SnapshotId;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -167,6 +176,52 @@ class PeerOriginsTest {
 
         raft.onTimeoutNow(NEW, TERM);
         assertThat(raft.term()).isEqualTo(TERM + 1);
+    }
+
+    @Test
+    void shouldSendNothingBeforeTheOriginOnEachNewConnection() {
+        final List<Integer> types = new ArrayList<>();
+        final Transport recording = new Transport() {
+            @Override
+            public boolean offer(
+                    final int peerId,
+                    final DirectBuffer message,
+                    final int offset,
+                    final int length,
+                    final ByteBuffer body) {
+                return types.add(PeerMessage.templateId(message, offset));
+            }
+
+            @Override
+            public int version(final int peerId) {
+                return transport.version(peerId);
+            }
+
+            @Override
+            public int doWork(final long nowNs) {
+                return 0;
+            }
+
+            @Override
+            public void close() {}
+        };
+        final PeerPublisher guarded =
+                new PeerPublisher(origins.guard(recording, GROUP, new PeerCodecs()), newLog, GROUP, 4096);
+
+        for (final int[] peerIds : new int[][] {{OLD}, {NEW}, {OLD, NEW}}) {
+            IntStream.of(peerIds).forEach(origins::onConnection);
+            for (final int peerId : peerIds) {
+                types.clear();
+                guarded.sendHeartbeat(peerId, TERM, 0, 0);
+                guarded.sendHeartbeat(peerId, TERM, 0, 0);
+
+                assertThat(types)
+                        .containsExactly(
+                                LogOriginDecoder.TEMPLATE_ID,
+                                HeartbeatDecoder.TEMPLATE_ID,
+                                HeartbeatDecoder.TEMPLATE_ID);
+            }
+        }
     }
 
     private void connect(final int peerId, final Origin origin) {
