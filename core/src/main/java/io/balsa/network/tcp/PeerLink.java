@@ -41,8 +41,11 @@ final class PeerLink implements Consumer<SelectionKey> {
     private static final ByteBuffer NO_BODY = ByteBuffer.allocateDirect(0);
     private static final int KEEP_ALIVE_LENGTH = PeerMessage.BLOCK_OFFSET + KeepAliveEncoder.BLOCK_LENGTH;
 
-    /** Most bytes that wait for a flush. Beyond this, the copy into the queue costs more than another write. */
-    private static final int BATCH_BYTES = 32 << 10;
+    /** Longest message that waits for a flush. Beyond this, the copy into the queue costs more than another write. */
+    private static final int HELD_MESSAGE_BYTES = 32 << 10;
+
+    /** Most bytes that wait for a flush. A longer queue would look to the groups like a full socket. */
+    private static final int BATCH_BYTES = 63 << 10;
 
     private final int peerId;
     private final Handshake handshake;
@@ -193,7 +196,7 @@ final class PeerLink implements Consumer<SelectionKey> {
             return false;
         }
         final boolean isNext = isHeld || queue.isEmpty();
-        isHeld = isNext && mayHold && queue.length() + totalLength <= BATCH_BYTES;
+        isHeld = isNext && mayHold && totalLength <= HELD_MESSAGE_BYTES && queue.length() + totalLength <= BATCH_BYTES;
         queue.put(message, offset, length);
         if (!isNext || isHeld) {
             queue.put(body);

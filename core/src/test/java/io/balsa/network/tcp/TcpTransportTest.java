@@ -79,6 +79,32 @@ class TcpTransportTest {
     }
 
     @Test
+    void shouldHoldShortMessagesUntilTheQueueWouldLookFull() {
+        awaitConnected();
+        node2.transport().batchWrites();
+        final long writes = node2.count(NetworkCounter.WRITES);
+
+        for (int i = 0; i < 63; i++) {
+            offer(node2, 1, TestFrames.MIN_LENGTH, 1024 - TestFrames.MIN_LENGTH);
+        }
+        assertThat(node2.count(NetworkCounter.WRITES)).isEqualTo(writes);
+        offer(node2, 1, TestFrames.MIN_LENGTH, 0);
+
+        assertThat(node2.count(NetworkCounter.WRITES)).isEqualTo(writes + 1);
+    }
+
+    @Test
+    void shouldWriteALongMessageAtOnce() {
+        awaitConnected();
+        node2.transport().batchWrites();
+        final long writes = node2.count(NetworkCounter.WRITES);
+
+        offer(node2, 1, TestFrames.MIN_LENGTH, 32 << 10);
+
+        assertThat(node2.count(NetworkCounter.WRITES)).isEqualTo(writes + 1);
+    }
+
+    @Test
     void shouldDeliverMessagesOfAllLengthsInOrder() {
         awaitConnected();
         node2.transport().batchWrites();
