@@ -89,7 +89,7 @@ public final class BPlusTree implements AutoCloseable {
      */
     public boolean seek(final DirectBuffer key, final int offset, final int length) {
         checkKeyLength(length);
-        return arrive(path.seek(balance.root(), key, offset, length));
+        return arrive(path.follow(balance.root(), key, offset, length));
     }
 
     /** Moves to the first entry whose key is equal to or greater than the given key. Returns false if there is none. */
@@ -214,7 +214,10 @@ public final class BPlusTree implements AutoCloseable {
         if (inline) {
             path.leaf().putBytes(payload + LeafEntry.HEADER_LENGTH, value, valueOffset, valueLength);
         }
-        endChange();
+        // A new entry only fills its page, so it gives no reason to merge.
+        if (found) {
+            endChange();
+        }
     }
 
     /**
@@ -353,6 +356,11 @@ public final class BPlusTree implements AutoCloseable {
         return summaries;
     }
 
+    /** Returns how many seeks have searched from the root. */
+    long searchCount() {
+        return path.searchCount();
+    }
+
     TreeBalance balance() {
         return balance;
     }
@@ -364,16 +372,15 @@ public final class BPlusTree implements AutoCloseable {
             final DirectBuffer key, final int offset, final int length, final int inlineLength, final EntryHead head) {
         final int payloadLength = LeafEntry.HEADER_LENGTH + inlineLength;
         if (found) {
-            while (!SlottedPage.fitsResized(path.leaf(), path.slot(), payloadLength)) {
-                balance.makeRoom(path);
-                seek(key, offset, length);
+            if (!SlottedPage.fitsResized(path.leaf(), path.slot(), payloadLength)) {
+                balance.makeRoom(path, true, key, offset, length, payloadLength);
+                arrive(true);
             }
             summaries.onReplacing(path, payload(), head);
             return cells.resize(writableLeaf(), path.slot(), payloadLength);
         }
-        while (!SlottedPage.fits(path.leaf(), length + payloadLength)) {
-            balance.makeRoom(path);
-            seek(key, offset, length);
+        if (!SlottedPage.fits(path.leaf(), length + payloadLength)) {
+            balance.makeRoom(path, false, key, offset, length, payloadLength);
         }
         size++;
         summaries.onAdded(path, head);

@@ -64,9 +64,8 @@ final class ChangeLayout {
             final int flags) {
         page.putLong(offset, revision, ORDER);
         page.putLong(offset + 8, previous, ORDER);
-        jump(page, offset, previous, 1);
-        page.putShort(offset + 28, (short) keyLength, ORDER);
-        page.putShort(offset + 30, (short) flags, ORDER);
+        page.putLong(offset + 16, previous, ORDER);
+        page.putLong(offset + 24, 1 | (long) keyLength << 32 | (long) flags << 48, ORDER);
     }
 
     static void jump(final MutableDirectBuffer page, final int offset, final long jump, final int span) {

@@ -110,12 +110,13 @@ final class ChangeLog {
             firstKept = end;
         }
         last.needsVisit |= ownedBytes > 0 || (flags & ChangeLayout.DELETES) != 0;
+        last.needsJumps |= previous != NONE;
         return place;
     }
 
     /** Starts a new page, even if the last one has room. */
     void openPage() {
-        if (end > oldest) {
+        if (end > oldest && last().needsJumps) {
             addJumps(last());
         }
         if (end - oldest == pages.length) {

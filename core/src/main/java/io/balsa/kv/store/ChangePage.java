@@ -18,6 +18,8 @@ final class ChangePage {
     long memoryBefore;
     /** Whether the page has changes that need cleanup before the page is freed: deletes, or changes that own a large value. */
     boolean needsVisit;
+    /** Whether a change in the page is not the first one of its key. */
+    boolean needsJumps;
 
     void open(final int pageId, final long bytesSoFar, final long memorySoFar) {
         id = pageId;
@@ -28,6 +30,7 @@ final class ChangePage {
         bytesBefore = bytesSoFar;
         memoryBefore = memorySoFar;
         needsVisit = false;
+        needsJumps = false;
     }
 
     /** Copies the fields that a snapshot needs. */

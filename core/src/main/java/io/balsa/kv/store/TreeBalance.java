@@ -12,13 +12,15 @@ import io.balsa.kv.store.page.KeyOrder;
 import io.balsa.kv.store.page.PageArena;
 import io.balsa.kv.store.page.PageLayout;
 import io.balsa.kv.store.page.SlottedPage;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Splits full pages, and merges pages that are less than half full. Owns the root of the tree.
  *
  * <p>A page is merged with a neighbour under the same parent if both together fill at most three quarters of a page. Without this free
- * quarter, alternating puts and deletes would split and merge the same pages again and again.
+ * quarter, alternating puts and deletes would split and merge the same pages again and again. For the same reason, an empty last leaf
+ * stays while its neighbour is fuller than that.
  *
  * <p>Threading: one thread.
  */
@@ -36,7 +38,7 @@ final class TreeBalance {
         this.cells = cells;
         this.summaries = summaries;
         root = new TreeRoot(newPage(0), 1);
-        summaries.compute(root.pageId());
+        summaries.onEmptyLeaf(root.pageId());
     }
 
     TreeRoot root() {
@@ -44,40 +46,72 @@ final class TreeBalance {
     }
 
     /**
-     * Takes one step towards room in a full leaf. If its left neighbour cannot take entries, splits the lowest page on the path whose parent
-     * has room for another child. If no parent has room, adds a new root instead. The path is invalid afterwards. The caller must seek again,
-     * and repeat this call until the leaf has room.
+     * Makes room for a cell in the leaf of a path. The path leads to the key before and after the call.
+     *
+     * <p>A key after the last one of the tree gets an empty leaf, and the full leaf stays as it is. Otherwise, each step moves entries to
+     * the left neighbour, or splits the lowest page on the path whose parent has room for another child. If no parent has room, the step
+     * adds a new root.
+     *
+     * <p>This is one method on purpose. The JIT compiler does not inline a method of this length. So it compiles the usual put soon,
+     * without all this rare work.
+     *
+     * @param exists whether the key has a cell, which needs a longer payload
      */
-    void makeRoom(final TreePath path) {
-        if (path.height() > 1 && tryShiftLeft(path)) {
-            return;
-        }
-        int step = path.height() - 1;
-        while (step > 0 && !splitBelow(path, step)) {
-            step--;
-        }
-        if (step == 0) {
-            final int grown = newPage(root.height());
-            PageLayout.leftmost(arena.page(grown), root.pageId());
-            root.grow(grown);
-            summaries.compute(grown);
-        }
+    void makeRoom(
+            final TreePath path,
+            final boolean exists,
+            final DirectBuffer key,
+            final int offset,
+            final int length,
+            final int payloadLength) {
+        do {
+            int step = path.height() - 1;
+            if (step > 0 && path.isAtEnd()) {
+                final UnsafeBuffer full = path.leaf();
+                final int last = path.slot() - 1;
+                final int compared = Math.min(keyLength(full, last), length);
+                final int separatorLength = KeyOrder.mismatch(full, keyOffset(full, last), key, offset, compared) + 1;
+                if (SlottedPage.fits(path.page(step - 1), separatorLength + CHILD_LENGTH)) {
+                    final UnsafeBuffer parent = arena.writable(path.pageId(step - 1));
+                    final int id = newPage(0);
+                    final int payload =
+                            cells.insert(parent, path.position(step - 1), key, offset, separatorLength, CHILD_LENGTH);
+                    PageLayout.putChild(parent, payload, id);
+                    summaries.onEmptyLeaf(id);
+                    path.enterNewLeaf(id);
+                    return;
+                }
+            }
+            path.forget();
+            // Without a shift, keys that ascend under a prefix would leave all their pages half empty.
+            final int position = step == 0 ? 0 : path.position(step - 1);
+            final int leftLength = position == 0
+                    ? CAPACITY
+                    : SlottedPage.usedLength(arena.page(child(path.page(step - 1), position - 1)));
+            if (leftLength > MERGED_LIMIT || !tryShiftLeft(path, CAPACITY - leftLength)) {
+                while (step > 0 && !splitBelow(path, step)) {
+                    step--;
+                }
+                if (step == 0) {
+                    final int grown = newPage(root.height());
+                    PageLayout.leftmost(arena.page(grown), root.pageId());
+                    root.grow(grown);
+                    summaries.compute(grown);
+                }
+            }
+            path.follow(root, key, offset, length);
+        } while (exists
+                ? !SlottedPage.fitsResized(path.leaf(), path.slot(), payloadLength)
+                : !SlottedPage.fits(path.leaf(), length + payloadLength));
     }
 
-    /**
-     * Fills the left neighbour of a leaf, if a quarter of it is free. Without this, keys that ascend under a prefix would leave all their
-     * pages half empty. Only entries before the path move, so repeated calls end.
-     */
-    private boolean tryShiftLeft(final TreePath path) {
+    /** Fills the free bytes of a leaf's left neighbour. Only entries before the path move, so repeated calls end. */
+    private boolean tryShiftLeft(final TreePath path, final int freeLength) {
         final int step = path.height() - 2;
         final int separator = path.position(step) - 1;
-        if (separator < 0) {
-            return false;
-        }
         final int leftId = child(path.page(step), separator);
         final UnsafeBuffer full = path.leaf();
-        final int used = SlottedPage.usedLength(arena.page(leftId));
-        final int moved = used > MERGED_LIMIT ? 0 : Math.min(path.slot() - 1, cellsWithin(full, CAPACITY - used));
+        final int moved = Math.min(path.slot() - 1, cellsWithin(full, freeLength));
         if (moved <= 0 || !SlottedPage.fits(path.page(step), separatorLength(full, moved) + CHILD_LENGTH)) {
             return false;
         }
@@ -167,17 +201,28 @@ final class TreeBalance {
             final int position = path.position(step - 1);
             if (position < count(parent) && canMerge(parent, position)) {
                 mergeAround(path.pageId(step - 1), position);
-            } else if (position > 0 && canMerge(parent, position - 1)) {
+            } else if (position > 0 && canMerge(parent, position - 1) && !isSpareLastLeaf(path, step)) {
                 mergeAround(path.pageId(step - 1), position - 1);
             } else {
                 return;
             }
+            path.forget();
         }
         while (root.height() > 1 && count(arena.page(root.pageId())) == 0) {
             final int only = child(arena.page(root.pageId()), 0);
             arena.free(root.pageId());
             root.shrink(only);
+            path.forget();
         }
+    }
+
+    /** Returns whether a path ends in an empty last leaf behind a nearly full one. The next put would probably add that leaf again. */
+    private boolean isSpareLastLeaf(final TreePath path, final int step) {
+        return step == path.height() - 1
+                && count(path.leaf()) == 0
+                && path.isAtEnd()
+                && SlottedPage.usedLength(arena.page(child(path.page(step - 1), path.position(step - 1) - 1)))
+                        > MERGED_LIMIT;
     }
 
     /** Returns whether the two child pages on either side of a separator key can be merged. */

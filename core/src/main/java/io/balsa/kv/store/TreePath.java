@@ -1,5 +1,6 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.store.page.KeyOrder;
 import io.balsa.kv.store.page.PageLayout;
 import io.balsa.kv.store.page.PageSummaries;
 import io.balsa.kv.store.page.PageTable;
@@ -25,6 +26,10 @@ final class TreePath {
     private final int[] pages = new int[MAX_HEIGHT];
     private final int[] positions = new int[MAX_HEIGHT];
     private int height;
+    /** Whether the path is valid, and {@link #follow} has last moved it by one slot. */
+    private boolean isAscending;
+
+    private long searchCount;
 
     TreePath(final PageTable table) {
         this.table = table;
@@ -51,6 +56,56 @@ final class TreePath {
         pages[treeHeight - 1] = id;
         positions[treeHeight - 1] = slot >= 0 ? slot : ~slot;
         return slot >= 0;
+    }
+
+    /**
+     * Like {@link #seek}, but needs no search while the keys ascend one by one, as in a snapshot or a bulk load. The tree's owner must call
+     * {@link #forget} when entries move between pages.
+     */
+    boolean follow(final TreeRoot root, final DirectBuffer key, final int offset, final int length) {
+        if (isAscending) {
+            final UnsafeBuffer leaf = leaf();
+            final int count = PageLayout.count(leaf);
+            final int next = slot() + 1;
+            if (next <= count) {
+                // A key after the last slot may belong to any later leaf.
+                final int order = next < count ? compare(leaf, next, key, offset, length) : isLastLeaf() ? 1 : -1;
+                if (order == 0 || (order > 0 && compare(leaf, next - 1, key, offset, length) < 0)) {
+                    positions[height - 1] = next;
+                    return order == 0;
+                }
+            }
+        }
+        final int last = root.height() - 1;
+        final int oldLeafId = pages[last];
+        final int oldSlot = positions[last];
+        final boolean isFound = seek(root, key, offset, length);
+        isAscending = pages[last] == oldLeafId ? positions[last] == oldSlot + 1 : isAscending && positions[last] == 0;
+        searchCount++;
+        return isFound;
+    }
+
+    private static int compare(
+            final UnsafeBuffer leaf, final int slot, final DirectBuffer key, final int offset, final int length) {
+        final long cell = PageLayout.cell(leaf, slot);
+        return KeyOrder.compare(leaf, PageLayout.keyOffset(cell), PageLayout.keyLength(cell), key, offset, length);
+    }
+
+    /** Makes the next {@link #follow} search from the root. */
+    void forget() {
+        isAscending = false;
+    }
+
+    /** Returns how often {@link #follow} has searched from the root. */
+    long searchCount() {
+        return searchCount;
+    }
+
+    /** Moves to an empty leaf that was just added behind the current one, under the same parent. */
+    void enterNewLeaf(final int id) {
+        positions[height - 2]++;
+        pages[height - 1] = id;
+        positions[height - 1] = 0;
     }
 
     /** Moves to the first slot after a cut. That position may be after the last slot of its leaf. */
@@ -115,7 +170,11 @@ final class TreePath {
 
     /** Returns whether the position is after the last key of the tree. */
     boolean isAtEnd() {
-        for (int step = 0; step < height; step++) {
+        return slot() >= PageLayout.count(leaf()) && isLastLeaf();
+    }
+
+    private boolean isLastLeaf() {
+        for (int step = 0; step < height - 1; step++) {
             if (positions[step] < PageLayout.count(page(step))) {
                 return false;
             }

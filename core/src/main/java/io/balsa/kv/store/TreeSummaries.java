@@ -79,6 +79,11 @@ final class TreeSummaries {
         }
     }
 
+    void onEmptyLeaf(final int id) {
+        sum.clear();
+        pages.set(id, sum);
+    }
+
     void onMerged(final int id, final int freedId) {
         compute(id);
         if (looseLeaf == freedId) {

@@ -17,7 +17,7 @@
  *     KeptHistory     discards ("forgets") old changes, and releases their memory in small steps
  *     StoreSnapshot, StoreLoader   write and read a snapshot of the whole store
  *   BPlusTree         a map without history: seek, put, append, remove
- *     TreePath        the path from the root to an entry
+ *     TreePath        the path from the root to an entry; follows ascending keys without a search
  *     TreeBalance     splits and merges of pages
  *     TreeSummaries   the number of entries below each page, and the extremes of their revisions
  *     page/           the pages and their memory

@@ -20,9 +20,16 @@ public final class KeyOrder {
      * @param length length of the key in bytes, at least 0; only the first {@link #HEAD_LENGTH} bytes are used
      */
     public static long head(final DirectBuffer buffer, final int offset, final int length) {
-        if (length >= HEAD_LENGTH) {
-            return buffer.getLong(offset, ByteOrder.BIG_ENDIAN);
-        }
+        final int used = Math.min(length, HEAD_LENGTH);
+        final int from = offset + used - HEAD_LENGTH;
+        // Read a short key together with the bytes before it, and shift those out. Java cannot shift by 64 bits.
+        final int halfShift = 4 * (HEAD_LENGTH - used);
+        return from < 0
+                ? headByBytes(buffer, offset, used)
+                : buffer.getLong(from, ByteOrder.BIG_ENDIAN) << halfShift << halfShift;
+    }
+
+    private static long headByBytes(final DirectBuffer buffer, final int offset, final int length) {
         long head = 0;
         for (int i = 0; i < length; i++) {
             head |= (buffer.getByte(offset + i) & 0xFFL) << (56 - 8 * i);
@@ -42,11 +49,14 @@ public final class KeyOrder {
             final int rightOffset,
             final int rightLength) {
         final int common = Math.min(leftLength, rightLength);
-        final int differing = mismatch(left, leftOffset, right, rightOffset, common);
-        if (differing == common) {
-            return Integer.compare(leftLength, rightLength);
+        for (int i = 0; i < common; i += HEAD_LENGTH) {
+            final long leftHead = head(left, leftOffset + i, common - i);
+            final long rightHead = head(right, rightOffset + i, common - i);
+            if (leftHead != rightHead) {
+                return Long.compareUnsigned(leftHead, rightHead);
+            }
         }
-        return Byte.compareUnsigned(left.getByte(leftOffset + differing), right.getByte(rightOffset + differing));
+        return Integer.compare(leftLength, rightLength);
     }
 
     /** Returns the position of the first different byte, {@code length} if all are equal. */
@@ -56,17 +66,10 @@ public final class KeyOrder {
             final DirectBuffer right,
             final int rightOffset,
             final int length) {
-        int i = 0;
-        for (; i <= length - Long.BYTES; i += Long.BYTES) {
-            final long difference = left.getLong(leftOffset + i, ByteOrder.LITTLE_ENDIAN)
-                    ^ right.getLong(rightOffset + i, ByteOrder.LITTLE_ENDIAN);
+        for (int i = 0; i < length; i += HEAD_LENGTH) {
+            final long difference = head(left, leftOffset + i, length - i) ^ head(right, rightOffset + i, length - i);
             if (difference != 0) {
-                return i + (Long.numberOfTrailingZeros(difference) >>> 3);
-            }
-        }
-        for (; i < length; i++) {
-            if (left.getByte(leftOffset + i) != right.getByte(rightOffset + i)) {
-                return i;
+                return i + (Long.numberOfLeadingZeros(difference) >>> 3);
             }
         }
         return length;

@@ -63,8 +63,6 @@ public final class PageLayout {
     private static final int LEFTMOST_OFFSET = 12;
     private static final int SLOT_HEAD_OFFSET = 0;
     private static final int SLOT_CELL_OFFSET = 8;
-    private static final int SLOT_KEY_LENGTH_OFFSET = 10;
-    private static final int SLOT_PAYLOAD_LENGTH_OFFSET = 12;
 
     private PageLayout() {}
 
@@ -111,6 +109,15 @@ public final class PageLayout {
         page.putShort(GARBAGE_OFFSET, (short) length, ORDER);
     }
 
+    /** Returns the number of bytes that slots and cells use. */
+    static int usedLength(final DirectBuffer page) {
+        final long fields = page.getLong(COUNT_OFFSET, ORDER);
+        return field(fields, 0) * SLOT_LENGTH
+                + PAGE_LENGTH
+                - field(fields, HEAP_OFFSET - COUNT_OFFSET)
+                - field(fields, GARBAGE_OFFSET - COUNT_OFFSET);
+    }
+
     /** Returns the child that contains the keys below the key of slot 0. */
     public static int leftmost(final DirectBuffer page) {
         return page.getInt(LEFTMOST_OFFSET, ORDER);
@@ -139,31 +146,46 @@ public final class PageLayout {
             final int cellOffset,
             final int keyLength,
             final int payloadLength) {
-        final int offset = slotOffset(slot);
-        page.putShort(offset + SLOT_CELL_OFFSET, (short) cellOffset, ORDER);
-        page.putShort(offset + SLOT_KEY_LENGTH_OFFSET, (short) keyLength, ORDER);
-        page.putInt(offset + SLOT_PAYLOAD_LENGTH_OFFSET, payloadLength, ORDER);
+        page.putLong(
+                slotOffset(slot) + SLOT_CELL_OFFSET, cellOffset | (long) keyLength << 16 | (long) payloadLength << 32, ORDER);
+    }
+
+    /** Reads the offset and the lengths of a cell with one access. */
+    public static long cell(final DirectBuffer page, final int slot) {
+        return page.getLong(slotOffset(slot) + SLOT_CELL_OFFSET, ORDER);
     }
 
     /** Returns the offset of the cell, which starts with the key. */
     public static int keyOffset(final DirectBuffer page, final int slot) {
-        return unsigned(page, slotOffset(slot) + SLOT_CELL_OFFSET);
+        return keyOffset(cell(page, slot));
+    }
+
+    /** @param cell a result of {@link #cell} */
+    public static int keyOffset(final long cell) {
+        return field(cell, 0);
     }
 
     public static int keyLength(final DirectBuffer page, final int slot) {
-        return unsigned(page, slotOffset(slot) + SLOT_KEY_LENGTH_OFFSET);
+        return keyLength(cell(page, slot));
+    }
+
+    /** @param cell a result of {@link #cell} */
+    public static int keyLength(final long cell) {
+        return field(cell, 2);
     }
 
     public static int payloadOffset(final DirectBuffer page, final int slot) {
-        return keyOffset(page, slot) + keyLength(page, slot);
+        final long cell = cell(page, slot);
+        return keyOffset(cell) + keyLength(cell);
     }
 
     public static int payloadLength(final DirectBuffer page, final int slot) {
-        return unsigned(page, slotOffset(slot) + SLOT_PAYLOAD_LENGTH_OFFSET);
+        return field(cell(page, slot), 4);
     }
 
     public static int cellLength(final DirectBuffer page, final int slot) {
-        return keyLength(page, slot) + payloadLength(page, slot);
+        final long cell = cell(page, slot);
+        return keyLength(cell) + field(cell, 4);
     }
 
     /** Returns a child of an inner page by position: 0 for the leftmost child, 1 for the child of slot 0, and so on. */
@@ -174,6 +196,11 @@ public final class PageLayout {
     /** Writes the payload of a cell in an inner page. */
     public static void putChild(final MutableDirectBuffer page, final int payloadOffset, final int child) {
         page.putInt(payloadOffset, child, ORDER);
+    }
+
+    /** Returns the field of two bytes at an offset within eight bytes. */
+    private static int field(final long fields, final int offset) {
+        return (int) (fields >>> (offset * Byte.SIZE)) & 0xFFFF;
     }
 
     private static int unsigned(final DirectBuffer page, final int offset) {

@@ -38,7 +38,7 @@ public final class SlottedPage {
 
     /** Returns the number of bytes that slots and cells use. */
     public static int usedLength(final DirectBuffer page) {
-        return count(page) * SLOT_LENGTH + PAGE_LENGTH - heap(page) - garbage(page);
+        return PageLayout.usedLength(page);
     }
 
     /** Returns whether another cell fits. */
@@ -59,6 +59,9 @@ public final class SlottedPage {
     /**
      * Searches for a key.
      *
+     * <p>This is one method on purpose. The JIT compiler does not inline a method of this length, so it compiles the search once, and not
+     * again for each caller.
+     *
      * @return its slot, or {@code ~slot} (negative) if the key does not exist and would be inserted at {@code slot}
      */
     public static int search(final DirectBuffer page, final DirectBuffer key, final int offset, final int length) {
@@ -66,29 +69,12 @@ public final class SlottedPage {
         if (count == 0) {
             return ~0;
         }
+        // First assume that the key starts with the page's shared prefix.
         final int prefix = prefixLength(page);
-        final int slot = length < prefix ? ~0 : searchAfterPrefix(page, prefix, key, offset, length);
-        // Now check that the key really starts with the page's shared prefix. Every key of the page has that prefix, so
-        // any cell can be used for the check. Use the cell that the caller usually reads next, to save a cache miss.
-        final int sample = keyOffset(page, slot >= 0 ? slot : Math.max(~slot - 1, 0));
-        final int common = KeyOrder.mismatch(page, sample, key, offset, Math.min(prefix, length));
-        if (common == prefix) {
-            return slot;
-        }
-        final boolean before = common == length
-                || Byte.compareUnsigned(key.getByte(offset + common), page.getByte(sample + common)) < 0;
-        return before ? ~0 : ~count;
-    }
-
-    /**
-     * Searches for a key, and assumes, without checking, that the key starts with the page's shared prefix. The key must be at least as
-     * long as this prefix.
-     */
-    private static int searchAfterPrefix(
-            final DirectBuffer page, final int prefix, final DirectBuffer key, final int offset, final int length) {
-        final long head = KeyOrder.head(key, offset + prefix, length - prefix);
+        final int shared = Math.min(prefix, length);
+        final long head = KeyOrder.head(key, offset + shared, length - shared);
         int low = 0;
-        int high = count(page) - 1;
+        int high = length < prefix ? -1 : count - 1;
         if (high < MOST_SCANNED_SLOTS) {
             while (low < high && Long.compareUnsigned(head(page, low), head) < 0) {
                 low++;
@@ -97,21 +83,37 @@ public final class SlottedPage {
                 high = low;
             }
         }
+        boolean isFound = false;
         while (low <= high) {
             final int middle = (low + high) >>> 1;
             int order = Long.compareUnsigned(head(page, middle), head);
             if (order == 0) {
-                order = compareTails(page, middle, key, offset, length, prefix + KeyOrder.HEAD_LENGTH);
+                // Keys with equal heads can differ only after the head, or in length.
+                final long cell = PageLayout.cell(page, middle);
+                final int equal = Math.min(prefix + KeyOrder.HEAD_LENGTH, Math.min(keyLength(cell), length));
+                order = KeyOrder.compare(
+                        page, keyOffset(cell) + equal, keyLength(cell) - equal, key, offset + equal, length - equal);
             }
             if (order < 0) {
                 low = middle + 1;
             } else if (order > 0) {
                 high = middle - 1;
             } else {
-                return middle;
+                low = middle;
+                isFound = true;
+                break;
             }
         }
-        return ~low;
+        // Now check the assumption. Every key of the page has the prefix, so any cell can be used for the check. Use
+        // the cell that the caller usually reads next, to save a cache miss.
+        final int sample = keyOffset(page, isFound ? low : Math.max(low - 1, 0));
+        final int common = KeyOrder.mismatch(page, sample, key, offset, shared);
+        if (common == prefix) {
+            return isFound ? low : ~low;
+        }
+        final boolean before = common == length
+                || Byte.compareUnsigned(key.getByte(offset + common), page.getByte(sample + common)) < 0;
+        return before ? ~0 : ~count;
     }
 
     /**
@@ -130,13 +132,23 @@ public final class SlottedPage {
         if (slotOffset(count + 1) + length + payloadLength > heap(page)) {
             compact(page);
         }
-        page.putBytes(slotOffset(slot + 1), page, slotOffset(slot), (count - slot) * SLOT_LENGTH);
+        if (slot < count) {
+            page.putBytes(slotOffset(slot + 1), page, slotOffset(slot), (count - slot) * SLOT_LENGTH);
+        }
         count(page, count + 1);
         final int cell = heap(page) - length - payloadLength;
         heap(page, cell);
         page.putBytes(cell, key, offset, length);
         slot(page, slot, cell, length, payloadLength);
-        updateHead(page, slot);
+        // If the new key lacks the page's shared prefix, the prefix gets shorter, and all heads change.
+        final int prefix = prefixLength(page);
+        if (count > 0
+                && length >= prefix
+                && KeyOrder.mismatch(page, keyOffset(page, slot == 0 ? 1 : 0), key, offset, prefix) == prefix) {
+            head(page, slot, KeyOrder.head(key, offset + prefix, length - prefix));
+        } else {
+            updateHeads(page);
+        }
         return cell + length;
     }
 
@@ -233,25 +245,6 @@ public final class SlottedPage {
         garbage(page, 0);
     }
 
-    /**
-     * Sets a new slot's head: the eight key bytes after the page's shared prefix. If the new key lacks that prefix, the prefix gets
-     * shorter, and all heads change.
-     */
-    private static void updateHead(final UnsafeBuffer page, final int slot) {
-        final int neighbour = slot == 0 ? 1 : 0;
-        final int prefix = prefixLength(page);
-        if (neighbour < count(page)) {
-            final int compared = Math.min(prefix, keyLength(page, slot));
-            final int common =
-                    KeyOrder.mismatch(page, keyOffset(page, slot), page, keyOffset(page, neighbour), compared);
-            if (common == prefix) {
-                putHead(page, slot, prefix);
-                return;
-            }
-        }
-        updateHeads(page);
-    }
-
     /** Computes the prefix that all keys share, and sets the head of each slot: the eight key bytes after this prefix. */
     private static void updateHeads(final UnsafeBuffer page) {
         final int count = count(page);
@@ -269,24 +262,7 @@ public final class SlottedPage {
     }
 
     private static void putHead(final UnsafeBuffer page, final int slot, final int prefix) {
-        head(page, slot, KeyOrder.head(page, keyOffset(page, slot) + prefix, keyLength(page, slot) - prefix));
-    }
-
-    /** Compares two keys with equal heads. The keys can differ only after their first {@code headEnd} bytes, or in length. */
-    private static int compareTails(
-            final DirectBuffer page,
-            final int slot,
-            final DirectBuffer key,
-            final int offset,
-            final int length,
-            final int headEnd) {
-        final int slotLength = keyLength(page, slot);
-        if (Math.min(slotLength, length) <= headEnd) {
-            // The heads (key bytes copied into the slot) are equal, and the shorter key has no bytes after its head. So
-            // it is a prefix of the longer key, and the lengths decide the order.
-            return Integer.compare(slotLength, length);
-        }
-        return KeyOrder.compare(
-                page, keyOffset(page, slot) + headEnd, slotLength - headEnd, key, offset + headEnd, length - headEnd);
+        final long cell = PageLayout.cell(page, slot);
+        head(page, slot, KeyOrder.head(page, keyOffset(cell) + prefix, keyLength(cell) - prefix));
     }
 }
