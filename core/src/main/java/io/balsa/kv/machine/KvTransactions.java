@@ -32,6 +32,8 @@ public final class KvTransactions {
     private long version;
     private int commandVersion;
     private int resultCount;
+    /** One bit for each kind of operation that the chosen branches contain, and that could fail. */
+    private int kindsToCheck;
     /** Number of keys in the ranges that will be deleted. A key that is in two ranges counts twice. */
     private long deletedCount;
 
@@ -58,12 +60,15 @@ public final class KvTransactions {
                 && KvResultWriter.fitsSlice(response));
         decisions.clear();
         resultCount = 0;
+        kindsToCheck = 0;
         deletedCount = 0;
         decide(buffer, offset);
         KvStatus status = conditions.isOverLimit() ? KvStatus.TOO_MANY_KEYS : KvStatus.OK;
         for (int kind = KvItemLayout.PUT; kind <= KvItemLayout.READ && status == KvStatus.OK; kind++) {
-            decisions.restart();
-            status = check(buffer, offset, kind);
+            if ((kindsToCheck & 1 << kind) != 0) {
+                decisions.restart();
+                status = check(buffer, offset, kind);
+            }
         }
         if (status == KvStatus.OK && !results.begin(response, resultCount)) {
             status = KvStatus.TOO_MANY_OPERATIONS;
@@ -117,9 +122,19 @@ public final class KvTransactions {
             final int end = item.wrap(buffer, at).end();
             if (item.kind() == KvItemLayout.TRANSACTION) {
                 decide(buffer, item.valueOffset());
+            } else if (!isPlainPut(item)) {
+                kindsToCheck |= 1 << item.kind();
             }
             at = end;
         }
+    }
+
+    /** Returns whether an operation is a put that succeeds in any state of the store. */
+    private static boolean isPlainPut(final KvItem operation) {
+        return operation.kind() == KvItemLayout.PUT
+                && !operation.has(KvItemLayout.KEEP_VALUE | KvItemLayout.KEEP_LEASE)
+                && operation.number() == 0
+                && operation.valueLength() <= KvRequestLayout.MAX_VALUE_LENGTH;
     }
 
     /** Checks the operations of one kind in the chosen branches. Returns OK, or the reason why an operation would fail. */

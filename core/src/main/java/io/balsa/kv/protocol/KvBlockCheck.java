@@ -27,19 +27,27 @@ final class KvBlockCheck {
 
     /** Returns whether the bytes are exactly one read. */
     static boolean isRead(final DirectBuffer buffer, final int offset, final int length) {
-        return length > 0
-                && itemLength(buffer, offset, length) == length
-                && KvItemLayout.kind(buffer, offset) == KvItemLayout.READ
-                && isOperation(buffer, offset, 0);
+        return isItem(buffer, offset, length, KvItemLayout.READ)
+                && isOperation(buffer, offset, KvItemLayout.head(buffer, offset), KvItemLayout.lengths(buffer, offset), 0);
     }
 
     /** Returns whether the bytes are exactly one request for changes. */
     static boolean isChanges(final DirectBuffer buffer, final int offset, final int length) {
-        return length > 0
-                && itemLength(buffer, offset, length) == length
-                && KvItemLayout.kind(buffer, offset) == KvItemLayout.CHANGES
-                && isKeyOrRange(buffer, offset)
-                && KvItemLayout.valueLength(buffer, offset) == Long.BYTES;
+        if (!isItem(buffer, offset, length, KvItemLayout.CHANGES)) {
+            return false;
+        }
+        final long lengths = KvItemLayout.lengths(buffer, offset);
+        return isKeyOrRange(KvItemLayout.head(buffer, offset), lengths) && KvItemLayout.valueLength(lengths) == Long.BYTES;
+    }
+
+    private static boolean isItem(final DirectBuffer buffer, final int offset, final int length, final int kind) {
+        if (length < KvItemLayout.HEADER_LENGTH) {
+            return false;
+        }
+        final long head = KvItemLayout.head(buffer, offset);
+        return KvItemLayout.length(head) == length
+                && KvItemLayout.kind(head) == kind
+                && hasValidLengths(head, KvItemLayout.lengths(buffer, offset), length);
     }
 
     private static boolean isBlock(final DirectBuffer buffer, final int offset, final int length, final int depth) {
@@ -51,49 +59,50 @@ final class KvBlockCheck {
         final int items = conditions + KvItemLayout.operations(buffer, offset) + KvItemLayout.otherwise(buffer, offset);
         int at = offset + KvItemLayout.BLOCK_HEADER_LENGTH;
         for (int i = 0; i < items; i++) {
-            final int itemLength = itemLength(buffer, at, end - at);
-            if (itemLength == 0 || !(i < conditions ? isCondition(buffer, at) : isOperation(buffer, at, depth))) {
+            if (end - at < KvItemLayout.HEADER_LENGTH) {
                 return false;
             }
-            at += itemLength;
+            final long head = KvItemLayout.head(buffer, at);
+            final long lengths = KvItemLayout.lengths(buffer, at);
+            if (!hasValidLengths(head, lengths, end - at)
+                    || !(i < conditions ? isCondition(head, lengths) : isOperation(buffer, at, head, lengths, depth))) {
+                return false;
+            }
+            at += KvItemLayout.length(head);
         }
         return at == end;
     }
 
-    /** Returns the length of an item, or 0 if the item is not valid. */
-    private static int itemLength(final DirectBuffer buffer, final int offset, final int available) {
-        if (available < KvItemLayout.HEADER_LENGTH) {
-            return 0;
-        }
-        final int length = KvItemLayout.length(buffer, offset);
-        final int keyLength = KvItemLayout.keyLength(buffer, offset);
-        final int endLength = KvItemLayout.endLength(buffer, offset);
-        final int valueLength = KvItemLayout.valueLength(buffer, offset);
-        final boolean isValid = length <= available
+    private static boolean hasValidLengths(final long head, final long lengths, final int available) {
+        final int length = KvItemLayout.length(head);
+        final int keyLength = KvItemLayout.keyLength(lengths);
+        final int endLength = KvItemLayout.endLength(lengths);
+        final int valueLength = KvItemLayout.valueLength(lengths);
+        return length <= available
                 && valueLength >= 0
                 && (long) KvItemLayout.HEADER_LENGTH + keyLength + endLength + valueLength == length
                 && keyLength <= MAX_KEY_LENGTH
                 && endLength <= MAX_KEY_LENGTH;
-        return isValid ? length : 0;
     }
 
-    private static boolean isCondition(final DirectBuffer buffer, final int offset) {
-        return isKeyOrRange(buffer, offset)
-                && KvItemLayout.kind(buffer, offset) <= LAST_PROPERTY
-                && KvItemLayout.order(buffer, offset) <= LAST_RELATION;
+    private static boolean isCondition(final long head, final long lengths) {
+        return isKeyOrRange(head, lengths)
+                && KvItemLayout.kind(head) <= LAST_PROPERTY
+                && KvItemLayout.order(head) <= LAST_RELATION;
     }
 
-    private static boolean isOperation(final DirectBuffer buffer, final int offset, final int depth) {
-        final int valueLength = KvItemLayout.valueLength(buffer, offset);
-        final int value = offset + KvItemLayout.length(buffer, offset) - valueLength;
-        return switch (KvItemLayout.kind(buffer, offset)) {
-            case KvItemLayout.PUT -> isKeyOrRange(buffer, offset) && KvItemLayout.scope(buffer, offset) == 0;
-            case KvItemLayout.DELETE -> isKeyOrRange(buffer, offset) && valueLength == 0;
+    private static boolean isOperation(
+            final DirectBuffer buffer, final int offset, final long head, final long lengths, final int depth) {
+        final int valueLength = KvItemLayout.valueLength(lengths);
+        final int value = offset + KvItemLayout.length(head) - valueLength;
+        return switch (KvItemLayout.kind(head)) {
+            case KvItemLayout.PUT -> isKeyOrRange(head, lengths) && KvItemLayout.scope(head) == 0;
+            case KvItemLayout.DELETE -> isKeyOrRange(head, lengths) && valueLength == 0;
             case KvItemLayout.READ ->
-                isKeyOrRange(buffer, offset)
+                isKeyOrRange(head, lengths)
                         && valueLength >= KvItemLayout.READ_OPTIONS_LENGTH
                         && valueLength <= KvItemLayout.READ_OPTIONS_LENGTH + MAX_KEY_LENGTH
-                        && (KvItemLayout.order(buffer, offset) & ~KvItemLayout.DESCENDING) <= LAST_SORT
+                        && (KvItemLayout.order(head) & ~KvItemLayout.DESCENDING) <= LAST_SORT
                         && KvItemLayout.option(buffer, value, KvItemLayout.VALUE_OFFSET) >= 0;
             case KvItemLayout.TRANSACTION -> isBlock(buffer, value, valueLength, depth - 1);
             default -> false;
@@ -101,9 +110,9 @@ final class KvBlockCheck {
     }
 
     /** Returns whether the key or range is valid. For a single key, the key must not be empty, and the field {@code end} must be empty. */
-    private static boolean isKeyOrRange(final DirectBuffer buffer, final int offset) {
-        return switch (KvItemLayout.scope(buffer, offset)) {
-            case 0 -> KvItemLayout.keyLength(buffer, offset) > 0 && KvItemLayout.endLength(buffer, offset) == 0;
+    private static boolean isKeyOrRange(final long head, final long lengths) {
+        return switch (KvItemLayout.scope(head)) {
+            case 0 -> KvItemLayout.keyLength(lengths) > 0 && KvItemLayout.endLength(lengths) == 0;
             case 1 -> true;
             default -> false;
         };

@@ -16,14 +16,19 @@ public final class KvItem {
 
     private DirectBuffer buffer = new UnsafeBuffer(0, 0);
     private int offset;
+    private long head;
     private int keyLength;
     private int endLength;
+    private int valueLength;
 
     public KvItem wrap(final DirectBuffer source, final int itemOffset) {
         buffer = source;
         offset = itemOffset;
-        keyLength = KvItemLayout.keyLength(source, itemOffset);
-        endLength = KvItemLayout.endLength(source, itemOffset);
+        head = KvItemLayout.head(source, itemOffset);
+        final long lengths = KvItemLayout.lengths(source, itemOffset);
+        keyLength = KvItemLayout.keyLength(lengths);
+        endLength = KvItemLayout.endLength(lengths);
+        valueLength = KvItemLayout.valueLength(lengths);
         return this;
     }
 
@@ -33,19 +38,19 @@ public final class KvItem {
 
     /** Returns the offset of the first byte after the item. */
     public int end() {
-        return offset + KvItemLayout.length(buffer, offset);
+        return offset + KvItemLayout.length(head);
     }
 
     public int kind() {
-        return KvItemLayout.kind(buffer, offset);
+        return KvItemLayout.kind(head);
     }
 
     public boolean has(final int flag) {
-        return (KvItemLayout.flags(buffer, offset) & flag) != 0;
+        return (KvItemLayout.flags(head) & flag) != 0;
     }
 
     public int order() {
-        return KvItemLayout.order(buffer, offset);
+        return KvItemLayout.order(head);
     }
 
     public long number() {
@@ -53,7 +58,7 @@ public final class KvItem {
     }
 
     public boolean isOneKey() {
-        return KvItemLayout.scope(buffer, offset) == 0;
+        return KvItemLayout.scope(head) == 0;
     }
 
     public int keyOffset() {
@@ -78,7 +83,7 @@ public final class KvItem {
     }
 
     public int valueLength() {
-        return KvItemLayout.valueLength(buffer, offset);
+        return valueLength;
     }
 
     /** Returns whether the item's key or range includes the given key. */

@@ -149,36 +149,46 @@ public final class KvItemLayout {
         return offset + HEADER_LENGTH + key.length + end.length;
     }
 
-    static int length(final DirectBuffer buffer, final int offset) {
-        return buffer.getInt(offset, ORDER);
+    /** Reads the fields from {@code length} to {@code order} with one access. */
+    static long head(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset, ORDER);
     }
 
-    static int kind(final DirectBuffer buffer, final int offset) {
-        return buffer.getByte(offset + 4) & 0xFF;
+    static int length(final long head) {
+        return (int) head;
     }
 
-    static int flags(final DirectBuffer buffer, final int offset) {
-        return buffer.getByte(offset + 5) & 0xFF;
+    static int kind(final long head) {
+        return (int) (head >>> 32) & 0xFF;
     }
 
-    static int scope(final DirectBuffer buffer, final int offset) {
-        return buffer.getByte(offset + 6) & 0xFF;
+    static int flags(final long head) {
+        return (int) (head >>> 40) & 0xFF;
     }
 
-    static int order(final DirectBuffer buffer, final int offset) {
-        return buffer.getByte(offset + 7) & 0xFF;
+    static int scope(final long head) {
+        return (int) (head >>> 48) & 0xFF;
     }
 
-    static int keyLength(final DirectBuffer buffer, final int offset) {
-        return unsigned(buffer, offset + 8);
+    static int order(final long head) {
+        return (int) (head >>> 56);
     }
 
-    static int endLength(final DirectBuffer buffer, final int offset) {
-        return unsigned(buffer, offset + 10);
+    /** Reads the lengths of key, end and value with one access. */
+    static long lengths(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + 8, ORDER);
     }
 
-    static int valueLength(final DirectBuffer buffer, final int offset) {
-        return buffer.getInt(offset + 12, ORDER);
+    static int keyLength(final long lengths) {
+        return (int) lengths & 0xFFFF;
+    }
+
+    static int endLength(final long lengths) {
+        return (int) lengths >>> 16;
+    }
+
+    static int valueLength(final long lengths) {
+        return (int) (lengths >>> 32);
     }
 
     static long number(final DirectBuffer buffer, final int offset) {

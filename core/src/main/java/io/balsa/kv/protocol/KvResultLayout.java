@@ -98,12 +98,8 @@ public final class KvResultLayout {
             final int recordCount,
             final long count,
             final long revision) {
-        buffer.putInt(offset, length, ORDER);
-        buffer.putByte(offset + 4, (byte) kind);
-        buffer.putByte(offset + 5, (byte) flags);
-        buffer.putShort(offset + 6, (short) 0, ORDER);
-        buffer.putInt(offset + 8, recordCount, ORDER);
-        buffer.putInt(offset + 12, 0, ORDER);
+        buffer.putLong(offset, length | (long) kind << 32 | (long) flags << 40, ORDER);
+        buffer.putLong(offset + 8, recordCount, ORDER);
         buffer.putLong(offset + 16, count, ORDER);
         buffer.putLong(offset + 24, revision, ORDER);
     }
