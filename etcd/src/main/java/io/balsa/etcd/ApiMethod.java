@@ -26,8 +26,8 @@ record ApiMethod<Q extends Record, A extends Record>(
         String name,
         CallKind kind,
         List<String> paths,
-        MessageType<Q> requestType,
-        MessageType<A> answerType,
+        Class<Q> requestClass,
+        Class<A> answerClass,
         Function<ApiCall<A>, ApiCall.Listener<Q>> handler,
         CallCounts counts) {
 
@@ -46,8 +46,8 @@ record ApiMethod<Q extends Record, A extends Record>(
                 name,
                 CallKind.UNARY,
                 List.of(path),
-                MessageType.of(requestType),
-                MessageType.of(answerType),
+                requestType,
+                answerType,
                 call -> new UnaryListener<>(call, handler),
                 new CallCounts());
     }
@@ -64,8 +64,8 @@ record ApiMethod<Q extends Record, A extends Record>(
                 name,
                 kind,
                 List.of(path),
-                MessageType.of(requestType),
-                MessageType.of(answerType),
+                requestType,
+                answerType,
                 handler,
                 new CallCounts());
     }
@@ -82,9 +82,18 @@ record ApiMethod<Q extends Record, A extends Record>(
         return answers;
     }
 
+    /** Returns the type of the requests. A type is built at its first use, because most methods are never called. */
+    MessageType<Q> requestType() {
+        return MessageType.of(requestClass);
+    }
+
+    MessageType<A> answerType() {
+        return MessageType.of(answerClass);
+    }
+
     /** Adds an older path of the method in the JSON API. */
     ApiMethod<Q, A> alsoAt(final String path) {
-        return new ApiMethod<>(name, kind, List.of(paths.get(0), path), requestType, answerType, handler, counts);
+        return new ApiMethod<>(name, kind, List.of(paths.get(0), path), requestClass, answerClass, handler, counts);
     }
 
     /** Adds a check before each call. To reject a call, the check throws an exception that contains the status. */
@@ -93,8 +102,8 @@ record ApiMethod<Q extends Record, A extends Record>(
                 name,
                 kind,
                 paths,
-                requestType,
-                answerType,
+                requestClass,
+                answerClass,
                 call -> {
                     check.accept(call);
                     return handler.apply(call);
