@@ -142,6 +142,12 @@ final class CallBatch implements Batch {
     }
 
     @Override
+    public List<byte @Nullable []> getAll(final List<byte[]> keys, final long maxBytes) {
+        final View view = lateView.get();
+        return view != null ? view.getAll(keys, maxBytes) : borrowed().getAll(keys, maxBytes);
+    }
+
+    @Override
     public List<Map.Entry<byte[], byte[]>> scan(
             final byte[] from, final byte @Nullable [] untilExclusive, final int limit) {
         final View view = lateView.get();

@@ -167,6 +167,28 @@ final class Database {
         }
     }
 
+    List<byte @Nullable []> getAll(final List<byte[]> keys, final long maxBytes) {
+        checkIntact();
+        if (keys.size() < KeyWalk.LEAST_KEYS || !(changes instanceof HeapChanges held)) {
+            return KeyWalk.valuesOf(keys, maxBytes, this::get);
+        }
+        final byte[] first = keys.get(0);
+        final byte[] last = keys.get(keys.size() - 1);
+        if (Arrays.compareUnsigned(first, last) > 0) {
+            return KeyWalk.valuesOf(keys, maxBytes, this::get);
+        }
+        return withIterator(null, first, KeySpace.after(last), KeyWalk.MOST_SKIPPED, cursor -> {
+            final KeyWalk walk = new KeyWalk(cursor, first, last);
+            return KeyWalk.valuesOf(keys, maxBytes, key -> {
+                try {
+                    return held.get(key, walk);
+                } catch (final RocksDBException e) {
+                    throw fail(e);
+                }
+            });
+        });
+    }
+
     byte @Nullable [] get(final Snapshot snapshot, final byte[] key) {
         try (ReadOptions earlier = Engine.newReading().setSnapshot(snapshot)) {
             return rocks.get(earlier, space.stored(key));

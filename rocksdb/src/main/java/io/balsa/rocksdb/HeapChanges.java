@@ -29,6 +29,9 @@ final class HeapChanges implements Changes {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Row(byte @Nullable [] value, boolean wasPut) {}
 
+    private static final Row DELETED = new Row(null, false);
+    private static final Row PUT_AND_DELETED = new Row(null, true);
+
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record Step(byte[] key, @Nullable Row before) {}
 
@@ -65,15 +68,22 @@ final class HeapChanges implements Changes {
 
     @Override
     public byte @Nullable [] get(final byte[] key) throws RocksDBException {
+        return get(key, null);
+    }
+
+    /** @param walk may find the key among the written ones, without a lookup */
+    byte @Nullable [] get(final byte[] key, final @Nullable KeyWalk walk) throws RocksDBException {
         final Row row = rows.get(key);
         if (row != null) {
             return row.value == null ? null : row.value.clone();
         }
-        final byte[] cached = heap.cache.get(owner, key);
+        final boolean isReached = walk != null && walk.tryReach(key);
+        final byte[] cached = isReached ? null : heap.cache.get(owner, key);
         if (cached != null) {
             return RowCache.isAbsent(cached) ? null : cached;
         }
-        final byte[] stored = engine.rocks.get(engine.reading, space.stored(key));
+        final byte[] stored =
+                walk != null && isReached ? walk.value() : engine.rocks.get(engine.reading, space.stored(key));
         heap.cache.put(owner, key, stored, true);
         return stored;
     }
@@ -115,9 +125,11 @@ final class HeapChanges implements Changes {
     @Override
     public void set(final byte[] key, final byte @Nullable [] value) {
         final byte[] copy = key.clone();
-        final Row deleted = value == null ? rows.get(key) : null;
-        final Row row = value == null ? new Row(null, deleted != null && deleted.wasPut) : new Row(value.clone(), true);
-        steps.add(new Step(copy, replace(copy, row)));
+        final Row before = replace(copy, value == null ? DELETED : new Row(value.clone(), true));
+        steps.add(new Step(copy, before));
+        if (value == null && before != null && before.wasPut) {
+            replace(copy, PUT_AND_DELETED);
+        }
     }
 
     private @Nullable Row replace(final byte[] key, final @Nullable Row row) {

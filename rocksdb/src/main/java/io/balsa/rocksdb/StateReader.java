@@ -19,6 +19,16 @@ public interface StateReader {
     byte @Nullable [] get(byte[] key);
 
     /**
+     * Returns the values of the first keys of a list, with null for a key that does not exist. In a {@link SharedDatabase}, this is much
+     * quicker than {@link #get} for many keys that ascend and lie close together.
+     *
+     * @param maxBytes the result ends with the value that exceeds this total length. To continue, pass the rest of the keys
+     */
+    default List<byte @Nullable []> getAll(final List<byte[]> keys, final long maxBytes) {
+        return KeyWalk.valuesOf(keys, maxBytes, this::get);
+    }
+
+    /**
      * Returns the first keys of a range with their values, in ascending order. To continue, append a zero byte to the last key.
      *
      * @param untilExclusive end of the range; null for no end

@@ -71,6 +71,13 @@ final class Layout {
         return row;
     }
 
+    /** Returns the same row in another area. */
+    static byte[] inArea(final byte area, final byte[] row) {
+        final byte[] moved = row.clone();
+        moved[0] = area;
+        return moved;
+    }
+
     static byte[] oldRow(final byte[] topRow, final long untilVersion) {
         return ByteBuffer.allocate(topRow.length + Long.BYTES)
                 .put(topRow)

@@ -8,9 +8,11 @@ import io.balsa.rocksdb.Batch;
 import io.balsa.rocksdb.Cursor;
 import io.balsa.rocksdb.StateReader;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -42,6 +44,39 @@ final class Rows {
     static @Nullable Top top(final StateReader state, final Head head, final Key key) {
         final Top live = get(state, Layout.LIVE, key);
         return live != null || head.sizes().apart() == 0 ? live : get(state, Layout.DELETED, key);
+    }
+
+    /**
+     * Passes each key with its top row, or with null, in the given order. It reads many rows ahead, so the action may change only the rows of
+     * the key that it gets.
+     */
+    static void forEachTop(
+            final StateReader state,
+            final Head head,
+            final Collection<Key> keys,
+            final BiConsumer<Key, @Nullable Top> action) {
+        final List<Key> all = new ArrayList<>(keys);
+        final List<byte[]> rows = new ArrayList<>(all.size());
+        all.forEach(key -> rows.add(Layout.row(Layout.LIVE, key)));
+        final boolean hasApart = head.sizes().apart() != 0;
+        for (int at = 0; at < rows.size(); ) {
+            final List<byte @Nullable []> live = state.getAll(rows.subList(at, rows.size()), STEP_BYTES);
+            final List<byte[]> otherRows = new ArrayList<>();
+            for (int i = 0; hasApart && i < live.size(); i++) {
+                if (live.get(i) == null) {
+                    otherRows.add(Layout.inArea(Layout.DELETED, rows.get(at + i)));
+                }
+            }
+            final List<byte @Nullable []> deleted = state.getAll(otherRows, Long.MAX_VALUE);
+            int otherAt = 0;
+            for (final byte[] found : live) {
+                final boolean isOther = hasApart && found == null;
+                final byte[] row = isOther ? otherRows.get(otherAt) : rows.get(at);
+                final byte[] stamped = isOther ? deleted.get(otherAt++) : found;
+                final Key key = all.get(at++);
+                action.accept(key, stamped == null ? null : new Top(key, row, stamped));
+            }
+        }
     }
 
     private static <T> T withCursor(
@@ -234,8 +269,7 @@ final class Rows {
         if (!separates || row[0] != Layout.LIVE) {
             return head;
         }
-        final byte[] moved = row.clone();
-        moved[0] = isTop ? Layout.DELETED : Layout.OLD;
+        final byte[] moved = Layout.inArea(isTop ? Layout.DELETED : Layout.OLD, row);
         batch.put(moved, stamped);
         if (isTop) {
             onMovedDeletion.accept(untilVersion);

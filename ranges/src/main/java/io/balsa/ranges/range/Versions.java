@@ -11,6 +11,7 @@ import io.balsa.rocksdb.StateReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -148,21 +149,22 @@ final class Versions {
 
     /** Stores the changes of a commit. */
     Head apply(final Batch batch, final Head head, final Footprint footprint, final Decision decision) {
-        Head written = head;
+        final Head[] written = {head};
         if (!footprint.clears().isEmpty()) {
             final Clears joined = clears.with(footprint.clears().list(), decision);
-            written = take(batch, head, plan(batch, head, joined, decision.version(), stepRows / FIRST_CLEAR_SHARE), 0);
+            final Step step = plan(batch, head, joined, decision.version(), stepRows / FIRST_CLEAR_SHARE);
+            written[0] = take(batch, head, step, 0);
         }
-        for (final Map.Entry<Key, byte @Nullable []> write : footprint.writes().entrySet()) {
-            final Top before = Rows.top(batch, written, write.getKey());
-            written = write(batch, written, write.getKey(), before, write.getValue(), decision);
-        }
-        for (final Map.Entry<Key, Long> add : footprint.adds().entrySet()) {
-            final Top before = Rows.top(batch, written, add.getKey());
+        final Iterator<byte @Nullable []> values = footprint.writes().values().iterator();
+        Rows.forEachTop(batch, written[0], footprint.writes().keySet(), (key, before) -> {
+            written[0] = write(batch, written[0], key, before, values.next(), decision);
+        });
+        final Iterator<Long> deltas = footprint.adds().values().iterator();
+        Rows.forEachTop(batch, written[0], footprint.adds().keySet(), (key, before) -> {
             final byte[] value = before == null || clears.of(before) != null ? null : Layout.valueOf(before.stamped());
-            written = write(batch, written, add.getKey(), before, Footprint.sum(value, add.getValue()), decision);
-        }
-        return noteDeletions(written);
+            written[0] = write(batch, written[0], key, before, Footprint.sum(value, deltas.next()), decision);
+        });
+        return noteDeletions(written[0]);
     }
 
     /** Deletes the next keys of the cleared spans. Those of a clear at or below the horizon leave no row. */

@@ -27,19 +27,19 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A range on rows in memory, which a test gives one request after another. It keeps no replaced values on the heap. */
+/** A range on rows in memory, which a test gives one request after another. */
 final class DrivenRange {
     /** So few that a commit deletes only the first key of its clear. */
     private static final int STEP_ROWS = 16;
 
-    final Range range = new Range(Route.FIRST_GROUP, new RecentValues(0), STEP_ROWS, () -> {});
+    final Range range;
 
     final MemoryRows rows = new MemoryRows(this::onSplit);
     private DrivenRange child;
     private long lastNonce;
     private int commandVersion = Format.COMMAND_VERSION;
 
-    private record Command(DirectBuffer buffer, int version, long index, long term, long sessionId, int offset)
+    record Command(DirectBuffer buffer, int version, long index, long term, long sessionId, int offset)
             implements CommittedCommand {
         @Override
         public int length() {
@@ -47,8 +47,13 @@ final class DrivenRange {
         }
     }
 
-    /** Creates a range of format 1 with all keys. */
+    /** Creates a range of format 1 with all keys. It keeps no replaced values on the heap. */
     DrivenRange() {
+        this(new RecentValues(0));
+    }
+
+    DrivenRange(final RecentValues recent) {
+        range = new Range(Route.FIRST_GROUP, recent, STEP_ROWS, () -> {});
         range.reload(rows);
     }
 
@@ -133,6 +138,13 @@ final class DrivenRange {
 
     private Change mergeOf(final long changeId) {
         return new Change(changeId, false, range.head().span().from(), 1, 2);
+    }
+
+    Status check(final Span span, final long version) {
+        final In request =
+                new In(Out.of(RangeOperation.CHECK).span(span).number(version).toBytes());
+        return Reply.of(Answer.of(response -> range.query(request, rows, response, late -> {})))
+                .status();
     }
 
     /** Reads all keys of the range. */

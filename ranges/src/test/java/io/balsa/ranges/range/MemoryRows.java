@@ -21,6 +21,7 @@ public final class MemoryRows implements Batch {
     private final BiConsumer<Integer, MemoryRows> onSplit;
     private final Map<Integer, MemoryRows> children = new TreeMap<>();
     private long moves;
+    private long mostBytesAtOnce;
 
     /** @param onSplit gets the id and the rows of each child */
     public MemoryRows(final BiConsumer<Integer, MemoryRows> onSplit) {
@@ -30,6 +31,11 @@ public final class MemoryRows implements Batch {
     /** Returns how often a cursor has moved. */
     long moves() {
         return moves;
+    }
+
+    /** Returns the length of the longest result of {@link #getAll}. */
+    long mostBytesAtOnce() {
+        return mostBytesAtOnce;
     }
 
     public byte[] encode() {
@@ -72,6 +78,17 @@ public final class MemoryRows implements Batch {
     @Override
     public byte[] get(final byte[] key) {
         return rows.get(key);
+    }
+
+    @Override
+    public List<byte[]> getAll(final List<byte[]> keys, final long maxBytes) {
+        final List<byte[]> values = Batch.super.getAll(keys, maxBytes);
+        long bytes = 0;
+        for (final byte[] value : values) {
+            bytes += value == null ? 0 : value.length;
+        }
+        mostBytesAtOnce = Math.max(mostBytesAtOnce, bytes);
+        return values;
     }
 
     @Override
