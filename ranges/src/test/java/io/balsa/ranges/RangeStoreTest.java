@@ -407,6 +407,24 @@ class RangeStoreTest {
     }
 
     @Test
+    void shouldCountOnlyTheLastChangeOfAKey() {
+        final Function<Transaction, Object> write = tx -> {
+            for (int i = 0; i < 4; i++) {
+                final byte[] key = bytes("g" + i);
+                tx.add(key, 1);
+                tx.put(key, new byte[100]);
+                tx.delete(key);
+                tx.delete(key);
+                tx.add(key, 1);
+                tx.put(key, new byte[250_000]);
+            }
+            return null;
+        };
+
+        assertThatThrownBy(() -> store.run(write)).hasMessageContaining("bytes=1000040, max=1000000");
+    }
+
+    @Test
     void shouldRefuseLongKeysAndValues() {
         assertThatThrownBy(() -> store.get(new byte[RangeStore.MAX_KEY_BYTES + 1]))
                 .isInstanceOf(LimitExceededException.class)

@@ -162,35 +162,45 @@ final class Attempt extends SpanReader implements Transaction {
 
     @Override
     public void put(final byte[] key, final byte[] value) {
-        final Key checked = Arguments.key(key);
-        final byte[] copy = Arguments.value(value);
-        change(checked, () -> footprint.put(checked, copy));
+        write(Arguments.key(key), Arguments.value(value));
     }
 
     @Override
     public void delete(final byte[] key) {
-        final Key checked = Arguments.key(key);
-        change(checked, () -> footprint.put(checked, null));
+        write(Arguments.key(key), null);
     }
 
     @Override
     public void add(final byte[] key, final long delta) {
-        final Key checked = Arguments.key(key);
-        change(checked, () -> footprint.add(checked, delta));
+        add(Arguments.key(key), delta);
     }
 
-    private synchronized void change(final Key key, final Runnable change) {
+    private synchronized void add(final Key key, final long delta) {
         checkWritable();
         changedBytes -= lengthOf(key);
-        change.run();
+        footprint.add(key, delta);
         changedBytes += lengthOf(key);
         checkSize(changedBytes);
+    }
+
+    /** Searches the writes only once, because a bulk load has thousands of them. */
+    private synchronized void write(final Key key, final byte @Nullable [] value) {
+        checkWritable();
+        final int count = footprint.writes().size();
+        changedBytes -= footprint.adds().containsKey(key) ? lengthOf(key) : 0;
+        final byte[] before = footprint.put(key, value);
+        changedBytes += lengthOf(key, value) - (footprint.writes().size() == count ? lengthOf(key, before) : 0);
+        checkSize(changedBytes);
+    }
+
+    private static int lengthOf(final Key key, final byte @Nullable [] value) {
+        return ENTRY_BYTES + key.bytes().length + (value == null ? 0 : value.length);
     }
 
     private int lengthOf(final Key key) {
         final byte[] value = footprint.writes().get(key);
         if (value != null || footprint.writes().containsKey(key)) {
-            return ENTRY_BYTES + key.bytes().length + (value == null ? 0 : value.length);
+            return lengthOf(key, value);
         }
         return footprint.adds().containsKey(key) ? ENTRY_BYTES + key.bytes().length + Long.BYTES : 0;
     }

@@ -53,9 +53,10 @@ public record Footprint(
         return !writes.isEmpty() || needsFormatTwo();
     }
 
-    public void put(final Key key, final byte @Nullable [] value) {
+    /** Returns the value of the write that it replaces, or null. */
+    public byte @Nullable [] put(final Key key, final byte @Nullable [] value) {
         adds.remove(key);
-        writes.put(key, value);
+        return writes.put(key, value);
     }
 
     public void add(final Key key, final long delta) {
@@ -76,7 +77,11 @@ public record Footprint(
     public void append(final Footprint later) {
         later.reads.list().forEach(reads::add);
         later.clears.list().forEach(this::clear);
-        later.writes.forEach(this::put);
+        if (!adds.isEmpty()) {
+            later.writes.keySet().forEach(adds::remove);
+        }
+        // An empty map copies a sorted one without comparing keys.
+        writes.putAll(later.writes);
         later.adds.forEach(this::add);
     }
 

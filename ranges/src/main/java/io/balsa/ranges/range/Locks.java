@@ -55,6 +55,9 @@ public final class Locks {
 
     private final NavigableMap<Id, Held> clearers = new TreeMap<>();
 
+    /** The sum of the sizes of all sets of {@link #writers}. Unless it exceeds their number, no two locks change the same key. */
+    private long writerCount;
+
     private long bytes;
     private long heapBytes;
 
@@ -114,7 +117,9 @@ public final class Locks {
                 found.add(first);
             }
         };
-        forChangedKeys(footprint, key -> takeFirst.accept(writersOf(key)));
+        if (writerCount > writers.size()) {
+            forChangedKeys(footprint, key -> takeFirst.accept(writersOf(key)));
+        }
         footprint.clears().list().forEach(span -> span.of(writers).values().forEach(takeFirst));
         for (final Held clearer : clearers.values()) {
             if (!clearer.equals(held)
@@ -202,7 +207,7 @@ public final class Locks {
             return wanted.hull().from();
         }
         for (final NavigableMap<Key, ?> changed : List.of(wanted.writes(), wanted.adds())) {
-            for (final Key key : changed.keySet()) {
+            for (Key key = firstLocked(changed, Key.FIRST); key != null; key = firstLocked(changed, key.next())) {
                 for (final Held writer : writersOf(key)) {
                     if (!shares
                             || (!writer.isCommitted()
@@ -224,6 +229,19 @@ public final class Locks {
         }
         final Key key = firstConflict(lock, (wanted.clears().isEmpty() ? readers : locks).values(), shares);
         return key != null ? key : firstConflict(lock, clearers.values(), shares);
+    }
+
+    /** Returns the first key of a map, from a given one on, that a lock changes. It jumps over the keys between two locked ones. */
+    private @Nullable Key firstLocked(final NavigableMap<Key, ?> keys, final Key from) {
+        Key key = keys.ceilingKey(from);
+        while (key != null) {
+            final Key locked = writers.ceilingKey(key);
+            if (locked == null || locked.equals(key)) {
+                return locked;
+            }
+            key = keys.ceilingKey(locked);
+        }
+        return null;
     }
 
     /** Returns whether the reads of an attempt have seen the changes of a lock. */
@@ -317,6 +335,7 @@ public final class Locks {
         final Footprint footprint = held.lock().footprint();
         forChangedKeys(footprint, key -> writers.computeIfAbsent(key, any -> new TreeSet<>(Held.IN_TURN))
                 .add(held));
+        writerCount += footprint.writes().size() + footprint.adds().size();
         for (final Span span : footprint.reads().list()) {
             if (!span.isPoint() || !footprint.writes().containsKey(span.from())) {
                 readers.put(name, held);
@@ -335,10 +354,12 @@ public final class Locks {
         bytes -= held.encoded().length;
         heapBytes -= held.heapBytes();
         if (kind == Layout.LOCKS) {
+            final Footprint footprint = held.lock().footprint();
             forChangedKeys(
-                    held.lock().footprint(),
+                    footprint,
                     key -> writers.computeIfPresent(
                             key, (same, all) -> all.remove(held) && all.isEmpty() ? null : all));
+            writerCount -= footprint.writes().size() + footprint.adds().size();
             readers.remove(name);
             clearers.remove(name);
         }
