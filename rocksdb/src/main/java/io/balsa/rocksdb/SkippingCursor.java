@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A cursor on the written keys of a group that jumps over {@link EmptySpans}.
  *
  * <p>Its usual iterator gives up after {@link #MOST_SKIPPED} tombstones. Further iterators then search between the known spans, and all that
- * they have passed becomes one span.
+ * they have passed becomes one span. After a jump, the span grows up to the key that the cursor finds. So the next cursor does not pass the
+ * newest tombstones of a queue again.
  */
 final class SkippingCursor implements Cursor {
     static final int MOST_SKIPPED = 64;
@@ -84,6 +85,9 @@ final class SkippingCursor implements Cursor {
             return land(false);
         }
         if (land((isStep && !jumps) ? quick.next() : quick.seek(space.plain(at))) || !quick.hasGivenUp()) {
+            if (jumps && key != null && isBelow(at, key)) {
+                spans.add(start, key);
+            }
             return key != null;
         }
         while (key == null && isBelow(at, until)) {
@@ -108,6 +112,9 @@ final class SkippingCursor implements Cursor {
             return land(false);
         }
         if (land((isStep && !jumps) ? quick.previous() : quick.seekBefore(plainEnd(at))) || !quick.hasGivenUp()) {
+            if (jumps && key != null && isBelow(KeySpace.after(key), at)) {
+                spans.add(KeySpace.after(key), end);
+            }
             return key != null;
         }
         while (key == null && isBelow(from, at)) {

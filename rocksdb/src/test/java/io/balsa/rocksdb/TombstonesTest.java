@@ -105,22 +105,31 @@ class TombstonesTest {
 
     private void assertEachPassesOnce(
             final int count, final IntUnaryOperator taken, final boolean isBackward, final int limit) {
+        takeEach(count, taken, isBackward, limit);
+        assertThat(skipped()).isBetween((long) count, 2L * SkippingCursor.MOST_SKIPPED * count);
+    }
+
+    private void takeEach(final int count, final IntUnaryOperator taken, final boolean isBackward, final int limit) {
         change(IntStream.range(0, count), true);
         for (int i = 0; i < count; i++) {
             change(IntStream.of(taken.applyAsInt(i)), false);
             assertScan(Math.max(0, limit > 1 ? taken.applyAsInt(i) - 1 : 0), count, isBackward, limit);
         }
-        assertThat(skipped()).isBetween((long) count, 2L * SkippingCursor.MOST_SKIPPED * count);
     }
 
     @Test
     void shouldReachTheHeadOfAQueue() {
-        assertEachPassesOnce(2_000, i -> i, false, 1);
+        takeEach(2_000, i -> i, false, 1);
+
+        // Once the span exists, it takes in each deleted item before a cursor meets it.
+        assertThat(skipped()).isBetween((long) SkippingCursor.MOST_SKIPPED, 2_000L);
     }
 
     @Test
     void shouldReachTheTopOfAStack() {
         assertEachPassesOnce(2_000, i -> 1_999 - i, true, 1);
+
+        assertThat(skipped()).isLessThan(5 * 2_000);
     }
 
     @Test

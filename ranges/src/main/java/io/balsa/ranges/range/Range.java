@@ -334,6 +334,9 @@ public final class Range {
             return Out.of(Status.TOO_OLD);
         }
         final Out[] answer = {Out.of(Status.OK).span(span)};
+        if (versions.isKnownUnchanged(head, span, version)) {
+            return answer[0];
+        }
         final int[] rows = {0};
         versions.scan(state, head, span, false, version, false, top -> {
             if (versions.changedVersion(top) > version) {

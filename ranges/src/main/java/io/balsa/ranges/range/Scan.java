@@ -54,7 +54,7 @@ final class Scan {
         return visitDeletedBefore(null);
     }
 
-    /** As {@link #run}, with the result of {@link RecentDeletions#after}. */
+    /** As {@link #run}, with the result of {@link RecentKeys#after}. */
     boolean runWithKeys(final Spans cleared, final Supplier<@Nullable Key> deleted) {
         return run(cleared, () -> {
             final Key key = deleted.get();

@@ -36,8 +36,14 @@ final class Versions {
     /** Opening a cursor costs about as much as deleting this many rows. */
     private static final int CURSOR_ROWS = 4;
 
+    /** After a check, the range lists the changed keys of this many commits. Ranges without checks, and followers, list none. */
+    static final int LISTED_COMMITS = 256;
+
+    /** Listing a larger commit would cost more than it saves. */
+    static final int MOST_LISTED_KEYS = 256;
+
     private final RecentValues recent;
-    private final RecentDeletions deletions;
+    private final RecentKeys deletions;
     private final long owner;
     private final int stepRows;
     /** The keys that the running command has deleted, by the versions of their commits. */
@@ -45,12 +51,17 @@ final class Versions {
 
     private volatile Clears clears;
 
+    /** The keys that the last commits have changed, or null if they are not listed. */
+    private @Nullable RecentKeys changes;
+
+    private int commitsSinceCheck;
+
     /** @param deletedUntil see {@link Head#deletedUntil} */
     Versions(final RecentValues recent, final int stepRows, final Clears clears, final long deletedUntil) {
         this.stepRows = stepRows;
         this.clears = clears;
         this.recent = recent;
-        deletions = new RecentDeletions(recent, deletedUntil);
+        deletions = new RecentKeys(recent, deletedUntil);
         owner = recent.newOwner();
     }
 
@@ -63,9 +74,10 @@ final class Versions {
         store(batch, clears.within(left));
     }
 
-    /** Notes that deleted keys up to a version have got their rows without a commit: by a merge, or from an earlier format. */
+    /** Notes that keys have got their rows without a commit: by a merge, or from an earlier format. */
     void onMovedIn(final long deletedUntil) {
         deletions.onUnknown(deletedUntil);
+        changes = null;
     }
 
     /** No clear may wait, because its {@link Layout#REWRITTEN} rows would be missing. */
@@ -120,6 +132,31 @@ final class Versions {
         return area == Layout.OLD;
     }
 
+    /** Returns true if the heap shows that no key of a span has changed after a version. Otherwise, only the rows can tell. */
+    boolean isKnownUnchanged(final Head head, final Span span, final long version) {
+        commitsSinceCheck = 0;
+        if (changes == null) {
+            changes = new RecentKeys(recent, head.newestVersion());
+        }
+        final Supplier<@Nullable Key> changed = changes.after(version, span, false);
+        return changed != null && changed.get() == null;
+    }
+
+    private void listChanges(final Footprint footprint, final long version) {
+        if (changes == null) {
+            return;
+        }
+        if (++commitsSinceCheck > LISTED_COMMITS
+                || footprint.writes().size() + footprint.adds().size() > MOST_LISTED_KEYS
+                || !footprint.clears().isEmpty()) {
+            changes = null;
+            return;
+        }
+        final NavigableSet<Key> keys = new TreeSet<>(footprint.writes().navigableKeySet());
+        keys.addAll(footprint.adds().keySet());
+        changes.add(version, keys);
+    }
+
     /** Returns the first key of a span that has changed after a version, or null. */
     @Nullable
     Key firstChange(final StateReader state, final Head head, final Span span, final long version) {
@@ -149,6 +186,7 @@ final class Versions {
 
     /** Stores the changes of a commit. */
     Head apply(final Batch batch, final Head head, final Footprint footprint, final Decision decision) {
+        listChanges(footprint, decision.version());
         final Head[] written = {head};
         if (!footprint.clears().isEmpty()) {
             final Clears joined = clears.with(footprint.clears().list(), decision);

@@ -13,12 +13,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that the last commits of a range have deleted. A scan needs only the deletions after its version, but their rows lie among all
- * earlier ones. These keys are no replicated state: a scan with an older version reads the rows, and finds the same.
+ * Keys of the last commits of a range: those that they have deleted, or all that they have changed. A scan needs only the deletions after its
+ * version, and a check only the changes after it. But their rows lie among all earlier ones. These keys are no replicated state: a request with
+ * an older version reads the rows, and finds the same.
  *
  * <p>Threading: the state machine. The {@link RecentValues} of the host may discard a commit on any thread.
  */
-final class RecentDeletions {
+final class RecentKeys {
     private static final int MOST_COMMITS = 4096;
 
     /** The objects of a commit, and those of each of its keys. */
@@ -32,8 +33,8 @@ final class RecentDeletions {
 
     private long completeFrom;
 
-    /** @param newestVersion no stored deletion has a higher version */
-    RecentDeletions(final RecentValues host, final long newestVersion) {
+    /** @param newestVersion no such key in the rows has a higher version */
+    RecentKeys(final RecentValues host, final long newestVersion) {
         this.host = host;
         completeFrom = newestVersion;
     }
@@ -65,7 +66,7 @@ final class RecentDeletions {
 
         @Override
         public void discard() {
-            synchronized (RecentDeletions.this) {
+            synchronized (RecentKeys.this) {
                 if (keys != null) {
                     commits.removeFirstOccurrence(this);
                 }
@@ -87,12 +88,12 @@ final class RecentDeletions {
         host.keep(commit);
     }
 
-    /** Notes that the range has got the rows of other deletions, up to a version. */
+    /** Notes that the range has got the rows of other such keys, up to a version. */
     synchronized void onUnknown(final long version) {
         completeFrom = Math.max(completeFrom, version);
     }
 
-    /** Returns the keys of a span that were deleted after a version, one after the other, and then null. Returns null if they are not all known. */
+    /** Returns the keys that the commits after a version have in a span, one after the other, and then null. Returns null if they are not all known. */
     synchronized @Nullable Supplier<@Nullable Key> after(
             final long version, final Span span, final boolean isBackward) {
         if (version < completeFrom) {
