@@ -11,6 +11,7 @@ import io.balsa.rocksdb.StateReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -35,8 +36,14 @@ final class Versions {
     /** Opening a cursor costs about as much as deleting this many rows. */
     private static final int CURSOR_ROWS = 4;
 
+    /** After a check, the range lists the changed keys of this many commits. Ranges without checks, and followers, list none. */
+    static final int LISTED_COMMITS = 256;
+
+    /** Listing a larger commit would cost more than it saves. */
+    static final int MOST_LISTED_KEYS = 256;
+
     private final RecentValues recent;
-    private final RecentDeletions deletions;
+    private final RecentKeys deletions;
     private final long owner;
     private final int stepRows;
     /** The keys that the running command has deleted, by the versions of their commits. */
@@ -44,12 +51,17 @@ final class Versions {
 
     private volatile Clears clears;
 
+    /** The keys that the last commits have changed, or null if they are not listed. */
+    private @Nullable RecentKeys changes;
+
+    private int commitsSinceCheck;
+
     /** @param deletedUntil see {@link Head#deletedUntil} */
     Versions(final RecentValues recent, final int stepRows, final Clears clears, final long deletedUntil) {
         this.stepRows = stepRows;
         this.clears = clears;
         this.recent = recent;
-        deletions = new RecentDeletions(recent, deletedUntil);
+        deletions = new RecentKeys(recent, deletedUntil);
         owner = recent.newOwner();
     }
 
@@ -62,9 +74,10 @@ final class Versions {
         store(batch, clears.within(left));
     }
 
-    /** Notes that deleted keys up to a version have got their rows without a commit: by a merge, or from an earlier format. */
+    /** Notes that keys have got their rows without a commit: by a merge, or from an earlier format. */
     void onMovedIn(final long deletedUntil) {
         deletions.onUnknown(deletedUntil);
+        changes = null;
     }
 
     /** No clear may wait, because its {@link Layout#REWRITTEN} rows would be missing. */
@@ -119,6 +132,31 @@ final class Versions {
         return area == Layout.OLD;
     }
 
+    /** Returns true if the heap shows that no key of a span has changed after a version. Otherwise, only the rows can tell. */
+    boolean isKnownUnchanged(final Head head, final Span span, final long version) {
+        commitsSinceCheck = 0;
+        if (changes == null) {
+            changes = new RecentKeys(recent, head.newestVersion());
+        }
+        final Supplier<@Nullable Key> changed = changes.after(version, span, false);
+        return changed != null && changed.get() == null;
+    }
+
+    private void listChanges(final Footprint footprint, final long version) {
+        if (changes == null) {
+            return;
+        }
+        if (++commitsSinceCheck > LISTED_COMMITS
+                || footprint.writes().size() + footprint.adds().size() > MOST_LISTED_KEYS
+                || !footprint.clears().isEmpty()) {
+            changes = null;
+            return;
+        }
+        final NavigableSet<Key> keys = new TreeSet<>(footprint.writes().navigableKeySet());
+        keys.addAll(footprint.adds().keySet());
+        changes.add(version, keys);
+    }
+
     /** Returns the first key of a span that has changed after a version, or null. */
     @Nullable
     Key firstChange(final StateReader state, final Head head, final Span span, final long version) {
@@ -148,21 +186,23 @@ final class Versions {
 
     /** Stores the changes of a commit. */
     Head apply(final Batch batch, final Head head, final Footprint footprint, final Decision decision) {
-        Head written = head;
+        listChanges(footprint, decision.version());
+        final Head[] written = {head};
         if (!footprint.clears().isEmpty()) {
             final Clears joined = clears.with(footprint.clears().list(), decision);
-            written = take(batch, head, plan(batch, head, joined, decision.version(), stepRows / FIRST_CLEAR_SHARE), 0);
+            final Step step = plan(batch, head, joined, decision.version(), stepRows / FIRST_CLEAR_SHARE);
+            written[0] = take(batch, head, step, 0);
         }
-        for (final Map.Entry<Key, byte @Nullable []> write : footprint.writes().entrySet()) {
-            final Top before = Rows.top(batch, written, write.getKey());
-            written = write(batch, written, write.getKey(), before, write.getValue(), decision);
-        }
-        for (final Map.Entry<Key, Long> add : footprint.adds().entrySet()) {
-            final Top before = Rows.top(batch, written, add.getKey());
+        final Iterator<byte @Nullable []> values = footprint.writes().values().iterator();
+        Rows.forEachTop(batch, written[0], footprint.writes().keySet(), (key, before) -> {
+            written[0] = write(batch, written[0], key, before, values.next(), decision);
+        });
+        final Iterator<Long> deltas = footprint.adds().values().iterator();
+        Rows.forEachTop(batch, written[0], footprint.adds().keySet(), (key, before) -> {
             final byte[] value = before == null || clears.of(before) != null ? null : Layout.valueOf(before.stamped());
-            written = write(batch, written, add.getKey(), before, Footprint.sum(value, add.getValue()), decision);
-        }
-        return noteDeletions(written);
+            written[0] = write(batch, written[0], key, before, Footprint.sum(value, deltas.next()), decision);
+        });
+        return noteDeletions(written[0]);
     }
 
     /** Deletes the next keys of the cleared spans. Those of a clear at or below the horizon leave no row. */
