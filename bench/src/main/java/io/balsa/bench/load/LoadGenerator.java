@@ -35,22 +35,21 @@ public interface LoadGenerator {
         if (arrivals == null) {
             return new ClosedLoop(port, outstanding, SystemNanoClock.INSTANCE, window, response);
         }
-        return new OpenLoop(
-                port,
-                outstanding,
-                arrivals,
-                SystemNanoClock.INSTANCE,
-                window,
-                response,
-                service == null ? LatencyTrack.unread() : service) {
+        final LatencyTrack fromSending = service == null ? LatencyTrack.unread() : service;
+        return new OpenLoop(port, outstanding, arrivals, SystemNanoClock.INSTANCE, window, response, fromSending) {
+            private final Pacer pacer = new Pacer(port, window.startNs(), arrivals);
+
             @Override
             public LoadResult run() {
-                final Pacer pacer = new Pacer(port, window.startNs(), arrivals);
-                try {
+                try (pacer) {
+                    pacer.start();
                     return super.run();
-                } finally {
-                    pacer.close();
                 }
+            }
+
+            @Override
+            void await(final long maxWaitNs) {
+                pacer.await(this, maxWaitNs);
             }
         };
     }

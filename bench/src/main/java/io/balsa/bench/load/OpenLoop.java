@@ -73,7 +73,7 @@ public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
         long nowNs = clock.nanoTime();
         while (nowNs < window.drainUntilNs() && (isSending(nowNs) || sendTimes.outstanding() > 0)) {
             final boolean blocked = !sendDue(nowNs);
-            port.poll(this, blocked ? MAX_WAIT_NS : waitNs(clock.nanoTime()));
+            await(blocked ? MAX_WAIT_NS : waitNs(clock.nanoTime()));
             nowNs = clock.nanoTime();
         }
         final long unsent = skipUnsent();
@@ -88,6 +88,11 @@ public class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
                 window.measuredNs() / 1e9,
                 response,
                 service);
+    }
+
+    /** Delivers the available answers, and waits for at most this long. */
+    void await(final long maxWaitNs) {
+        port.poll(this, maxWaitNs);
     }
 
     @Override
