@@ -32,7 +32,7 @@ final class AdaptiveSync {
     private static final long STALL_NS = 2_000_000;
 
     /** With more entries per sync, the wake-ups hardly count, and the cycle has enough work to do beside a sync. */
-    private static final int MOST_ENTRIES = 32;
+    private static final int MOST_ENTRIES = 48;
 
     /** A leader that syncs reads neither commands nor acknowledgements. This delays commits if rounds overlap, see {@link RoundPace}. */
     private static final int MOST_PIPELINED_ENTRIES = 2;

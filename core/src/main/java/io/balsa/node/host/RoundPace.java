@@ -4,12 +4,12 @@ package io.balsa.node.host;
  * Lets commands share their messages, syncs and wake-ups, when they arrive faster than they are answered.
  *
  * <pre>
- *   |-- round --|-- pause --|-- round --|-- pause --|
- *   ^ take      ^ answer    ^ take all that have arrived
+ *   |---- round ----| pause |---- round ----| pause |
+ *   ^ take          ^ answer^ take all that have arrived
  * </pre>
  *
  * <p>In a <em>round</em>, the loop takes a batch of commands, and answers them. Commands that arrive meanwhile stay in the ingress ring. If
- * there are any, a <em>pause</em> of the same length follows, so that more can join them. A command that finds no round under way and no other command
+ * there are any, a <em>pause</em> of half its length follows, so that more can join them. A command that finds no round under way and no other command
  * waiting is taken at once. Round and pause together last at most {@link #LONGEST_NS}.
  *
  * <p>Callers that send only after an answer would just be slowed down. Such callers have all joined the batch by the end of a pause, so
@@ -123,7 +123,7 @@ final class RoundPace {
             // Did commands go on arriving, at least a third as fast as before?
             judge(waitingBytes > 0 && 3.0 * waitingBytes * periodNs >= (double) batchBytes * roundNs, nowNs);
         }
-        opensNs = batchNs + Math.min(LONGEST_NS, 2 * roundNs);
+        opensNs = batchNs + Math.min(LONGEST_NS, roundNs + roundNs / 2);
         phase = credit > 0 && waitingBytes > 0 && opensNs - nowNs > 0 ? Phase.PAUSE : Phase.OPEN;
     }
 

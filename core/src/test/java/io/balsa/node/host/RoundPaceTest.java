@@ -96,10 +96,11 @@ class RoundPaceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10_000, 25_000, 50_000})
-    void shouldPauseHalfOfTheTimeAtAnyFixedRate(final int rate) {
+    void shouldPauseAThirdOfTheTimeAtAnyFixedRate(final int rate) {
         final Model paced = new Model(true, ROUND_NS).sendAt(rate, SECOND_NS);
 
-        assertThat(paced.batches).isLessThan(SECOND_NS / (2 * ROUND_NS) * 5 / 4);
+        final long rounds = SECOND_NS / (ROUND_NS + ROUND_NS / 2);
+        assertThat(paced.batches).isBetween(rounds * 9 / 10, rounds * 5 / 4);
         assertThat(paced.longestWaitNs).isLessThanOrEqualTo(RoundPace.LONGEST_NS);
         assertThat(paced.ring).isEmpty();
     }
