@@ -1,6 +1,5 @@
 package io.balsa.apply;
 
-import io.balsa.pool.BufferPool;
 import io.balsa.statemachine.StateHash;
 import java.util.Arrays;
 import java.util.List;
@@ -54,8 +53,6 @@ final class ReplyStore {
 
     private final ReplyPages pages;
     private UnsafeBuffer[] chunks = NO_CHUNKS;
-    /** The same as {@code chunks[0]}. A small store saves the cache miss for the array. */
-    private UnsafeBuffer firstChunk = BufferPool.NONE;
     /** First block in the chain of free blocks. */
     private int freeBlock = NONE;
     /** Lowest block that was never used. All blocks from here on are unused memory. */
@@ -198,13 +195,12 @@ final class ReplyStore {
             return reused;
         }
         if (chunks.length == 0) {
-            firstChunk = pages.take(4 * BLOCK_LENGTH);
-            chunks = new UnsafeBuffer[] {firstChunk};
-            reservedBytes = firstChunk.capacity();
+            chunks = new UnsafeBuffer[] {pages.take(4 * BLOCK_LENGTH)};
+            reservedBytes = chunks[0].capacity();
         } else if (freshBlock >> CHUNK_SHIFT == chunks.length) {
             addChunk();
         } else if (positionOf(freshBlock) == chunks[0].capacity()) {
-            firstChunk = pages.take(2 * chunks[0].capacity());
+            final UnsafeBuffer firstChunk = pages.take(2 * chunks[0].capacity());
             firstChunk.putBytes(0, chunks[0], 0, chunks[0].capacity());
             pages.give(List.of(chunks[0]));
             chunks[0] = firstChunk;
@@ -221,7 +217,6 @@ final class ReplyStore {
         final UnsafeBuffer[] more = Arrays.copyOf(chunks, chunks.length + 1);
         more[chunks.length] = pages.take(CHUNK_LENGTH);
         chunks = more;
-        firstChunk = more[0];
         reservedBytes = (long) more.length * CHUNK_LENGTH;
     }
 
@@ -230,7 +225,7 @@ final class ReplyStore {
     }
 
     private UnsafeBuffer chunkOf(final int block) {
-        return block < BLOCKS_PER_CHUNK ? firstChunk : chunks[block >> CHUNK_SHIFT];
+        return chunks[block >> CHUNK_SHIFT];
     }
 
     private static int positionOf(final int block) {

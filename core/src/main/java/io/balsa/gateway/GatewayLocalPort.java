@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ final class GatewayLocalPort implements LocalPort {
     private volatile boolean signalled;
     private volatile boolean closed;
     /** The thread that has last served the port. It may belong to the application. */
-    private volatile @Nullable Thread nodeThread;
+    private final AtomicReference<@Nullable Thread> nodeThread = new AtomicReference<>();
 
     /**
      * Opens the port.
@@ -72,7 +73,7 @@ final class GatewayLocalPort implements LocalPort {
 
     @Override
     public boolean isOnNodeThread() {
-        return Thread.currentThread() == nodeThread || ownThreads.contains(Thread.currentThread());
+        return Thread.currentThread() == nodeThread.getOpaque() || ownThreads.contains(Thread.currentThread());
     }
 
     // ---- the node's side
@@ -93,9 +94,8 @@ final class GatewayLocalPort implements LocalPort {
 
     /** Returns whether new work was signalled since the previous call. */
     boolean takeSignal() {
-        if (Thread.currentThread() != nodeThread) {
-            nodeThread = Thread.currentThread();
-        }
+        // No test for a change: that branch is rare, and taking it would discard the compiled duty cycle.
+        nodeThread.setOpaque(Thread.currentThread());
         if (!signalled) {
             return false;
         }
@@ -112,6 +112,6 @@ final class GatewayLocalPort implements LocalPort {
     /** Rejects further clients. */
     void close() {
         closed = true;
-        nodeThread = null;
+        nodeThread.set(null);
     }
 }

@@ -56,9 +56,12 @@ public final class SegmentAgent implements Agent {
         return Math.min(ParkUntil.USUAL_NS, loader.dueInNs());
     }
 
-    /** Wakes the agent's thread if it sleeps and there is work to do. */
+    /**
+     * Wakes the agent's thread if it sleeps and a load or the next file is due. The thread finds retired files by itself, after its
+     * short sleep. A test for them would be a rare branch in the compiled code of each sync.
+     */
     public void wake() {
-        if (isDue()) {
+        if (log.isSpareDue() || loader.dueInNs() == 0) {
             idleStrategy.wake();
         }
     }

@@ -646,7 +646,11 @@ public final class SegmentedLog implements DurableLog {
 
     /** Returns whether {@link #prepare} has work to do. Any thread. */
     public boolean isStepDue() {
-        return allocator.isStepDue(segments.last().usedBytes()) || retired.isStepDue();
+        return isSpareDue() || retired.isStepDue();
+    }
+
+    boolean isSpareDue() {
+        return allocator.isStepDue(segments.last().usedBytes());
     }
 
     /** Syncs the appended entries, unless the log has failed, and releases files and memory. */

@@ -62,7 +62,8 @@ class AscendingKeysTest {
         }
         final int pagesBefore = tree.pages().usedPages();
 
-        try (FrozenTree unused = tree.freeze()) {
+        final FrozenTree frozen = tree.freeze();
+        try (frozen) {
             model.put(key(9), thirdOfAPage);
 
             assertThat(tree.pages().usedPages()).isEqualTo(pagesBefore + 1);

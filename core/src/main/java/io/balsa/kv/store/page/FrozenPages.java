@@ -2,7 +2,6 @@ package io.balsa.kv.store.page;
 
 import io.balsa.statemachine.StateMemory;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -27,14 +26,14 @@ public final class FrozenPages {
     private final int pageCount;
     /**
      * One flag per page number. It is set if the arena may write to the page: the arena has its own copy, or the page was free when the
-     * snapshot was taken. Only the arena's thread uses this field.
+     * snapshot was taken. Only the arena's thread uses this field. A {@code BitSet} would add a rare branch to each write of a page.
      */
-    private final BitSet apart;
+    private final long[] apart;
 
     private final List<StateMemory> orphans = new ArrayList<>();
     private volatile boolean released;
 
-    FrozenPages(final PageTable table, final int pageCount, final BitSet freePages) {
+    FrozenPages(final PageTable table, final int pageCount, final long[] freePages) {
         this.table = table;
         this.pageCount = pageCount;
         apart = freePages;
@@ -50,11 +49,11 @@ public final class FrozenPages {
 
     /** Returns whether the arena can write to the page with this number without changing this snapshot. */
     public boolean isApart(final int id) {
-        return id >= pageCount || apart.get(id);
+        return id >= pageCount || (apart[id / Long.SIZE] & 1L << id) != 0;
     }
 
     void setApart(final int id) {
-        apart.set(id);
+        apart[id / Long.SIZE] |= 1L << id;
     }
 
     public boolean isReleased() {

@@ -1,7 +1,6 @@
 package io.balsa.kv.store.page;
 
 import java.util.Arrays;
-import java.util.BitSet;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +90,7 @@ public final class PageArena {
         if (frozen != null) {
             throw new IllegalStateException("the pages are already frozen; close the previous snapshot first");
         }
-        frozen = new FrozenPages(table.copy(pageCount), pageCount, BitSet.valueOf(freeBits));
+        frozen = new FrozenPages(table.copy(pageCount), pageCount, freeBits.clone());
         return frozen;
     }
 
