@@ -96,7 +96,8 @@ final class DiffFlameCommand implements Callable<Integer> {
         final List<Path> pages = new ArrayList<>();
         for (final ForkPlan plan : plans) {
             for (final ProfileEvent event : events) {
-                pages.addAll(options.draw(() -> profiler.draw(armA, armB, plan, event, forks, (a, b) -> summarize(a, b, event))));
+                pages.addAll(options.draw(
+                        () -> profiler.draw(armA, armB, plan, event, forks, (a, b) -> summarize(a, b, event))));
             }
         }
         return options.tell(directory, pages);
@@ -104,7 +105,8 @@ final class DiffFlameCommand implements Callable<Integer> {
 
     /** Prints the difference, and returns a warning for each side whose code was cold. */
     static List<String> summarize(final Stacks stacksA, final Stacks stacksB, final ProfileEvent event) {
-        final List<String> warnings = Stream.concat(coldness("A", stacksA), coldness("B", stacksB)).toList();
+        final List<String> warnings =
+                Stream.concat(coldness("A", stacksA), coldness("B", stacksB)).toList();
         warnings.forEach(System.out::println);
         System.out.print(FlameSummary.difference(stacksA, stacksB, event));
         return warnings;

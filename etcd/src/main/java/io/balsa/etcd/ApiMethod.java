@@ -60,14 +60,7 @@ record ApiMethod<Q extends Record, A extends Record>(
             final Class<Q> requestType,
             final Class<A> answerType,
             final Function<ApiCall<A>, ApiCall.Listener<Q>> handler) {
-        return new ApiMethod<>(
-                name,
-                kind,
-                List.of(path),
-                requestType,
-                answerType,
-                handler,
-                new CallCounts());
+        return new ApiMethod<>(name, kind, List.of(path), requestType, answerType, handler, new CallCounts());
     }
 
     /** Returns a future for the answer that is computed from {@code result}. Cancelling the returned future also cancels {@code result}. */

@@ -112,8 +112,8 @@ class KeyWalkTest {
                 write();
             }
             final int from = random.nextInt(2_000);
-            final List<Integer> asked = new ArrayList<>(
-                    random.ints(1 + random.nextInt(300), from, from + 1 + random.nextInt(900))
+            final List<Integer> asked =
+                    new ArrayList<>(random.ints(1 + random.nextInt(300), from, from + 1 + random.nextInt(900))
                             .sorted()
                             .boxed()
                             .toList());

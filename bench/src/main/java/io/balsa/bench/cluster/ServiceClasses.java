@@ -146,7 +146,8 @@ final class ServiceClasses {
                     }
                 }
             } catch (final ExceptionInInitializerError | RuntimeException | StackOverflowError e) {
-                // The state is unknown. Also, the JVM never repeats a failed initializer, which may only have run too early.
+                // The state is unknown. Also, the JVM never repeats a failed initializer, which may only have run too
+                // early.
                 changed.add(name);
             } catch (final ReflectiveOperationException | LinkageError e) {
                 // The service cannot use this class either.

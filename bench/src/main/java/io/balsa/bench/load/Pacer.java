@@ -36,7 +36,8 @@ final class Pacer implements AutoCloseable {
     Pacer(final CommandPort port, final long startNs, final Arrivals arrivals) {
         this.port = port;
         wakeTimes = new WakeTimes(arrivals.times(startNs), MIN_PERIOD_NS);
-        thread = arrivals.ratePerSecond() < NS_PER_SECOND / MIN_PERIOD_NS ? new Thread(this::pace, "bench-pacer") : null;
+        thread =
+                arrivals.ratePerSecond() < NS_PER_SECOND / MIN_PERIOD_NS ? new Thread(this::pace, "bench-pacer") : null;
     }
 
     void start() {

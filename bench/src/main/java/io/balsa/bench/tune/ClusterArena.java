@@ -196,7 +196,8 @@ final class ClusterArena implements Arena, AutoCloseable {
                     .skip(Math.max(0, uses.size() - WARM_TRIALS))
                     .reduce(ProcessUse.NONE, ProcessUse::plus)
                     .compilerShare();
-            final boolean isOver = spent >= (set > 0 ? set : share == null ? TuneScope.blindWarmupSeconds(seconds) : seconds);
+            final boolean isOver =
+                    spent >= (set > 0 ? set : share == null ? TuneScope.blindWarmupSeconds(seconds) : seconds);
             final boolean isWarm = share == null ? isOver : share <= LAUNCHED_SHARE;
             if (isWarm && uses.size() >= paths.size()) {
                 progress.result("warmed up for %.0f s".formatted(spent));
@@ -283,7 +284,8 @@ final class ClusterArena implements Arena, AutoCloseable {
             final TrialJvms jvms = warmJvms(nodes);
             final Loads loads = jvms.run(nodes, arm -> sendUntilWarm(() -> send(arm, load, name, files)));
             noteLeftovers(jvms);
-            final boolean mayMissRate = phase == Phase.SCREEN && !candidate.changes().isEmpty();
+            final boolean mayMissRate =
+                    phase == Phase.SCREEN && !candidate.changes().isEmpty();
             figures = figures(loads.closed().sustained(), loads.open(), mayMissRate);
             measured = measured.plus(loads.use());
             remarks.add("all trials", loads.closed());
@@ -312,7 +314,8 @@ final class ClusterArena implements Arena, AutoCloseable {
      *     would be judged only by the combinations in which it does no harm
      */
     static Figures figures(final Turn closed, final Turn open, final boolean mayMissRate) {
-        final boolean isBehind = open.sent().commandsPerSecond() < REQUIRED_SHARE * open.load().ratePerSecond();
+        final boolean isBehind =
+                open.sent().commandsPerSecond() < REQUIRED_SHARE * open.load().ratePerSecond();
         final Histogram response = (isBehind && !mayMissRate ? open.sustained() : open).latencies();
         return new Figures(
                 closed.sent().commandsPerSecond(),

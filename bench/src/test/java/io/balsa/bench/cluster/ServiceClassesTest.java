@@ -73,10 +73,19 @@ class ServiceClassesTest {
         final Path ids = Files.writeString(
                 folder.resolve("Ids.java"), "package bank.util; public class Ids { public static int next; }");
         assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", "-d", folder.toString(), machine.toString(), ids.toString()))
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-d",
+                                folder.toString(),
+                                machine.toString(),
+                                ids.toString()))
                 .isZero();
         final ClassLoader context = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader project = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
+        try (URLClassLoader project =
+                new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
             final ServiceClasses classes = new ServiceClasses("bank.core.Machine", project);
             for (int node = 0; node < 2; node++) {
                 classes.newMachine().close();

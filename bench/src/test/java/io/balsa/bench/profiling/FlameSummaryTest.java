@@ -39,7 +39,8 @@ class FlameSummaryTest {
 
     @Test
     void shouldNameTheGarbageCollector() throws IOException {
-        final Stacks stacks = Stacks.parse("GangWorker::run;G1RemSet::scan 1\nVMThread::run;VM_GenCollectForAllocation::doit 1");
+        final Stacks stacks =
+                Stacks.parse("GangWorker::run;G1RemSet::scan 1\nVMThread::run;VM_GenCollectForAllocation::doit 1");
 
         assertThat(FlameSummary.of("cpu", stacks, ProfileEvent.CPU, "", List.of()))
                 .contains("100.0%  (garbage collector)");
@@ -60,8 +61,8 @@ class FlameSummaryTest {
 
     @Test
     void shouldListTheMethodsThatGainedAndLost() throws IOException {
-        final String text =
-                FlameSummary.difference(Stacks.parse("a/B.old 1\na/B.same 1"), Stacks.parse("a/B.fresh 7\na/B.same 7"), ProfileEvent.CPU);
+        final String text = FlameSummary.difference(
+                Stacks.parse("a/B.old 1\na/B.same 1"), Stacks.parse("a/B.fresh 7\na/B.same 7"), ProfileEvent.CPU);
 
         assertThat(text)
                 .containsSubsequence("gained", "0.0% ->  50.0%  a.B.fresh", "lost", "50.0% ->   0.0%  a.B.old")

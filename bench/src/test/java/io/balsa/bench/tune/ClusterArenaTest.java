@@ -74,7 +74,8 @@ class ClusterArenaTest {
         final Profile profile = ColdProfile.with(Map.of("cluster.nodes", "1", "warmup.limit.seconds", "1"));
 
         try (ClusterArena arena = arena(profile, RunDirectory.create(folder, Instant.EPOCH, "test", "abc"))) {
-            assertThatThrownBy(() -> arena.calibrate(0)).hasMessageContainingAll("did not get warm", "warmup.limit.seconds");
+            assertThatThrownBy(() -> arena.calibrate(0))
+                    .hasMessageContainingAll("did not get warm", "warmup.limit.seconds");
         }
     }
 
@@ -103,7 +104,14 @@ class ClusterArenaTest {
         final Turn behind = new Turn(
                 TrialLoad.shortest(1).open("open", 1_000),
                 new SentLoad(
-                        800, 1, new Outcomes(1, 0, 0), 0, 1, Map.of("open", LatencyHistogram.encode(late)), null, "rate missed"),
+                        800,
+                        1,
+                        new Outcomes(1, 0, 0),
+                        0,
+                        1,
+                        Map.of("open", LatencyHistogram.encode(late)),
+                        null,
+                        "rate missed"),
                 new ClusterUsage(1, 0, Map.of(), 0, 0),
                 0,
                 null,
@@ -135,8 +143,8 @@ class ClusterArenaTest {
         final Profile cold = ColdProfile.with(Map.of("cluster.nodes", "1", "service", Careless.class.getName()));
         final List<String> flags = new ArrayList<>(cold.nodes().jvmArguments());
         flags.addAll(List.of("-XX:+DisableExplicitGC", "-Xmn128m", "-XX:MaxDirectMemorySize=600m"));
-        final Profile profile =
-                new Profile("careless", cold.settings(), new NodeProfile(flags, cold.nodes().nodeProperties()));
+        final Profile profile = new Profile(
+                "careless", cold.settings(), new NodeProfile(flags, cold.nodes().nodeProperties()));
 
         try (TrialJvms jvms = jvms(profile)) {
             jvms.run(profile.nodes(), arm -> arm);

@@ -46,10 +46,14 @@ class ConfirmationTest {
     @Test
     void shouldLetABalancedGainCostProcessorTimeOnlyWhenItRaisesTheThroughput() {
         assertThat(Confirmation.of(Objective.BALANCED, costlier(3, 1)).better()).isTrue();
-        assertThat(Confirmation.of(Objective.BALANCED, costlier(1, 0.3)).better()).isFalse();
-        assertThat(Confirmation.of(Objective.BALANCED, costlier(9, 1.5)).better()).isFalse();
-        assertThat(Confirmation.of(Objective.BALANCED, costlier(1.2, 1)).better()).isFalse();
-        assertThat(Confirmation.of(Objective.THROUGHPUT, costlier(3, 1)).better()).isFalse();
+        assertThat(Confirmation.of(Objective.BALANCED, costlier(1, 0.3)).better())
+                .isFalse();
+        assertThat(Confirmation.of(Objective.BALANCED, costlier(9, 1.5)).better())
+                .isFalse();
+        assertThat(Confirmation.of(Objective.BALANCED, costlier(1.2, 1)).better())
+                .isFalse();
+        assertThat(Confirmation.of(Objective.THROUGHPUT, costlier(3, 1)).better())
+                .isFalse();
     }
 
     /** Returns blocks whose winner needs half as much processor time again. */

@@ -10,7 +10,8 @@ class TunePlanTest {
     @ParameterizedTest
     @ValueSource(doubles = {5, 7, 10, 20, 45, 120, 1440})
     void shouldFitTheTimeWhenItSuffices(final double minutes) {
-        final double trialSeconds = TrialLoad.shortest(64).within(60 * minutes, 2).seconds() + 2;
+        final double trialSeconds =
+                TrialLoad.shortest(64).within(60 * minutes, 2).seconds() + 2;
         final TunePlan plan = TunePlan.of(60 * minutes, trialSeconds);
 
         assertThat(plan.seconds()).isLessThanOrEqualTo(60 * minutes);

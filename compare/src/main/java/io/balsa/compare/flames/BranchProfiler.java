@@ -114,7 +114,11 @@ public final class BranchProfiler {
     }
 
     private PageHead head(
-            final ForkPlan plan, final String what, final String commits, final ProfileEvent event, final List<String> made) {
+            final ForkPlan plan,
+            final String what,
+            final String commits,
+            final ProfileEvent event,
+            final List<String> made) {
         return PageHead.of(plan.key() + ": " + what, environment, commits, event, made);
     }
 

@@ -28,7 +28,8 @@ final class KvBlockCheck {
     /** Returns whether the bytes are exactly one read. */
     static boolean isRead(final DirectBuffer buffer, final int offset, final int length) {
         return isItem(buffer, offset, length, KvItemLayout.READ)
-                && isOperation(buffer, offset, KvItemLayout.head(buffer, offset), KvItemLayout.lengths(buffer, offset), 0);
+                && isOperation(
+                        buffer, offset, KvItemLayout.head(buffer, offset), KvItemLayout.lengths(buffer, offset), 0);
     }
 
     /** Returns whether the bytes are exactly one request for changes. */
@@ -37,7 +38,8 @@ final class KvBlockCheck {
             return false;
         }
         final long lengths = KvItemLayout.lengths(buffer, offset);
-        return isKeyOrRange(KvItemLayout.head(buffer, offset), lengths) && KvItemLayout.valueLength(lengths) == Long.BYTES;
+        return isKeyOrRange(KvItemLayout.head(buffer, offset), lengths)
+                && KvItemLayout.valueLength(lengths) == Long.BYTES;
     }
 
     private static boolean isItem(final DirectBuffer buffer, final int offset, final int length, final int kind) {

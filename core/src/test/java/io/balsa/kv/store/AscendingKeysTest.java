@@ -143,7 +143,11 @@ class AscendingKeysTest {
     }
 
     private static void run(
-            final BPlusTree subject, final StoreModel expected, final String prefix, final int first, final Random random) {
+            final BPlusTree subject,
+            final StoreModel expected,
+            final String prefix,
+            final int first,
+            final Random random) {
         final int usualKind = random.nextInt(6);
         int number = first;
         for (int left = random.nextInt(60); left > 0; left--) {

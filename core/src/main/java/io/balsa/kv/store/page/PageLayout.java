@@ -147,7 +147,9 @@ public final class PageLayout {
             final int keyLength,
             final int payloadLength) {
         page.putLong(
-                slotOffset(slot) + SLOT_CELL_OFFSET, cellOffset | (long) keyLength << 16 | (long) payloadLength << 32, ORDER);
+                slotOffset(slot) + SLOT_CELL_OFFSET,
+                cellOffset | (long) keyLength << 16 | (long) payloadLength << 32,
+                ORDER);
     }
 
     /** Reads the offset and the lengths of a cell with one access. */

@@ -85,7 +85,8 @@ public final class ServerProgram implements Callable<Integer> {
         }
         final Properties properties = options.properties();
         if (!options.isCheck()) {
-            return serve(properties, spec.commandLine().getOut(), spec.commandLine().getErr());
+            return serve(
+                    properties, spec.commandLine().getOut(), spec.commandLine().getErr());
         }
         final KvGateways gateways = KvGateways.of(properties);
         final NodeConfig nodeConfig = nodeConfig(properties);

@@ -17,13 +17,15 @@ class PlainArgumentsTest {
     void shouldReadTheSameSettingsAsPicocli(@TempDir final Path folder) throws IOException {
         final Path file = Files.writeString(folder.resolve("node.properties"), "node.id=1\ntick.ms=5\n");
         final String[] arguments =
-                "--config /etc/my-node.properties --set tick.ms=6 --set members=1=a-b:1:2,2=c:3:4 --set tick.ms=7".split(" ", -1);
+                "--config /etc/my-node.properties --set tick.ms=6 --set members=1=a-b:1:2,2=c:3:4 --set tick.ms=7"
+                        .split(" ", -1);
         assertThat(PlainArguments.matches(arguments)).isTrue();
         arguments[1] = file.toString();
 
         assertThat(PlainArguments.settings(arguments))
                 .containsEntry("tick.ms", "7")
-                .isEqualTo(CommandLine.populateCommand(new ServerOptions(), arguments).properties());
+                .isEqualTo(CommandLine.populateCommand(new ServerOptions(), arguments)
+                        .properties());
     }
 
     @ParameterizedTest
