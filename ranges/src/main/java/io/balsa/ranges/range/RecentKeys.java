@@ -106,7 +106,7 @@ final class RecentKeys {
             if (commit.ceiling <= version) {
                 break;
             }
-            if (commit.version > version && commit.keys != null) {
+            if (commit.version > version && commit.keys != null && !span.isEmpty()) {
                 final NavigableSet<Key> keys = commit.keys.subSet(span.from(), true, span.until(), false);
                 advance(isBackward ? keys.descendingIterator() : keys.iterator(), next);
             }

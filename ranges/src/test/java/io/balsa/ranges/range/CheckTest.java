@@ -105,6 +105,13 @@ class CheckTest {
     }
 
     @Test
+    void shouldPassASpanThatEndsBeforeItsStart() {
+        range.commit(3, put("e"));
+
+        assertThat(range.check(new Span(key("f"), key("c")), 2)).isEqualTo(Status.OK);
+    }
+
+    @Test
     void shouldListNoLargeCommit() {
         range.commit(3, putOutside(Versions.MOST_LISTED_KEYS));
         assertThat(readsRowsToPass(2)).isFalse();
