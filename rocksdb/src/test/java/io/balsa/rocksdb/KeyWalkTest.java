@@ -126,6 +126,35 @@ class KeyWalkTest {
     }
 
     @Test
+    void shouldForgetTheWalkedKeysThatASplitDeletes() {
+        final List<Integer> all = IntStream.range(0, KEYS).boxed().toList();
+        change(IntStream.range(0, KEYS), "v");
+        write();
+        assertFinds(all);
+
+        machine.run(batch -> batch.split(2, key(300), key(700), List.of()));
+        write();
+        IntStream.range(300, 700).forEach(model::remove);
+
+        all.forEach(number -> assertFinds(List.of(number)));
+        assertFinds(all);
+    }
+
+    /** RocksDB counts replaced values like tombstones, so its iterator also gives up at keys that exist. */
+    @Test
+    void shouldFindKeysWithManyReplacedValues() {
+        final List<Integer> all = IntStream.range(0, 200).boxed().toList();
+        for (int round = 0; round < 3 * KeyWalk.MOST_SKIPPED; round++) {
+            final int rounds = round;
+            change(IntStream.range(0, 200).filter(i -> i % 50 >= rounds), round % 5 == 3 ? null : round + ":");
+            write();
+
+            assertFinds(all);
+            all.forEach(number -> assertFinds(List.of(number)));
+        }
+    }
+
+    @Test
     void shouldNeedOneSeekForConsecutiveKeys() {
         change(IntStream.range(0, 3 * KEYS), "v");
 

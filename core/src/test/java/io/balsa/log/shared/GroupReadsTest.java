@@ -10,8 +10,11 @@ import io.balsa.disk.SimDisk;
 import io.balsa.log.LogCursor;
 import io.balsa.log.LogRange;
 import io.balsa.log.ReplicaLog;
+import io.balsa.testing.Seeds;
+import io.balsa.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -108,6 +111,71 @@ class GroupReadsTest {
         assertThat(payloadOf(cursor)).isEqualTo("first");
     }
 
+    /** Entries of all lengths cross the ends of runs, of buffers and of segments. */
+    @Slow
+    @Test
+    void shouldSendAndApplyOnlyTheCurrentEntriesAmongCuts() {
+        Seeds.forEach(GroupReadsTest.class, 2, seed -> {
+            final Random random = new Random(seed);
+            try (TestLog shared = new TestLog(new SimDisk())) {
+                final List<Model> models = List.of(new Model(shared, 1), new Model(shared, 2), new Model(shared, 3));
+                for (int step = 0; step < 1_500; step++) {
+                    switch (random.nextInt(12)) {
+                        case 0, 1 -> shared.cycle();
+                        case 2 -> shared.sync();
+                        case 3 -> shared.background();
+                        default -> models.get(random.nextInt(40) == 0 ? 2 : random.nextInt(2))
+                                .change(step, random);
+                    }
+                    models.get(random.nextInt(models.size())).checkCursor();
+                }
+            }
+        });
+    }
+
+    private final class Model {
+        private final ReplicaLog entries;
+        private final LogCursor cursor;
+        private final List<String> payloads = new ArrayList<>();
+
+        Model(final TestLog shared, final int groupId) {
+            entries = shared.shared.create(groupId, MEMBERS).log();
+            cursor = entries.newCursor();
+        }
+
+        void change(final int step, final Random random) {
+            final int first = (int) entries.firstIndex();
+            final int firstUnapplied = (int) cursor.index() + 1;
+            if (random.nextInt(6) == 0 && firstUnapplied <= payloads.size()) {
+                final int cut = random.nextInt(firstUnapplied, payloads.size() + 1);
+                entries.truncateSuffix(cut);
+                payloads.subList(cut - 1, payloads.size()).clear();
+            }
+            final int firstNew = payloads.size() + 1;
+            for (int left = 1 + random.nextInt(3); left > 0; left--) {
+                payloads.add(step + "/" + left + "x".repeat(random.nextInt(random.nextInt(8) == 0 ? 5_000 : 200)));
+                append(entries, 1, payloads.get(payloads.size() - 1));
+            }
+            for (int peer = random.nextInt(3); peer > 0; peer--) {
+                final int from = random.nextInt(4) == 0 ? random.nextInt(first, firstNew + 1) : firstNew;
+                final List<String> sent = sent(entries, from, 1 + random.nextInt(5), 1 + random.nextInt(8_000));
+                assertThat(sent).isEqualTo(payloads.subList(from - 1, from - 1 + sent.size()));
+            }
+            for (int left = random.nextInt(5); left > 0 && cursor.next(payloads.size()); left--) {
+                checkCursor();
+            }
+            if (cursor.index() > first + 20) {
+                entries.compactPrefix(cursor.index());
+            }
+        }
+
+        void checkCursor() {
+            if (cursor.index() > 0) {
+                assertThat(payloadOf(cursor)).isEqualTo(payloads.get((int) cursor.index() - 1));
+            }
+        }
+    }
+
     private void appendAll(final String... payloads) {
         Stream.of(payloads).forEach(payload -> append(group, 1, payload));
     }
@@ -117,7 +185,12 @@ class GroupReadsTest {
     }
 
     private List<String> sent(final long fromIndex, final int maxEntries, final int maxBytes) {
-        final int count = group.tryMap(PEER, fromIndex, maxEntries, maxBytes, range);
+        return sent(group, fromIndex, maxEntries, maxBytes);
+    }
+
+    private List<String> sent(final ReplicaLog entries, final long fromIndex, final int maxEntries, final int maxBytes) {
+        final int count = entries.tryMap(PEER, fromIndex, maxEntries, maxBytes, range);
+        assertThat(count).isBetween(1, maxEntries);
         final DirectBuffer frames = range.buffer();
         assertThat(EntryFrame.areSealed(frames, range.offset(), range.length(), new FrameChecksum()))
                 .isTrue();
