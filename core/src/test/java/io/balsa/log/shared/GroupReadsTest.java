@@ -124,8 +124,9 @@ class GroupReadsTest {
                         case 0, 1 -> shared.cycle();
                         case 2 -> shared.sync();
                         case 3 -> shared.background();
-                        default -> models.get(random.nextInt(40) == 0 ? 2 : random.nextInt(2))
-                                .change(step, random);
+                        default ->
+                            models.get(random.nextInt(40) == 0 ? 2 : random.nextInt(2))
+                                    .change(step, random);
                     }
                     models.get(random.nextInt(models.size())).checkCursor();
                 }
@@ -188,7 +189,8 @@ class GroupReadsTest {
         return sent(group, fromIndex, maxEntries, maxBytes);
     }
 
-    private List<String> sent(final ReplicaLog entries, final long fromIndex, final int maxEntries, final int maxBytes) {
+    private List<String> sent(
+            final ReplicaLog entries, final long fromIndex, final int maxEntries, final int maxBytes) {
         final int count = entries.tryMap(PEER, fromIndex, maxEntries, maxBytes, range);
         assertThat(count).isBetween(1, maxEntries);
         final DirectBuffer frames = range.buffer();
