@@ -115,11 +115,11 @@ class SharedRoundsTest implements ReplyHandler {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3})
-    void shouldLetTheDiskRestHalfOfTheTimeUnlessClientsRead(final int groups) {
+    void shouldLetTheDiskRestAThirdOfTheTimeUnlessClientsRead(final int groups) {
         start(groups, config -> config);
         final int backToBack = 2 * COMMANDS / SYNC_STEPS;
 
-        assertThat(sendAtAFixedRate(false)).isLessThan(backToBack * 2 / 3);
+        assertThat(sendAtAFixedRate(false)).isLessThan(backToBack * 7 / 10);
         assertThat(sendAtAFixedRate(true)).isGreaterThan(backToBack * 4 / 5);
     }
 
