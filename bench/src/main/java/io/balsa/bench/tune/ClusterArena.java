@@ -69,6 +69,7 @@ final class ClusterArena implements Arena, AutoCloseable {
 
     private ProcessUse measured = ProcessUse.NONE;
     private int ratePerSecond;
+    private boolean isRateStated;
     private int order;
     private int starts;
 
@@ -129,6 +130,7 @@ final class ClusterArena implements Arena, AutoCloseable {
      * @throws IllegalStateException if the profile cannot be measured with warm code
      */
     Calibration calibrate(final int rate) throws IOException, InterruptedException {
+        isRateStated = rate > 0;
         ratePerSecond = rate;
         final TrialJvms jvms = warmJvms(profile.nodes());
         final double warmAt = progress.elapsedSeconds();
@@ -284,9 +286,7 @@ final class ClusterArena implements Arena, AutoCloseable {
             final TrialJvms jvms = warmJvms(nodes);
             final Loads loads = jvms.run(nodes, arm -> sendUntilWarm(() -> send(arm, load, name, files)));
             noteLeftovers(jvms);
-            final boolean mayMissRate =
-                    phase == Phase.SCREEN && !candidate.changes().isEmpty();
-            figures = figures(loads.closed().sustained(), loads.open(), mayMissRate);
+            figures = figures(loads.closed().sustained(), loads.open(), mayMissRate(phase, candidate, isRateStated));
             measured = measured.plus(loads.use());
             remarks.add("all trials", loads.closed());
             remarks.add("all trials", loads.open());
@@ -310,9 +310,14 @@ final class ClusterArena implements Arena, AutoCloseable {
     }
 
     /**
-     * @param mayMissRate whether an open loop counts although it fell behind. The screen needs such trials: without them, a harmful change
-     *     would be judged only by the combinations in which it does no harm
+     * Returns whether an open loop counts although it fell behind. Without such trials, the screen would judge a harmful change only by the
+     * combinations in which it does no harm. The confirmation would drop the blocks in which a bad profile is worst. But a winner must hold
+     * the rate, and so must the profile if the user has stated it.
      */
+    static boolean mayMissRate(final Phase phase, final Candidate candidate, final boolean isRateStated) {
+        return candidate.changes().isEmpty() ? phase == Phase.CONFIRM && !isRateStated : phase == Phase.SCREEN;
+    }
+
     static Figures figures(final Turn closed, final Turn open, final boolean mayMissRate) {
         final boolean isBehind =
                 open.sent().commandsPerSecond() < REQUIRED_SHARE * open.load().ratePerSecond();

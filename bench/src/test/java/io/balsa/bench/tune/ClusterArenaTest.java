@@ -98,6 +98,16 @@ class ClusterArenaTest {
     }
 
     @Test
+    void shouldLetOnlyTheProfileFallBehindInTheConfirmation() {
+        final Candidate winner = new Candidate("winner", Map.of("GC", new Level("any", Map.of(), List.of())));
+
+        assertThat(ClusterArena.mayMissRate(Phase.CONFIRM, BASE, false)).isTrue();
+        assertThat(ClusterArena.mayMissRate(Phase.CONFIRM, BASE, true)).isFalse();
+        assertThat(ClusterArena.mayMissRate(Phase.CONFIRM, winner, false)).isFalse();
+        assertThat(ClusterArena.mayMissRate(Phase.SCREEN, winner, true)).isTrue();
+    }
+
+    @Test
     void shouldCountAMissedRateAsItsLatencyOnlyWhenAllowed() {
         final Histogram late = LatencyHistogram.create();
         late.recordValue(900_000_000);
