@@ -105,8 +105,14 @@ record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> r
     private static MetricVerdict verdict(final Objective metric, final List<Block> complete) {
         final Estimate identical = estimate(metric, complete, Block::again);
         final Estimate estimate = estimate(metric, complete, Block::winner);
-        final Question question = Question.DEFAULT.within(
-                Math.max(LEAST_MARGIN, Math.max(Math.abs(identical.low()), Math.abs(identical.high()))));
+        // With few blocks, the interval ends at the largest difference. One disturbed trial must not hide every gain.
+        final double[] noise = complete.stream()
+                .mapToDouble(block -> Math.abs(cost(metric, block.again()) - cost(metric, block.base())))
+                .sorted()
+                .toArray();
+        final double widest = Math.max(Math.abs(identical.low()), Math.abs(identical.high()));
+        final double margin = Math.min(widest, noise[noise.length - 2]);
+        final Question question = Question.DEFAULT.within(Math.max(LEAST_MARGIN, margin));
         return new MetricVerdict(metric, question.answer(estimate), estimate, identical, Margin.of(question));
     }
 

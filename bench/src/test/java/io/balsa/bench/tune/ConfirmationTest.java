@@ -120,6 +120,15 @@ class ConfirmationTest {
     }
 
     @Test
+    void shouldPromoteALargeGainWhenOneTrialOfTheProfileWasDisturbed() {
+        final List<Confirmation.Block> blocks = blocks(Confirmation.fewestBlocks(), 3, 1);
+        final Confirmation.Block first = blocks.get(0);
+        blocks.set(0, block(first.base(), figures(0, 1, 1_000, 50), first.winner()));
+
+        assertThat(Confirmation.of(Objective.THROUGHPUT, blocks).better()).isTrue();
+    }
+
+    @Test
     void shouldDecideNothingWhenBlocksAreTooFew() {
         final List<Confirmation.Block> blocks = blocks(Confirmation.fewestBlocks(), 1.3, 1);
         assertThat(Confirmation.of(Objective.THROUGHPUT, blocks).verdicts()).isNotEmpty();
