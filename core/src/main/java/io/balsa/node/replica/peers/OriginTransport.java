@@ -30,8 +30,6 @@ final class OriginTransport implements Transport {
     private final int groupId;
     private final PeerCodecs codecs;
     private final MessageSender sender;
-    /** True only if every peer is told. A message then need not load the list of peers. */
-    private boolean areAllTold;
 
     OriginTransport(
             final Transport transport,
@@ -52,9 +50,7 @@ final class OriginTransport implements Transport {
     @Override
     public boolean offer(
             final int peerId, final DirectBuffer buffer, final int offset, final int length, final ByteBuffer body) {
-        return (areAllTold || isTold(peerId))
-                && !origins.isForeign(peerId)
-                && transport.offer(peerId, buffer, offset, length, body);
+        return isTold(peerId) && !origins.isForeign(peerId) && transport.offer(peerId, buffer, offset, length, body);
     }
 
     @Override
@@ -99,16 +95,7 @@ final class OriginTransport implements Transport {
             return false;
         }
         peer.isTold = true;
-        areAllTold = true;
-        for (int i = 0; i < peers.size(); i++) {
-            areAllTold &= peers.get(i).isTold;
-        }
         return true;
-    }
-
-    /** Called when a peer has been added, or must be told again. */
-    void onUntold() {
-        areAllTold = false;
     }
 
     private boolean tell(final int peerId) {

@@ -82,15 +82,8 @@ public final class PeerOrigins implements OriginHandler {
 
     private void onOwnChanged() {
         origins.onOwn(reportOf(own), own.pendingNumber());
-        peers.forEach(this::untell);
+        peers.forEach(peer -> peer.isTold = false);
         onChange.run();
-    }
-
-    private void untell(final Peer peer) {
-        peer.isTold = false;
-        if (guarded != null) {
-            guarded.onUntold();
-        }
     }
 
     static @Nullable Peer find(final List<Peer> peers, final int peerId) {
@@ -107,14 +100,13 @@ public final class PeerOrigins implements OriginHandler {
         if (peer == null) {
             peer = new Peer(peerId);
             peers.add(peer);
-            untell(peer);
         }
         return peer;
     }
 
     @Override
     public void onConnection(final int peerId) {
-        untell(peer(peerId));
+        peer(peerId).isTold = false;
         origins.forget(peerId);
     }
 

@@ -91,8 +91,6 @@ public final class PeerReports implements IndexReportHandler, Part {
 
     /** All peers of {@link PeerIndexes}. */
     private final List<Peer> known = new ArrayList<>(2);
-    /** Whether any peer has ever reported that it is a witness. If not, an append need not load the list of peers. */
-    private boolean hasHeardWitness;
 
     private @Nullable PeerPublisher peers;
     private @Nullable StateGuard guard;
@@ -273,7 +271,7 @@ public final class PeerReports implements IndexReportHandler, Part {
 
     /** Returns whether a peer has reported on the current connection that it is a witness. */
     boolean isWitness(final int peerId) {
-        return hasHeardWitness && commandVersionOf(peerId) == PartSettings.WITNESS_VERSION;
+        return commandVersionOf(peerId) == PartSettings.WITNESS_VERSION;
     }
 
     /**
@@ -382,7 +380,6 @@ public final class PeerReports implements IndexReportHandler, Part {
         final Peer peer = find(from);
         if (peer != null) {
             peer.commandVersion = commandVersion;
-            hasHeardWitness |= commandVersion == PartSettings.WITNESS_VERSION;
             peer.heardIndex = heldIndex;
             peer.heardOrigin = origins.of(origins.isSame(from) ? nodeId : from).number();
             remember(peer);
