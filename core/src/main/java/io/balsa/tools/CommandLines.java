@@ -80,10 +80,16 @@ public final class CommandLines {
      * @return the exit code; not 0 when the output could not be written, for example on a full disk
      */
     public static int run(final CommandLine commandLine, final PrintStream out, final String... arguments) {
+        // Numbers must look the same in every locale.
+        Locale.setDefault(Locale.ROOT);
+        if (System.getProperty("java.util.logging.SimpleFormatter.format") == null) {
+            System.setProperty("java.util.logging.SimpleFormatter.format", LOG_FORMAT);
+        }
         final String program = commandLine.getCommandName();
         final int exitCode;
         try {
-            prepareProcess();
+            PathText.checkWorkingDirectory();
+            ClusterTls.useEnvironment();
             exitCode = commandLine.execute(TypedArguments.of(arguments));
         } catch (final IllegalArgumentException e) {
             commandLine.getErr().println(program + ": " + e.getMessage());
@@ -96,21 +102,6 @@ public final class CommandLines {
             commandLine.getErr().println(program + ": the output cannot be written; is its disk full?");
         }
         return exitCode == CommandLine.ExitCode.OK ? OUTPUT_LOST : exitCode;
-    }
-
-    /**
-     * Sets the locale, the format of the log, and the TLS settings of the environment. {@link #run} calls this itself.
-     *
-     * @throws IllegalArgumentException if the working directory or the TLS settings are not usable
-     */
-    public static void prepareProcess() {
-        // Numbers must look the same in every locale.
-        Locale.setDefault(Locale.ROOT);
-        if (System.getProperty("java.util.logging.SimpleFormatter.format") == null) {
-            System.setProperty("java.util.logging.SimpleFormatter.format", LOG_FORMAT);
-        }
-        PathText.checkWorkingDirectory();
-        ClusterTls.useEnvironment();
     }
 
     /**

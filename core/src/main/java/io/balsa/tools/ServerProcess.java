@@ -54,13 +54,8 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
 
     /** Returns the exit code after a fault. After a signal, it ends the process instead. */
     public int serve(final CommandLine command) throws InterruptedException {
-        return serve(command.getCommandSpec().qualifiedName(), command.getOut(), command.getErr());
-    }
-
-    /** Like {@link #serve(CommandLine)}, for a program with this name and these streams. */
-    public int serve(final String program, final PrintWriter out, final PrintWriter err) throws InterruptedException {
         final AtomicBoolean asked = new AtomicBoolean();
-        final Thread hook = new Thread(() -> closeOnRequest(asked, out), "balsa-shutdown");
+        final Thread hook = new Thread(() -> closeOnRequest(asked, command.getOut()), "balsa-shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         endWithParent();
         // Move the objects of the start to the old generation. Otherwise each of the rare young collections copies them
@@ -68,7 +63,7 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
         System.gc();
         final Member self = config.self();
         final Thread firstLine = print(
-                out,
+                command.getOut(),
                 servesLine(self)
                         + ", peers=" + self.host() + ":" + self.peerPort() + ", data="
                         + config.dataDirectory().toAbsolutePath() + ", pid="
@@ -82,8 +77,8 @@ public record ServerProcess(NodeConfig config, Waiting stop, Supplier<@Nullable 
         final Throwable fault = failure.get();
         close.run();
         final Thread lastLine = print(
-                err,
-                program + ": node " + self.nodeId() + " stopped: "
+                command.getErr(),
+                command.getCommandSpec().qualifiedName() + ": node " + self.nodeId() + " stopped: "
                         + (fault == null ? "unknown cause" : fault.getMessage()));
         if (firstLine.isAlive() || lastLine.isAlive()) {
             // An ordinary exit would wait for the blocked stream.

@@ -2,7 +2,6 @@ package io.balsa.etcd;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.protobuf.ByteString;
 import io.balsa.etcd.protobuf.MessageType;
@@ -32,7 +31,6 @@ class ServerStartTest {
 
     @Test
     void shouldLoadOnlyWhatItNeedsAndStillFindDamage() throws IOException {
-        assumeThat(folder.toString()).as("picocli gets other paths").isASCII();
         Files.write(
                 folder.resolve("node.properties"),
                 List.of(
@@ -50,7 +48,7 @@ class ServerStartTest {
 
             assertThat(loadedClasses())
                     .contains(MessageType.class.getName())
-                    .doesNotContain("picocli.CommandLine$Model$CommandSpec", "jdk.jfr.internal.MetadataRepository");
+                    .doesNotContain("jdk.jfr.internal.MetadataRepository");
         }
         final Path segment = folder.resolve("data/log/0000000001.log");
         final byte[] bytes = Files.readAllBytes(segment);

@@ -16,13 +16,10 @@ import io.balsa.node.ThreadingMode;
 import io.balsa.tools.CommandLines;
 import io.balsa.tools.ServerOptions;
 import io.balsa.tools.ServerProcess;
-import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,76 +27,41 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** Runs one node of the replicated key-value store, as a {@link ServerProcess}. */
-@Command(name = ServerProgram.NAME, description = "Runs one node of a replicated key-value store.", sortOptions = false)
+@Command(name = "KvServer", description = "Runs one node of a replicated key-value store.", sortOptions = false)
 public final class ServerProgram implements Callable<Integer> {
-    static final String NAME = "KvServer";
-
-    /** Netty's events for the Flight Recorder load and set up the recorder, even if nothing is recorded. */
-    private static final String NETTY_EVENTS = "io.netty.jfr.enabled";
-
     @Spec
     private CommandSpec spec;
 
     @Mixin
     private ServerOptions options;
 
-    /** Why a start with {@link PlainArguments} has failed. The command then only reports it. */
-    private final @Nullable Exception failure;
-
-    private ServerProgram(final @Nullable Exception failure) {
-        this.failure = failure;
-    }
+    private ServerProgram() {}
 
     /** Runs the node until it stops, and returns the exit code. */
     public static int run(final String... arguments) {
-        System.getProperties().putIfAbsent(NETTY_EVENTS, "false");
-        if (!PlainArguments.matches(arguments)) {
-            return CommandLines.run(commandLine(), System.out, arguments);
-        }
-        try {
-            CommandLines.prepareProcess();
-            return serve(
-                    PlainArguments.settings(arguments),
-                    new PrintWriter(System.out, true, Charset.defaultCharset()),
-                    new PrintWriter(System.err, true, Charset.defaultCharset()));
-        } catch (final InterruptedException | RuntimeException e) {
-            return CommandLines.run(commandLine(e), System.out, arguments);
-        }
+        // Netty's events for the Flight Recorder load and set up the recorder, even if nothing is recorded.
+        System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
+        return CommandLines.run(commandLine(), System.out, arguments);
     }
 
     public static CommandLine commandLine() {
-        return commandLine(null);
-    }
-
-    private static CommandLine commandLine(final @Nullable Exception failure) {
-        final CommandLine commandLine = StoreErrors.reportedBy(CommandLines.of(new ServerProgram(failure)));
+        final CommandLine commandLine = StoreErrors.reportedBy(CommandLines.of(new ServerProgram()));
         commandLine.getCommandSpec().usageMessage().footerHeading("%nSettings, with their defaults:%n");
         commandLine.getCommandSpec().usageMessage().footer(settingsHelp());
         return commandLine;
     }
 
     @Override
-    public Integer call() throws Exception {
-        if (failure != null) {
-            throw failure;
-        }
+    public Integer call() throws InterruptedException {
         final Properties properties = options.properties();
-        if (!options.isCheck()) {
-            return serve(
-                    properties, spec.commandLine().getOut(), spec.commandLine().getErr());
+        final KvGateways gateways = KvGateways.of(properties);
+        final NodeConfig nodeConfig = nodeConfig(properties);
+        if (options.isCheck()) {
+            gateways.check(nodeConfig);
+            check(nodeConfig);
+            spec.commandLine().getOut().println(ServerOptions.validLine(nodeConfig));
+            return CommandLine.ExitCode.OK;
         }
-        final KvGateways gateways = KvGateways.of(properties);
-        final NodeConfig nodeConfig = nodeConfig(properties);
-        gateways.check(nodeConfig);
-        check(nodeConfig);
-        spec.commandLine().getOut().println(ServerOptions.validLine(nodeConfig));
-        return CommandLine.ExitCode.OK;
-    }
-
-    private static int serve(final Properties properties, final PrintWriter out, final PrintWriter err)
-            throws InterruptedException {
-        final KvGateways gateways = KvGateways.of(properties);
-        final NodeConfig nodeConfig = nodeConfig(properties);
         final KvStateMachine store = ServerProcess.started(KvStateMachine::new);
         final RaftNode node = ServerProcess.started(() -> RaftNode.launch(nodeConfig, store));
         start(gateways, node, store);
@@ -108,7 +70,7 @@ public final class ServerProgram implements Callable<Integer> {
                     gateways.close();
                     node.close();
                 })
-                .serve(NAME, out, err);
+                .serve(spec.commandLine());
     }
 
     private static void check(final NodeConfig node) {
