@@ -44,6 +44,11 @@ public record ClusterSpec(JavaProgram program, NodeProfile nodes, boolean hasTls
         return service.isEmpty() ? JavaProgram.of(KvServer.class) : JavaProgram.of(ServiceNode.class, service);
     }
 
+    /** Returns whether each process is a host with groups, and not a single node. */
+    boolean runsHosts() {
+        return program.mainClass().equals(ServiceHost.class.getName());
+    }
+
     /** Returns this cluster with another build, JDK or service. */
     public ClusterSpec withProgram(final JavaProgram other) {
         return new ClusterSpec(other, nodes, hasTls, topology, ssh);

@@ -142,7 +142,7 @@ public final class ProcessCluster implements BenchCluster {
 
     /** In kept JVMs, node 1 leads, so that only one JVM must compile the code of a leader. But hosts share the leaders of their groups. */
     private boolean isLedByFirst() {
-        return !jvms.isEmpty() && spec.program().arguments().size() < 2;
+        return !jvms.isEmpty() && !spec.runsHosts();
     }
 
     /** Stops the nodes of {@link #launch}, and deletes their data. */
