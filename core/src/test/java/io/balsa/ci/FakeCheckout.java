@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** A git repository with the real scripts of {@code .ci}. The programs that they start only record their arguments, and nothing is installed. */
 final class FakeCheckout {
     static final Path REAL = Path.of("").toAbsolutePath().getParent();
-    static final List<String> RELEASES = List.of("2104c0d", "c8d1c88", "237dc85", "6353196", "b8cd5d4");
+    static final List<String> RELEASES = List.of("2104c0d", "c8d1c88", "237dc85", "6353196", "b8cd5d4", "066fc65");
 
     /** Writes a report for each class that it is asked to test. {@code $REPORT} is the content of its one test. */
     private static final String MAVEN = """

@@ -32,7 +32,9 @@ class OldBuildsTest {
         "6353196, 7, io.balsa.upgrade.FeatureLoad, 0",
         "6353196, 7, io.balsa.upgrade.FeatureLoad, 1000000",
         "b8cd5d4, 7, io.balsa.upgrade.FeatureLoad, 0",
-        "b8cd5d4, 7, io.balsa.upgrade.FeatureLoad, 1000000"
+        "b8cd5d4, 7, io.balsa.upgrade.FeatureLoad, 1000000",
+        "066fc65, 8, io.balsa.upgrade.FeatureLoad, 0",
+        "066fc65, 8, io.balsa.upgrade.FeatureLoad, 1000000"
     })
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldUpgradeAndGoBackUnderLoad(

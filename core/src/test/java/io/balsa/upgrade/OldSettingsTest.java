@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +30,14 @@ class OldSettingsTest {
         final List<String> listed = find(rows, "`([a-z.*]+)`");
 
         assertThat(unknown).isNotEmpty().allMatch(key -> listed.stream().anyMatch(key::matches));
+    }
+
+    @Test
+    @Tag("releases")
+    void shouldHaveNoSettingThatTheLastReleaseLacks() throws Exception {
+        assertThat(namesIn("066fc65"))
+                .as("a new setting needs a row in upgrades.md")
+                .containsAll(todaysSettings());
     }
 
     private static List<String> todaysSettings() throws IOException {

@@ -112,7 +112,7 @@ class OldStoreTest {
 
     /** @param canAdd whether the old release has the command {@code add} */
     @ParameterizedTest
-    @CsvSource({"6353196, false", "b8cd5d4, true"})
+    @CsvSource({"6353196, false", "b8cd5d4, true", "066fc65, true"})
     void shouldUpgradeHostByHostUnderLoad(final String commit, final boolean canAdd) throws Exception {
         final List<Path> old = List.of(Path.of(System.getProperty("balsa.releases"), commit + "-ranges.jar"));
         final List<Child> hosts = List.of(host(old, 1), host(old, 2), host(old, 3));
