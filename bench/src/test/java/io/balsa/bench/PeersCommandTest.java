@@ -102,6 +102,8 @@ class PeersCommandTest {
                 "--starts 1 --recovery 1",
                 "--warmup-limit 0",
                 "--ycsb 0",
+                "--greedy --clients 2",
+                "--rates 1,2 --greedy",
                 "--groups 0",
                 "--cases kill",
                 "--cases kill,melt --groups 9",

@@ -21,6 +21,7 @@ import org.HdrHistogram.Histogram;
  *   nodes/SYSTEM-ROUND-node-I.log   output of the nodes
  *   trials/SYSTEM-ROUND*       results of each trial; plan and log of each start
  *   report/index.html, report.md   page, and the headline table for a README
+ *   report/latency.svg         the latency curves of the open loops, for a README
  * </pre>
  */
 public final class PeersDirectory {
@@ -72,6 +73,11 @@ public final class PeersDirectory {
     /** Returns the path of the Markdown file with the summary table. */
     public Path table() {
         return path.resolve("report").resolve("report.md");
+    }
+
+    /** Returns the path of the picture with the latency curves. */
+    public Path picture() {
+        return path.resolve("report").resolve("latency.svg");
     }
 
     /** Saves the record. */

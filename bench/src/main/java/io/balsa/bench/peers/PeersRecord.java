@@ -122,7 +122,7 @@ public record PeersRecord(
                 }
                 // Little's law.
                 final double outstanding = figures.commandsPerSecond() * latency.meanNs() / 1e9;
-                if (outstanding < figures.load().outstanding() / 2.0) {
+                if (outstanding < figures.load().ownOutstanding() / 2.0) {
                     reached.merge(trial.title() + ": " + figures.load().words(), outstanding, Math::max);
                 }
             }

@@ -24,6 +24,9 @@ public final class Scenarios {
     private ColdScenario cold;
 
     @Mixin
+    private GreedyScenario greedy;
+
+    @Mixin
     private EtcdApiScenario etcdApi;
 
     @Mixin
@@ -42,7 +45,7 @@ public final class Scenarios {
     private LargeStateScenario largeState;
 
     private List<Scenario> all() {
-        return List.of(failover, recovery, cold, etcdApi, ycsb, ranges, groups, placement, largeState);
+        return List.of(failover, recovery, cold, greedy, etcdApi, ycsb, ranges, groups, placement, largeState);
     }
 
     private Scenario chosen() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One workload, which is the same for all compared systems.
  *
- * @param outstanding number of outstanding commands in a closed loop; 0 for an open loop
+ * @param outstanding number of outstanding commands in a closed loop. For an open loop, those of a greedy client beside it, or 0
  * @param ratePerSecond commands per second in an open loop; 0 for a closed loop
  * @param commandBytes size of each command
  * @param killsLeader whether the leader is killed during the load. If so, the load measures only the time from the kill
@@ -39,6 +39,9 @@ public record PeerLoad(
 
     /** The event before a load on new processes. */
     public static final String NEW_CLUSTER = "after a start";
+
+    /** Name of the fact that a load with a greedy client adds to its figures. */
+    public static final String GREEDY_RATE = "commands/s of the greedy client";
 
     private static final int FAILOVER_RATE = 1_000;
     private static final int RECOVERY_OUTSTANDING = 256;
@@ -81,6 +84,21 @@ public record PeerLoad(
     /** Returns this closed loop, right after {@link #NEW_LEADER} or {@link #NEW_CLUSTER}. */
     public PeerLoad after(final String change) {
         return new PeerLoad(outstanding, 0, commandBytes, false, 0, null, delayMs, null, change);
+    }
+
+    /** Returns this open loop, while another client keeps some commands outstanding. */
+    public PeerLoad besideGreedyClient(final int itsOutstanding) {
+        return new PeerLoad(itsOutstanding, ratePerSecond, commandBytes, false, 0, null, delayMs, null, null);
+    }
+
+    /** Returns whether another client runs a closed loop beside this open one. */
+    public boolean hasGreedyClient() {
+        return hasRate() && outstanding > 0;
+    }
+
+    /** Returns the outstanding commands of the measured clients; 0 for an open loop. */
+    public int ownOutstanding() {
+        return hasRate() ? 0 : outstanding;
     }
 
     /** Returns whether this load is meant to run code that is not compiled yet. */
@@ -151,7 +169,8 @@ public record PeerLoad(
             return "recovery-" + logMegabytes + "mb-" + commandBytes + "b";
         }
         final String kind = killsLeader ? "failover-" : hasRate() ? "open-" : "closed-";
-        return kind + Math.max(ratePerSecond, outstanding) + "-" + commandBytes + "b";
+        return kind + Math.max(ratePerSecond, ownOutstanding()) + (hasGreedyClient() ? "-beside-" + outstanding : "")
+                + "-" + commandBytes + "b";
     }
 
     /** Returns a description of the load. */
@@ -173,7 +192,7 @@ public record PeerLoad(
         if (logMegabytes > 0) {
             return Format.count(logMegabytes) + " MB of log";
         }
-        return loopWords();
+        return loopWords() + (hasGreedyClient() ? " beside " + Format.count(outstanding) + " outstanding" : "");
     }
 
     /** Returns whether this is a load of that kind on a store. */

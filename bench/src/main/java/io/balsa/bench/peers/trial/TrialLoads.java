@@ -3,6 +3,9 @@ package io.balsa.bench.peers.trial;
 import io.balsa.bench.cluster.NodeProcesses;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.CommandPort;
+import io.balsa.bench.load.LoadGenerator;
+import io.balsa.bench.load.LoadWindow;
+import io.balsa.bench.load.RunningLoad;
 import io.balsa.bench.peers.system.Bank;
 import io.balsa.bench.peers.system.Contender;
 import io.balsa.bench.peers.system.EventNotes;
@@ -15,10 +18,12 @@ import io.balsa.bench.peers.system.TransferSystem;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.run.LoadMeter;
 import io.balsa.bench.run.LoadProcesses;
+import io.balsa.bench.run.LoadSender;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.run.SentLoad;
 import io.balsa.bench.stats.HistogramLog;
 import io.balsa.bench.stats.LatencySummary;
+import io.balsa.bench.stats.LatencyTrack;
 import io.balsa.rig.machine.ProcessMeter;
 import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
@@ -26,6 +31,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +65,9 @@ final class TrialLoads {
 
     /** If not null, they send the loads, and the clients only check the data. */
     private @Nullable LoadProcesses generators;
+
+    /** Connected from the first load with a greedy client on. It is the last of the clients. */
+    private @Nullable ReusedPort greedy;
 
     /** What happens to the cluster. It begins with the measured part. */
     @FunctionalInterface
@@ -113,6 +122,7 @@ final class TrialLoads {
         CloseHelper.close(generators);
         clients = List.of();
         generators = null;
+        greedy = null;
         connectedFor = null;
     }
 
@@ -131,8 +141,32 @@ final class TrialLoads {
     /** Runs a load without recording it, and returns its rate. */
     double send(final PeerLoad load, final double seconds) throws IOException, InterruptedException {
         connect(load);
-        return send(specOf(load).slice(seconds), null, new CompletableFuture<>())
+        return senderOf(load, new EventNotes(seconds))
+                .send(specOf(load).slice(seconds), null, new CompletableFuture<>())
                 .commandsPerSecond();
+    }
+
+    /** The sender of a load with a greedy client runs that client for as long as the load, and notes its rate. */
+    private LoadSender senderOf(final PeerLoad load, final EventNotes notes) {
+        if (!load.hasGreedyClient()) {
+            return this::send;
+        }
+        if (greedy == null) {
+            final PeerClient client = system.connect(nodes.setup(), load.commandBytes());
+            clients = Stream.concat(clients.stream(), Stream.of(client)).toList();
+            greedy = new ReusedPort(client);
+        }
+        final ReusedPort port = greedy;
+        return (spec, hlog, end) -> {
+            port.begin();
+            final LoadWindow window = spec.startingAt(System.nanoTime());
+            try (RunningLoad greed = new RunningLoad(
+                    List.of(LoadGenerator.of(port, load.outstanding(), null, window, LatencyTrack.unread(), null)))) {
+                final SentLoad sent = send(spec, hlog, end);
+                notes.fact(PeerLoad.GREEDY_RATE, greed.result().answeredPerSecond());
+                return sent;
+            }
+        };
     }
 
     private SentLoad send(final LoadSpec load, final @Nullable Path hlog, final CompletableFuture<?> end)
@@ -152,7 +186,7 @@ final class TrialLoads {
         final int rate = load.ratePerSecond();
         return new LoadSpec(
                 load.key(),
-                load.outstanding(),
+                load.ownOutstanding(),
                 !load.hasRate()
                         ? null
                         : local.ports().size() == 1 ? Arrivals.constant(rate) : Arrivals.poisson(rate, 0),
@@ -173,7 +207,7 @@ final class TrialLoads {
         final LoadSpec spec = specOf(load);
         final String hlog = "hlog/" + plan.system() + "-" + round + "-" + load.key() + ".hlog";
         final Path file = Path.of(plan.output(), hlog);
-        final LoadMeter.Measured<Times> measured = meter.measure(this::send, spec, file, sending -> {
+        final LoadMeter.Measured<Times> measured = meter.measure(senderOf(load, notes), spec, file, sending -> {
             final Times before = since(new Times(0, 0, 0));
             event.cause(notes);
             if (!load.endsWithEvent()) {

@@ -118,6 +118,9 @@ public final class HeadlineTable {
         if (run.plan().loads().stream().anyMatch(PeerLoad::isCold)) {
             return "--cold";
         }
+        if (run.plan().loads().stream().anyMatch(PeerLoad::hasGreedyClient)) {
+            return "--greedy";
+        }
         if (run.plan().hasRanges()) {
             return "--ranges";
         }

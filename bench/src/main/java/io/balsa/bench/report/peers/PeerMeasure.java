@@ -11,6 +11,7 @@ import java.util.List;
 /** The figures by which systems are compared. */
 enum PeerMeasure {
     RATE("commands/s"),
+    GREEDY_RATE(PeerLoad.GREEDY_RATE),
     MEDIAN("median latency"),
     P99("99% latency"),
     LONGEST("longest latency"),
@@ -68,7 +69,7 @@ enum PeerMeasure {
             return List.of(RATE, P99);
         }
         if (load.hasRate()) {
-            return List.of(MEDIAN, P99, PROCESSOR);
+            return List.of(MEDIAN, P99, load.hasGreedyClient() ? GREEDY_RATE : PROCESSOR);
         }
         return load.outstanding() == 1 ? List.of(MEDIAN, P99) : List.of(RATE, P99, PROCESSOR);
     }
@@ -77,6 +78,7 @@ enum PeerMeasure {
     boolean isHeadline(final PeerLoad load) {
         return switch (this) {
             case RATE,
+                    GREEDY_RATE,
                     LONGEST,
                     DURATION,
                     FAILOVER,
@@ -87,8 +89,8 @@ enum PeerMeasure {
                     COLLECTION,
                     IDLE_SHARE,
                     MEMORY -> true;
-            case MEDIAN -> load.outstanding() == 1;
-            case P99 -> load.outstanding() != 1 || load.store() != null || load.isCold();
+            case MEDIAN -> load.outstanding() == 1 || load.hasGreedyClient();
+            case P99 -> load.ownOutstanding() != 1 || load.store() != null || load.isCold();
             case PROCESSOR -> !load.hasRate();
         };
     }
@@ -102,6 +104,7 @@ enum PeerMeasure {
     double value(final LoadFigures figures, final LatencySummary latency) {
         return switch (this) {
             case RATE -> figures.commandsPerSecond();
+            case GREEDY_RATE -> figures.facts().getOrDefault(PeerLoad.GREEDY_RATE, Double.NaN);
             case MEDIAN, FAILOVER, RECOVERY, EVERY_GROUP -> latency.p50Ns();
             case P99 -> latency.p99Ns();
             case OUTAGE, LONGEST, DURATION -> latency.maxNs();
@@ -118,7 +121,7 @@ enum PeerMeasure {
 
     String text(final double value) {
         return switch (this) {
-            case RATE -> Format.count(value);
+            case RATE, GREEDY_RATE -> Format.count(value);
             case COLLECTION -> Double.isFinite(value) ? "%.2f".formatted(value) : "-";
             case IDLE_SHARE -> "%.1f%%".formatted(100 * value);
             case MEMORY -> Format.count(value / BYTES_PER_MIB) + " MiB";
@@ -128,6 +131,6 @@ enum PeerMeasure {
 
     /** Returns the factor by which one value is better than another. */
     double advantage(final double value, final double other) {
-        return this == RATE || this == COLLECTION ? value / other : other / value;
+        return this == RATE || this == GREEDY_RATE || this == COLLECTION ? value / other : other / value;
     }
 }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -38,13 +39,25 @@ public final class PeersPage {
     }
 
     /**
-     * Renders a run from its files and writes the page.
+     * Renders a run from its files and writes the page. If the run has open loops, it also writes a picture of their latencies.
      *
      * @return the page
      * @throws IOException if a file cannot be read or written
      */
     public static Path write(final PeersDirectory directory) throws IOException {
-        return Files.writeString(directory.page(), new PeersPage(directory).render());
+        final PeersPage page = new PeersPage(directory);
+        page.writePicture();
+        return Files.writeString(directory.page(), page.render());
+    }
+
+    private void writePicture() throws IOException {
+        final List<Chart> loads = curves(PeerLoad::hasRate);
+        if (!loads.isEmpty()) {
+            final String title = "Latency by percentile: " + HeadlineTable.setup(run.plan());
+            Files.writeString(
+                    directory.picture(),
+                    LatencyPicture.draw(title, List.copyOf(figures.titles().values()), loads));
+        }
     }
 
     private String render() throws IOException {
@@ -82,12 +95,14 @@ public final class PeersPage {
             return Page.render(
                     Page.resource(PeersPage.class, "groups.html"),
                     own,
-                    Stream.of(groups.charts(), CollectionCharts.of(figures), curves())
+                    Stream.of(groups.charts(), CollectionCharts.of(figures), curves(any -> true))
                             .flatMap(List::stream)
                             .toList());
         }
         return Page.render(
-                Page.resource(PeersPage.class, run.plan().hasEvents() ? "events.html" : "peers.html"), parts, curves());
+                Page.resource(PeersPage.class, run.plan().hasEvents() ? "events.html" : "peers.html"),
+                parts,
+                curves(any -> true));
     }
 
     private String headline() {
@@ -126,10 +141,11 @@ public final class PeersPage {
      * Draws one chart for each load, with the latencies of all rounds together. A load that kills nodes has only one latency, so it has no
      * chart.
      */
-    private List<Chart> curves() throws IOException {
+    private List<Chart> curves(final Predicate<PeerLoad> isWanted) throws IOException {
         final List<Chart> charts = new ArrayList<>();
-        for (final PeerLoad load :
-                figures.loads().stream().filter(PeerLoad::hasLatencies).toList()) {
+        for (final PeerLoad load : figures.loads().stream()
+                .filter(isWanted.and(PeerLoad::hasLatencies))
+                .toList()) {
             final List<Chart.Series> series = new ArrayList<>();
             final List<String> systems = List.copyOf(figures.titles().keySet());
             for (int i = 0; i < systems.size(); i++) {

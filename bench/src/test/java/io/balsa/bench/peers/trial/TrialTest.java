@@ -81,6 +81,20 @@ final class TrialTest {
 
     @Test
     @Thorough
+    void shouldCountTheGreedyClientApartFromTheModestOne() throws Exception {
+        final PeerLoad modest = PeerLoad.open(20, 256);
+
+        final PeerTrial trial = run(1, modest.besideGreedyClient(256), modest).get(0);
+
+        assertThat(trial.failure()).isNull();
+        assertThat(trial.loads()).extracting(LoadFigures::hlog).doesNotHaveDuplicates();
+        assertThat(trial.loads().get(0).commandsPerSecond()).isLessThan(100);
+        assertThat(trial.loads().get(0).facts().get(PeerLoad.GREEDY_RATE)).isPositive();
+        assertThat(trial.loads().get(1).facts()).isEmpty();
+    }
+
+    @Test
+    @Thorough
     void shouldMeasureUntilTheNextCommandWhenAllNodesStartAgain() throws Exception {
         final PeerTrial trial = run(1, PeerLoad.recovery(1, 4096)).get(0);
 

@@ -17,10 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
 
 class PeersPageTest {
     @TempDir
@@ -50,6 +52,20 @@ class PeersPageTest {
     @Test
     void shouldMarkTheSystemWhoseCompilerWasStillWorking() {
         assertThat(page).contains("had not settled", "Slower &lt;1&gt; (cold)").doesNotContain("Faster 2 (cold)");
+    }
+
+    @Test
+    void shouldDrawOnlyTheOpenLoopsThatHaveReachedTheirRate() throws Exception {
+        final Document picture = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(directory.picture().toFile());
+
+        assertThat(picture.getDocumentElement().getTextContent())
+                .contains("Balsa", "Slower <1>", "10,000/s", "99.9%", "1 ms")
+                .doesNotContain("outstanding");
+        assertThat(picture.getElementsByTagName("polyline").getLength())
+                .as("three systems in the legend, and two curves")
+                .isEqualTo(5);
     }
 
     @Test

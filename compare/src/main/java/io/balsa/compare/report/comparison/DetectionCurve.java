@@ -1,6 +1,7 @@
 package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.report.Picture;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Replay;
@@ -8,16 +9,12 @@ import io.balsa.compare.verdict.Replay.Answers;
 import io.balsa.compare.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Draws the probability that a comparison finds a slowdown, as a function of the size of the slowdown. The values come from
  * {@link Replay replayed} recordings.
- *
- * <p>The SVG needs no style sheet. Its colours are readable on light and dark pages.
  */
 public final class DetectionCurve {
     private static final int LARGEST_PERCENT = 12;
@@ -81,39 +78,32 @@ public final class DetectionCurve {
 
     /** Draws the share of each verdict for slowdowns of 0, 1, 2, ... percent. */
     static String render(final List<Answers> answers, final double marginPercent) {
-        final StringBuilder svg = new StringBuilder(String.format(
-                Locale.ROOT,
-                "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" font-family=\"system-ui, sans-serif\""
-                        + " font-size=\"13\">%n<title>Answers of a ten-minute comparison, by the size of the"
-                        + " slowdown</title>%n<rect width=\"%d\" height=\"%d\" rx=\"8\" fill=\"#fff\"/>%n",
-                WIDTH,
-                HEIGHT,
-                WIDTH,
-                HEIGHT));
-        text(svg, LEFT, 24, "start", "#222", "Answers of a ten-minute comparison if one benchmark is slower");
+        final Picture picture =
+                new Picture(WIDTH, HEIGHT, "Answers of a ten-minute comparison, by the size of the slowdown");
+        picture.text(LEFT, 24, "start", "#222", "Answers of a ten-minute comparison if one benchmark is slower");
         for (int share = 0; share <= 100; share += 25) {
-            line(svg, x(0), y(share / 100.0), x(LARGEST_PERCENT), y(share / 100.0), "#e3e3e3", "");
-            text(svg, LEFT - 8, y(share / 100.0) + 4, "end", "#555", share + "%");
+            picture.grid(at(0, share / 100.0), at(LARGEST_PERCENT, share / 100.0));
+            picture.text(LEFT - 8, y(share / 100.0) + 4, "end", "#555", share + "%");
         }
         for (int percent = 0; percent <= LARGEST_PERCENT; percent += 2) {
-            text(svg, x(percent), HEIGHT - BOTTOM + 18, "middle", "#555", percent + "%");
+            picture.text(x(percent), HEIGHT - BOTTOM + 18, "middle", "#555", percent + "%");
         }
-        text(svg, x(LARGEST_PERCENT / 2.0), HEIGHT - 12, "middle", "#555", "slowdown of that benchmark");
-        line(svg, x(marginPercent), y(0), x(marginPercent), y(1), "#888", " stroke-dasharray=\"4 4\"");
-        text(svg, x(marginPercent) - 20, y(1) - 6, "start", "#555", "margin");
+        picture.text(x(LARGEST_PERCENT / 2.0), HEIGHT - 12, "middle", "#555", "slowdown of that benchmark");
+        picture.mark(at(marginPercent, 0), at(marginPercent, 1));
+        picture.text(x(marginPercent) - 20, y(1) - 6, "start", "#555", "margin");
         for (final Line line : Line.values()) {
-            final String points = IntStream.range(0, answers.size())
-                    .mapToObj(percent -> String.format(
-                            Locale.ROOT, "%.1f,%.1f", x(percent), y(line.share.applyAsDouble(answers.get(percent)))))
-                    .collect(Collectors.joining(" "));
-            svg.append(String.format(
-                    Locale.ROOT,
-                    "<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"2.5\"/>%n",
-                    points,
-                    line.colour));
-            text(svg, x(line.labelPercent), y(line.labelShare), "start", line.colour, line.words);
+            picture.curve(
+                    IntStream.range(0, answers.size())
+                            .mapToObj(percent -> at(percent, line.share.applyAsDouble(answers.get(percent))))
+                            .toList(),
+                    line.colour);
+            picture.text(x(line.labelPercent), y(line.labelShare), "start", line.colour, line.words);
         }
-        return svg.append("</svg>\n").toString();
+        return picture.svg();
+    }
+
+    private static Picture.Point at(final double percent, final double share) {
+        return new Picture.Point(x(percent), y(share));
     }
 
     private static double x(final double percent) {
@@ -122,41 +112,5 @@ public final class DetectionCurve {
 
     private static double y(final double share) {
         return TOP + (HEIGHT - TOP - BOTTOM) * (1 - share);
-    }
-
-    private static void line(
-            final StringBuilder svg,
-            final double x1,
-            final double y1,
-            final double x2,
-            final double y2,
-            final String colour,
-            final String more) {
-        svg.append(String.format(
-                Locale.ROOT,
-                "<line x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\" stroke=\"%s\"%s/>%n",
-                x1,
-                y1,
-                x2,
-                y2,
-                colour,
-                more));
-    }
-
-    private static void text(
-            final StringBuilder svg,
-            final double x,
-            final double y,
-            final String anchor,
-            final String colour,
-            final String words) {
-        svg.append(String.format(
-                Locale.ROOT,
-                "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\" fill=\"%s\">%s</text>%n",
-                x,
-                y,
-                anchor,
-                colour,
-                words));
     }
 }
