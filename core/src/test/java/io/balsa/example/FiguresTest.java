@@ -21,15 +21,14 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares the figures in the pages with the reports in {@code results/campaign}. With {@code -Dbalsa.accept=true}, it writes them instead.
  *
- * <p>A table after {@code <!-- campaign: PART -->} selects cells of that part's report, by the names of their rows and columns. After
- * {@code <!-- campaign: PART ratios -->}, it shows only what is in brackets. {@code <!-- campaign: all -->} has a column for each part,
- * with the disturbances that its report names.
+ * <p>A table after {@code <!-- campaign: PART -->} selects cells of that part's report, by the names of their rows and columns.
+ * {@code <!-- campaign: all -->} has a column for each part, with the disturbances that its report names.
  */
 class FiguresTest {
     private static final Path CAMPAIGN = ReadmeTest.ROOT.resolve("results/campaign");
     private static final Path ALL = CAMPAIGN.resolve("all");
     private static final String ROWS = "((?:\\|.*\n)+)";
-    private static final Pattern MARKED = Pattern.compile("<!-- campaign: (\\w+)( ratios)? -->\n\n" + ROWS);
+    private static final Pattern MARKED = Pattern.compile("<!-- campaign: (\\w+) -->\n\n" + ROWS);
 
     @Test
     void shouldShowTheFiguresOfEachPartAndNoOthers() throws IOException {
@@ -41,7 +40,7 @@ class FiguresTest {
             for (final Matcher table = MARKED.matcher(text); table.find(); copied = table.end()) {
                 final Path part = CAMPAIGN.resolve(table.group(1));
                 used.add(part);
-                filled.append(text, copied, table.start(3)).append(fill(table.group(3), part, table.group(2) != null));
+                filled.append(text, copied, table.start(2)).append(fill(table.group(2), part));
             }
             filled.append(text.substring(copied));
             if (Boolean.getBoolean("balsa.accept")) {
@@ -97,7 +96,7 @@ class FiguresTest {
         }
     }
 
-    private static String fill(final String table, final Path part, final boolean showsRatios) throws IOException {
+    private static String fill(final String table, final Path part) throws IOException {
         final Map<List<String>, String> figures = part.equals(ALL) ? disturbances() : figuresOf(part);
         final List<String> lines = new ArrayList<>(table.lines().toList());
         final List<String> head = cellsOf(lines.get(0));
@@ -109,7 +108,7 @@ class FiguresTest {
                 assertThat(figure)
                         .as("%s: row=%s, column=%s", part, row, column)
                         .isNotNull();
-                line.append(' ').append(showsRatios ? ratioOf(figure) : figure).append(" |");
+                line.append(' ').append(figure).append(" |");
             }
             lines.set(i, line.toString());
         }
@@ -128,11 +127,6 @@ class FiguresTest {
             }
         }
         return figures;
-    }
-
-    /** Keeps the mark of a figure that has not settled. */
-    private static String ratioOf(final String figure) {
-        return figure.replaceFirst("^[^(]*?( \\(cold\\))? \\(([^(]+×)\\)$", "$2$1");
     }
 
     /** The key of a cell is the first heading of its table, its row, and its column. Of two equal headings, the first counts. */
