@@ -159,13 +159,18 @@ public final class ClassReport implements ClassLog.Listener {
                 remarks,
                 LOADED,
                 bySource.entrySet().stream()
-                        .map(one -> few(one.getValue(), ", ") + " in " + one.getKey())
+                        .map(one -> few(one.getValue(), ", ") + placeOf(one.getKey()))
                         .toList(),
                 "; ");
         remarks.addAll(unmeasured().remarks());
         add(remarks, RESOURCES, changes.resources, ", ");
         warnings.stream().limit(TOLD_NAMES).forEach(remarks::add);
         return remarks;
+    }
+
+    /** A kept copy has a number as its name, which tells the reader nothing; see {@link BuildStore#onlyJar}. */
+    private static String placeOf(final String source) {
+        return source.matches("\\d+") ? "" : " in " + source;
     }
 
     private Unmeasured unmeasured() {

@@ -53,6 +53,18 @@ class ClassReportTest {
         assertThat(folder.resolve("classes.tsv")).content().contains("a.Used\tB\t", "a.Other\tnot measured");
     }
 
+    @Test
+    void shouldNotNameTheNumberOfAKeptCopy() throws IOException {
+        final Arm now = new BuildStore(folder)
+                .keep("B", List.of(files("0", "a/Used.class=2")), "B", "B", false)
+                .arm("B", List.of());
+        final ClassReport report = report(arm("A", "a/Used.class=1", ""), now);
+
+        load(report, now, "a/Used.class");
+
+        assertThat(report.remarks()).singleElement().asString().endsWith("own build: a.Used");
+    }
+
     @Slow
     @Test
     void shouldNotCountMovedLinesAsAnEdit() throws IOException {
