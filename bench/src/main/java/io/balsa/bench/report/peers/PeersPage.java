@@ -53,7 +53,7 @@ public final class PeersPage {
     private void writePicture() throws IOException {
         final List<Chart> loads = curves(PeerLoad::hasRate);
         if (!loads.isEmpty()) {
-            final String title = "Latency by percentile: " + HeadlineTable.setup(run.plan());
+            final String title = "Latency by percentile, all rounds: " + HeadlineTable.setup(run.plan());
             Files.writeString(
                     directory.picture(),
                     LatencyPicture.draw(title, List.copyOf(figures.titles().values()), loads));
