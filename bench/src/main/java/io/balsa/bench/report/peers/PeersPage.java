@@ -15,9 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -46,12 +46,16 @@ public final class PeersPage {
      */
     public static Path write(final PeersDirectory directory) throws IOException {
         final PeersPage page = new PeersPage(directory);
-        page.writePicture();
-        return Files.writeString(directory.page(), page.render());
+        final Map<PeerLoad, Chart> curves = page.curves();
+        page.writePicture(curves);
+        return Files.writeString(directory.page(), page.render(List.copyOf(curves.values())));
     }
 
-    private void writePicture() throws IOException {
-        final List<Chart> loads = curves(PeerLoad::hasRate);
+    private void writePicture(final Map<PeerLoad, Chart> curves) throws IOException {
+        final List<Chart> loads = curves.entrySet().stream()
+                .filter(curve -> curve.getKey().hasRate())
+                .map(Map.Entry::getValue)
+                .toList();
         if (!loads.isEmpty()) {
             final String title = "Latency by percentile, all rounds: " + HeadlineTable.setup(run.plan());
             Files.writeString(
@@ -60,7 +64,7 @@ public final class PeersPage {
         }
     }
 
-    private String render() throws IOException {
+    private String render(final List<Chart> curves) throws IOException {
         final HeadlineTable headline = new HeadlineTable(run);
         final Map<String, String> parts = Map.ofEntries(
                 Map.entry("peers.css", Page.resource(PeersPage.class, "peers.css")),
@@ -95,14 +99,12 @@ public final class PeersPage {
             return Page.render(
                     Page.resource(PeersPage.class, "groups.html"),
                     own,
-                    Stream.of(groups.charts(), CollectionCharts.of(figures), curves(any -> true))
+                    Stream.of(groups.charts(), CollectionCharts.of(figures), curves)
                             .flatMap(List::stream)
                             .toList());
         }
         return Page.render(
-                Page.resource(PeersPage.class, run.plan().hasEvents() ? "events.html" : "peers.html"),
-                parts,
-                curves(any -> true));
+                Page.resource(PeersPage.class, run.plan().hasEvents() ? "events.html" : "peers.html"), parts, curves);
     }
 
     private String headline() {
@@ -141,11 +143,10 @@ public final class PeersPage {
      * Draws one chart for each load, with the latencies of all rounds together. A load that kills nodes has only one latency, so it has no
      * chart.
      */
-    private List<Chart> curves(final Predicate<PeerLoad> isWanted) throws IOException {
-        final List<Chart> charts = new ArrayList<>();
-        for (final PeerLoad load : figures.loads().stream()
-                .filter(isWanted.and(PeerLoad::hasLatencies))
-                .toList()) {
+    private Map<PeerLoad, Chart> curves() throws IOException {
+        final Map<PeerLoad, Chart> charts = new LinkedHashMap<>();
+        for (final PeerLoad load :
+                figures.loads().stream().filter(PeerLoad::hasLatencies).toList()) {
             final List<Chart.Series> series = new ArrayList<>();
             final List<String> systems = List.copyOf(figures.titles().keySet());
             for (int i = 0; i < systems.size(); i++) {
@@ -158,14 +159,16 @@ public final class PeersPage {
                 }
             }
             if (!series.isEmpty()) {
-                charts.add(new Chart(
-                        "curves",
-                        PercentileCurve.KIND,
-                        HeadlineTable.words(run.plan(), load),
-                        PercentileCurve.x(),
-                        series,
-                        null,
-                        List.of()));
+                charts.put(
+                        load,
+                        new Chart(
+                                "curves",
+                                PercentileCurve.KIND,
+                                HeadlineTable.words(run.plan(), load),
+                                PercentileCurve.x(),
+                                series,
+                                null,
+                                List.of()));
             }
         }
         return charts;
