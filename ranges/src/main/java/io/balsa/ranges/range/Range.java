@@ -258,7 +258,7 @@ public final class Range {
         if (head.isFrozen()) {
             return Out.of(Status.MOVED);
         }
-        store(batch, Rows.sweep(batch, head, horizon, separates, versions::onMovedIn));
+        store(batch, versions.sweep(batch, head, horizon, separates));
         return reclaimUnless(!head.sweepFrom().equals(Key.FIRST));
     }
 

@@ -9,6 +9,7 @@ import io.balsa.rocksdb.Cursor;
 import io.balsa.rocksdb.StateReader;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -53,6 +54,7 @@ final class Rows {
     static void forEachTop(
             final StateReader state,
             final Head head,
+            final DeletedRows filter,
             final Collection<Key> keys,
             final BiConsumer<Key, @Nullable Top> action) {
         final List<Key> all = new ArrayList<>(keys);
@@ -63,16 +65,17 @@ final class Rows {
             final List<byte @Nullable []> live = state.getAll(rows.subList(at, rows.size()), STEP_BYTES);
             final List<byte[]> otherRows = new ArrayList<>();
             for (int i = 0; hasApart && i < live.size(); i++) {
-                if (live.get(i) == null) {
-                    otherRows.add(Layout.inArea(Layout.DELETED, rows.get(at + i)));
+                final byte[] other = live.get(i) == null ? Layout.inArea(Layout.DELETED, rows.get(at + i)) : null;
+                if (other != null && filter.mayHave(other)) {
+                    rows.set(at + i, other);
+                    otherRows.add(other);
                 }
             }
-            final List<byte @Nullable []> deleted = state.getAll(otherRows, Long.MAX_VALUE);
-            int otherAt = 0;
+            final Iterator<byte @Nullable []> deleted =
+                    state.getAll(otherRows, Long.MAX_VALUE).iterator();
             for (final byte[] found : live) {
-                final boolean isOther = hasApart && found == null;
-                final byte[] row = isOther ? otherRows.get(otherAt) : rows.get(at);
-                final byte[] stamped = isOther ? deleted.get(otherAt++) : found;
+                final byte[] row = rows.get(at);
+                final byte[] stamped = row[0] == Layout.DELETED ? deleted.next() : found;
                 final Key key = all.get(at++);
                 action.accept(key, stamped == null ? null : new Top(key, row, stamped));
             }
@@ -216,11 +219,21 @@ final class Rows {
             final Head head,
             final long newHorizon,
             final boolean separates,
+            final DeletedRows filter,
             final LongConsumer onMovedDeletion) {
+        if (head.sweepFrom().equals(Key.FIRST)) {
+            filter.onSweepBegun();
+        }
         final List<Map.Entry<byte[], byte[]>> seen = new ArrayList<>();
         Head swept = head.swept(newHorizon, readSweepStep(batch, head, seen));
         for (final Map.Entry<byte[], byte[]> row : seen) {
+            if (row.getKey()[0] == Layout.DELETED && Layout.versionOf(row.getValue()) > swept.horizon()) {
+                filter.add(row.getKey());
+            }
             swept = sweepRow(batch, swept, row.getKey(), row.getValue(), separates, onMovedDeletion);
+        }
+        if (swept.sweepFrom().equals(Key.FIRST)) {
+            filter.onSweepEnded(swept.oldBytes() > 0);
         }
         return separates && !swept.isMixed() ? swept.swept(0, Key.FIRST) : swept;
     }

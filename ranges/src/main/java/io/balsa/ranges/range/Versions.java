@@ -44,6 +44,7 @@ final class Versions {
 
     private final RecentValues recent;
     private final RecentKeys deletions;
+    private final DeletedRows filter = new DeletedRows();
     private final long owner;
     private final int stepRows;
     /** The keys that the running command has deleted, by the versions of their commits. */
@@ -77,6 +78,7 @@ final class Versions {
     /** Notes that keys have got their rows without a commit: by a merge, or from an earlier format. */
     void onMovedIn(final long deletedUntil) {
         deletions.onUnknown(deletedUntil);
+        filter.onUnknownRows();
         changes = null;
     }
 
@@ -194,11 +196,11 @@ final class Versions {
             written[0] = take(batch, head, step, 0);
         }
         final Iterator<byte @Nullable []> values = footprint.writes().values().iterator();
-        Rows.forEachTop(batch, written[0], footprint.writes().keySet(), (key, before) -> {
+        Rows.forEachTop(batch, written[0], filter, footprint.writes().keySet(), (key, before) -> {
             written[0] = write(batch, written[0], key, before, values.next(), decision);
         });
         final Iterator<Long> deltas = footprint.adds().values().iterator();
-        Rows.forEachTop(batch, written[0], footprint.adds().keySet(), (key, before) -> {
+        Rows.forEachTop(batch, written[0], filter, footprint.adds().keySet(), (key, before) -> {
             final byte[] value = before == null || clears.of(before) != null ? null : Layout.valueOf(before.stamped());
             written[0] = write(batch, written[0], key, before, Footprint.sum(value, deltas.next()), decision);
         });
@@ -208,6 +210,11 @@ final class Versions {
     /** Deletes the next keys of the cleared spans. Those of a clear at or below the horizon leave no row. */
     Head deleteCleared(final Batch batch, final Head head, final long horizon) {
         return noteDeletions(take(batch, head, plan(batch, head, clears, 0, stepRows), horizon));
+    }
+
+    /** Takes the next step of a {@linkplain Rows#sweep sweep}. */
+    Head sweep(final Batch batch, final Head head, final long horizon, final boolean separates) {
+        return Rows.sweep(batch, head, horizon, separates, filter, this::onMovedIn);
     }
 
     /** Returns how many bytes {@link #deleteCleared} would write with a horizon. */
@@ -314,6 +321,7 @@ final class Versions {
         final boolean isApart = top.row()[0] == Layout.DELETED;
         if (isApart) {
             deleted.computeIfAbsent(decision.version(), any -> new TreeSet<>()).add(top.key());
+            filter.add(top.row());
         }
         recent.add(owner, top.key(), before == null ? null : before.stamped(), decision.version());
         return Rows.replace(batch, isApart ? head.deleted(decision.version()) : head, before, top, decision);

@@ -115,6 +115,20 @@ class BulkCommitTest {
         assertThat(statistics.getTickerCount(TickerType.NUMBER_DB_SEEK)).isEqualTo(seeks);
     }
 
+    /** Few keys for each commit, so that no cursor takes the place of the lookups. */
+    @Test
+    void shouldLookUpANewKeyOnlyOnceAfterASweep() {
+        write(0, KEYS, new byte[1]);
+        write(0, KEYS, null);
+        write(KEYS, KEYS, new byte[1]);
+        machine.run(batch -> head = versions.sweep(batch, head, 0, false));
+        statistics.getAndResetTickerCount(TickerType.NUMBER_KEYS_READ);
+
+        IntStream.range(0, KEYS / 10).forEach(part -> write(2 * KEYS + 10 * part, 10, new byte[1]));
+
+        assertThat(statistics.getTickerCount(TickerType.NUMBER_KEYS_READ)).isBetween((long) KEYS, KEYS * 21L / 20);
+    }
+
     @Test
     void shouldReadLongValuesAFewAtATime() {
         final MemoryRows rows = new MemoryRows((groupId, child) -> {});
@@ -157,7 +171,7 @@ class BulkCommitTest {
             commit(footprint, random.nextInt(4) == 0 ? version : 0);
             if (random.nextInt(15) == 0) {
                 machine.run(batch -> head = versions.deleteCleared(batch, head, 0));
-                machine.run(batch -> head = Rows.sweep(batch, head, version - 3, false, versions::onMovedIn));
+                machine.run(batch -> head = versions.sweep(batch, head, version - 3, false));
             }
             machine.run(batch -> batch.put(Layout.HEAD, head.encode()));
         }

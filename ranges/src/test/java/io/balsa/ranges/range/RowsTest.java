@@ -271,7 +271,7 @@ class RowsTest {
         head = head.inFormatThree();
 
         while (head.isMixed()) {
-            head = Rows.sweep(rows, head, 0, true, versions::onMovedIn);
+            head = versions.sweep(rows, head, 0, true);
             restart();
             assertThat(List.of(keyCount(0), keyCount(1), keyCount(2), keyCount(3)))
                     .containsExactly(0, KEYS, KEYS, 0);
@@ -290,7 +290,7 @@ class RowsTest {
         write(key(0), null, 3);
 
         while (head.isMixed()) {
-            head = Rows.sweep(rows, head, 0, true, versions::onMovedIn);
+            head = versions.sweep(rows, head, 0, true);
             assertThat(List.of(keyCount(1), keyCount(2), keyCount(3))).containsExactly(KEYS, 2, 1);
         }
 
@@ -398,7 +398,7 @@ class RowsTest {
         int steps = 0;
 
         do {
-            head = Rows.sweep(rows, head, 2, false, versions::onMovedIn);
+            head = versions.sweep(rows, head, 2, false);
             steps++;
         } while (!head.sweepFrom().equals(Key.FIRST));
 
