@@ -6,26 +6,26 @@ import org.jspecify.annotations.Nullable;
  * A Bloom filter of the rows in {@link Layout#DELETED}. It spares a commit the second lookup for a new key. It is no replicated state: a
  * replica without it looks the row up, and finds the same.
  *
- * <p>Such a filter cannot drop a row. So each sweep, which reads all these rows anyway, builds the next one. Its size follows the
- * questions since the sweep before, so a range without new keys has none.
+ * <p>Such a filter cannot forget a row. So each sweep, which reads all these rows anyway, builds the next one. Its size follows the calls
+ * of {@link #mayHave} since the sweep before, so a range without new keys has none. It takes at most 128 KiB, and twice that during a sweep.
  *
  * <p>Threading: the state machine.
  */
 final class DeletedRows {
-    private static final int QUESTIONS_PER_WORD = 4;
+    private static final int CALLS_PER_WORD = 4;
     private static final int MOST_WORDS = 16_384;
 
     /** Has all rows of the area. */
     private long @Nullable [] complete;
 
-    /** Has the rows that the running sweep has passed, and those that were added since its start. */
+    /** Has the rows that the running sweep has kept, and those that were added since its start. */
     private long @Nullable [] growing;
 
-    private long questions;
+    private long calls;
 
     /** Returns false only if the range has no such row. */
     boolean mayHave(final byte[] row) {
-        questions++;
+        calls++;
         if (complete == null) {
             return true;
         }
@@ -39,21 +39,20 @@ final class DeletedRows {
         set(growing, row);
     }
 
-    /** Notes that the range has got rows that {@link #add} has not seen. */
-    void onUnknownRows() {
+    /** Rules out no row until a new sweep has ended. */
+    void drop() {
         complete = null;
         growing = null;
     }
 
     void onSweepBegun() {
-        final long words = Math.min(MOST_WORDS, (questions + QUESTIONS_PER_WORD - 1) / QUESTIONS_PER_WORD);
+        final long words = Math.min(MOST_WORDS, (calls + CALLS_PER_WORD - 1) / CALLS_PER_WORD);
         growing = words == 0 ? null : new long[(int) words];
-        questions = 0;
+        calls = 0;
     }
 
-    /** @param isNeeded whether old rows are left. If not, no further sweep would free the filter */
-    void onSweepEnded(final boolean isNeeded) {
-        complete = isNeeded ? growing : null;
+    void onSweepEnded() {
+        complete = growing;
         growing = null;
     }
 
@@ -77,7 +76,7 @@ final class DeletedRows {
         return (int) ((hash >>> Integer.SIZE) % filter.length);
     }
 
-    /** Three bits of one word, so a row costs one cache miss. A shift uses only the lowest six bits of its distance. */
+    /** Up to three bits of one word, so a row costs one cache miss. A shift uses only the lowest six bits of its distance. */
     private static long bitsOf(final long hash) {
         return (1L << hash) | (1L << (hash >>> 6)) | (1L << (hash >>> 12));
     }

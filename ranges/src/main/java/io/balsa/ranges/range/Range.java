@@ -286,6 +286,9 @@ public final class Range {
             batch.put(Layout.HEAD, changed.encode());
             head = changed;
         }
+        if (head.oldBytes() == 0) {
+            versions.onNoOldRows();
+        }
         return Out.of(Status.OK);
     }
 

@@ -212,6 +212,7 @@ final class Rows {
      * Deletes the next rows that no read at or above the horizon can see. After the last row, the sweep begins at the first one again.
      *
      * @param separates whether the other old rows and deleted keys of an earlier format move to their own areas
+     * @param filter gets the deleted keys that stay
      * @param onMovedDeletion gets the version of each deleted key that moves
      */
     static Head sweep(
@@ -233,7 +234,7 @@ final class Rows {
             swept = sweepRow(batch, swept, row.getKey(), row.getValue(), separates, onMovedDeletion);
         }
         if (swept.sweepFrom().equals(Key.FIRST)) {
-            filter.onSweepEnded(swept.oldBytes() > 0);
+            filter.onSweepEnded();
         }
         return separates && !swept.isMixed() ? swept.swept(0, Key.FIRST) : swept;
     }

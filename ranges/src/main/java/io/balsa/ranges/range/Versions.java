@@ -78,8 +78,13 @@ final class Versions {
     /** Notes that keys have got their rows without a commit: by a merge, or from an earlier format. */
     void onMovedIn(final long deletedUntil) {
         deletions.onUnknown(deletedUntil);
-        filter.onUnknownRows();
+        filter.drop();
         changes = null;
+    }
+
+    /** A range without old rows is not swept, so nothing else would free its filter. */
+    void onNoOldRows() {
+        filter.drop();
     }
 
     /** No clear may wait, because its {@link Layout#REWRITTEN} rows would be missing. */

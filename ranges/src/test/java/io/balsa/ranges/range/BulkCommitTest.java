@@ -127,6 +127,8 @@ class BulkCommitTest {
         IntStream.range(0, KEYS / 10).forEach(part -> write(2 * KEYS + 10 * part, 10, new byte[1]));
 
         assertThat(statistics.getTickerCount(TickerType.NUMBER_KEYS_READ)).isBetween((long) KEYS, KEYS * 21L / 20);
+        write(0, KEYS, new byte[1]);
+        assertThat(head.oldBytes()).as("each deleted key was found").isZero();
     }
 
     @Test

@@ -2,12 +2,17 @@ package io.balsa.ranges.range;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.ranges.protocol.Decision;
+import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.Out;
 import io.balsa.ranges.protocol.RangeOperation;
+import io.balsa.ranges.protocol.Span;
+import io.balsa.ranges.protocol.Status;
 import io.balsa.testing.Slow;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,10 +31,41 @@ class DeletedRowsTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2})
     void shouldWriteTheSameRowsAcrossSweepsMergesAndAnUpgrade(final long seed) {
-        final byte[] filtered = new Replica(seed, false).run();
-        final byte[] restarted = new Replica(seed, true).run();
+        final Replica filtered = new Replica(seed, false);
+        final Replica restarted = new Replica(seed, true);
 
-        assertThat(Arrays.mismatch(filtered, restarted)).isEqualTo(-1);
+        for (int round = 0; round < COMMITS; round++) {
+            assertThat(filtered.run(round)).as("round %d", round).isEqualTo(restarted.run(round));
+        }
+        assertThat(Arrays.mismatch(filtered.left.rows.encode(), restarted.left.rows.encode()))
+                .isEqualTo(-1);
+    }
+
+    @Test
+    void shouldFindADeletedKeyThatASweepHasMovedFromAnEarlierFormat() {
+        final Replica replica = new Replica(0, false);
+        replica.write("moved", new byte[1]);
+        replica.write("moved", null);
+        replica.buildFilter();
+        replica.write("second", new byte[1]);
+
+        replica.sweep(0, true);
+        replica.write("moved", new byte[1]);
+        replica.write("deleted", new byte[1]);
+
+        assertThat(replica.left.range.head().oldBytes()).isZero();
+    }
+
+    @Test
+    void shouldFreeTheFilterWhenACommitReplacesTheLastOldRow() {
+        final Replica replica = new Replica(0, false);
+        replica.buildFilter();
+        final long filteredLookups = replica.write("second", new byte[1]);
+
+        replica.write("deleted", new byte[1]);
+        replica.write("deleted", null);
+
+        assertThat(replica.write("third", new byte[1])).isEqualTo(filteredLookups + 1);
     }
 
     private static final class Replica {
@@ -43,17 +79,35 @@ class DeletedRowsTest {
             this.restarts = restarts;
         }
 
-        byte[] run() {
-            for (int round = 0; round < COMMITS; round++) {
-                commit(left, 0, KEYS, 1 + random.nextInt(4_000));
-                if (round == COMMITS / 8) {
-                    left.upgraded();
-                } else if (random.nextInt(12) == 0) {
-                    splitAndMerge();
-                }
-                sweep();
+        Head.Sizes run(final int round) {
+            commit(left, 0, KEYS, 1 + random.nextInt(4_000));
+            if (round == COMMITS / 8) {
+                left.upgraded();
+            } else if (random.nextInt(12) == 0) {
+                splitAndMerge();
             }
-            return left.rows.encode();
+            sweep();
+            return left.range.head().sizes();
+        }
+
+        /** Keeps no replaced value. Returns the number of lookups. */
+        long write(final String key, final byte[] value) {
+            final long before = left.rows.lookups();
+            final Id id = left.lock(version, footprint -> footprint.put(DrivenRange.key(key), value));
+            assertThat(left.finish(id, new Decision(++version, 0), Span.ALL)).isEqualTo(Status.OK);
+            return left.rows.lookups() - before;
+        }
+
+        void buildFilter() {
+            left.upgraded();
+            write("deleted", new byte[1]);
+            write("deleted", null);
+            write("first", new byte[1]);
+            sweep(0, false);
+        }
+
+        void sweep(final long horizon, final boolean separates) {
+            left.apply(Out.of(RangeOperation.SWEEP).number(horizon).flag(separates));
         }
 
         private void commit(final DrivenRange range, final int from, final int until, final int count) {
@@ -67,9 +121,7 @@ class DeletedRowsTest {
         /** The next commits may meet a sweep that is under way. */
         private void sweep() {
             for (int steps = random.nextInt(4); steps > 0; steps--) {
-                left.apply(Out.of(RangeOperation.SWEEP)
-                        .number(version - KEPT_VERSIONS)
-                        .flag(left.range.head().isMixed()));
+                sweep(version - KEPT_VERSIONS, left.range.head().isMixed());
             }
         }
 

@@ -21,6 +21,7 @@ public final class MemoryRows implements Batch {
     private final BiConsumer<Integer, MemoryRows> onSplit;
     private final Map<Integer, MemoryRows> children = new TreeMap<>();
     private long moves;
+    private long lookups;
     private long mostBytesAtOnce;
 
     /** @param onSplit gets the id and the rows of each child */
@@ -31,6 +32,10 @@ public final class MemoryRows implements Batch {
     /** Returns how often a cursor has moved. */
     long moves() {
         return moves;
+    }
+
+    long lookups() {
+        return lookups;
     }
 
     /** Returns the length of the longest result of {@link #getAll}. */
@@ -77,6 +82,7 @@ public final class MemoryRows implements Batch {
 
     @Override
     public byte[] get(final byte[] key) {
+        lookups++;
         return rows.get(key);
     }
 
