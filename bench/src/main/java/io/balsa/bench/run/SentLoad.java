@@ -36,6 +36,11 @@ public record SentLoad(
         return LatencyHistogram.decode(Objects.requireNonNull(histograms.get(tag), tag));
     }
 
+    /** Returns this load as one that has failed for a reason outside it. */
+    public SentLoad failed(final String reason) {
+        return new SentLoad(commandsPerSecond, completed, outcomes, cpuNs, commandBytes, histograms, reason, reason);
+    }
+
     String rateText() {
         return "%,.0f commands/s%s".formatted(commandsPerSecond, outcomes.suffix());
     }

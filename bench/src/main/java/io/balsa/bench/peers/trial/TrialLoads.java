@@ -4,6 +4,7 @@ import io.balsa.bench.cluster.NodeProcesses;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.CommandPort;
 import io.balsa.bench.load.LoadGenerator;
+import io.balsa.bench.load.LoadResult;
 import io.balsa.bench.load.LoadWindow;
 import io.balsa.bench.load.RunningLoad;
 import io.balsa.bench.peers.system.Bank;
@@ -146,7 +147,7 @@ final class TrialLoads {
                 .commandsPerSecond();
     }
 
-    /** The sender of a load with a greedy client runs that client for as long as the load, and notes its rate. */
+    /** The sender of a load with a greedy client runs that client for as long as the load, and notes its rate. Its failures fail the load. */
     private LoadSender senderOf(final PeerLoad load, final EventNotes notes) {
         if (!load.hasGreedyClient()) {
             return this::send;
@@ -163,8 +164,10 @@ final class TrialLoads {
             try (RunningLoad greed = new RunningLoad(
                     List.of(LoadGenerator.of(port, load.outstanding(), null, window, LatencyTrack.unread(), null)))) {
                 final SentLoad sent = send(spec, hlog, end);
-                notes.fact(PeerLoad.GREEDY_RATE, greed.result().answeredPerSecond());
-                return sent;
+                final LoadResult result = greed.result();
+                notes.fact(PeerLoad.GREEDY_RATE, result.answeredPerSecond());
+                final String failure = result.failure(0);
+                return failure == null ? sent : sent.failed("greedy client: " + failure);
             }
         };
     }

@@ -99,6 +99,7 @@ public final class HeadlineTable {
                         : hasVariants()
                                 ? "; each round gives one ratio, and the brackets show the lowest and the highest."
                                 : "; the brackets show how many times better Balsa was, from its worst round to its best.")
+                + figures.failedRounds()
                 + figures.doubt();
     }
 

@@ -23,7 +23,8 @@ final class LatencyPicture {
     private static final int COLUMNS = 2;
     private static final int PANEL_WIDTH = 440;
     private static final int PANEL_HEIGHT = 250;
-    private static final int HEAD = 56;
+    private static final int LEGEND_TOP = 44;
+    private static final int LINE_HEIGHT = 18;
     private static final int LEFT = 68;
     private static final int RIGHT = 28;
     private static final int TOP = 28;
@@ -32,6 +33,8 @@ final class LatencyPicture {
 
     private final Picture picture;
     private final Map<String, String> colours = new LinkedHashMap<>();
+    private final Map<String, Point> legend = new LinkedHashMap<>();
+    private final int headHeight;
 
     // The y axis, as powers of ten of a millisecond.
     private final int lowestPower;
@@ -39,8 +42,20 @@ final class LatencyPicture {
 
     private LatencyPicture(final String title, final List<String> systems, final List<Chart> loads) {
         final int rows = (loads.size() + COLUMNS - 1) / COLUMNS;
-        picture = new Picture(COLUMNS * PANEL_WIDTH, HEAD + rows * PANEL_HEIGHT, title);
-        systems.forEach(system -> colours.put(system, COLOURS.get(colours.size() % COLOURS.size())));
+        int x = LEFT;
+        int y = LEGEND_TOP;
+        for (final String system : systems) {
+            final int width = 44 + LETTER_WIDTH * system.length();
+            if (x > LEFT && x + width > COLUMNS * PANEL_WIDTH) {
+                x = LEFT;
+                y += LINE_HEIGHT;
+            }
+            legend.put(system, new Point(x, y));
+            colours.put(system, COLOURS.get(colours.size() % COLOURS.size()));
+            x += width;
+        }
+        headHeight = y + 12;
+        picture = new Picture(COLUMNS * PANEL_WIDTH, headHeight + rows * PANEL_HEIGHT, title);
         final DoubleSummaryStatistics powers = loads.stream()
                 .flatMap(load -> load.series().stream().flatMap(system -> powersOf(load, system).stream()))
                 .mapToDouble(Point::y)
@@ -55,7 +70,9 @@ final class LatencyPicture {
         drawing.head(title);
         for (int i = 0; i < loads.size(); i++) {
             final int row = i / COLUMNS;
-            drawing.panel(loads.get(i), new Point(i % COLUMNS * PANEL_WIDTH + LEFT, HEAD + row * PANEL_HEIGHT + TOP));
+            drawing.panel(
+                    loads.get(i),
+                    new Point(i % COLUMNS * PANEL_WIDTH + LEFT, drawing.headHeight + row * PANEL_HEIGHT + TOP));
         }
         return drawing.picture.svg();
     }
@@ -75,12 +92,11 @@ final class LatencyPicture {
 
     private void head(final String title) {
         picture.text(LEFT, 24, "start", "#222", title);
-        int x = LEFT;
-        for (final Map.Entry<String, String> system : colours.entrySet()) {
-            picture.curve(List.of(new Point(x, 44), new Point(x + 16, 44)), system.getValue());
-            picture.text(x + 22, 48, "start", system.getValue(), system.getKey());
-            x += 44 + LETTER_WIDTH * system.getKey().length();
-        }
+        legend.forEach((system, at) -> {
+            final String colour = Objects.requireNonNull(colours.get(system));
+            picture.curve(List.of(at, new Point(at.x() + 16, at.y())), colour);
+            picture.text(at.x() + 22, at.y() + 4, "start", colour, system);
+        });
     }
 
     private void panel(final Chart load, final Point corner) {

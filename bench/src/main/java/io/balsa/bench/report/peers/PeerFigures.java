@@ -9,6 +9,7 @@ import io.balsa.bench.probe.Warmup;
 import io.balsa.bench.result.Remarks;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.history.Parts;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,23 @@ final class PeerFigures {
                 ? ""
                 : " Figures with" + Remarks.COLD
                         + " had not settled: the compiler was still working in a round, or its time is unknown.";
+    }
+
+    /** Returns the sentence that names each figure which lacks some of its rounds, after a space; empty if there is none. */
+    String failedRounds() {
+        final List<String> figures = new ArrayList<>();
+        titles.forEach((system, title) -> {
+            for (final PeerLoad load : loads()) {
+                final List<LoadFigures> rounds = of(system, load);
+                final long failed =
+                        rounds.stream().filter(round -> round.failure() != null).count();
+                if (failed > 0 && failed < rounds.size()) {
+                    figures.add("%d of %d for %s, %s"
+                            .formatted(failed, rounds.size(), title, HeadlineTable.words(plan(), load)));
+                }
+            }
+        });
+        return figures.isEmpty() ? "" : " Failed rounds do not count: " + String.join("; ", figures) + ".";
     }
 
     /** Returns the median over the rounds; empty if the load failed in all of them. */

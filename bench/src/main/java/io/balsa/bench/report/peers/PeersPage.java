@@ -57,7 +57,8 @@ public final class PeersPage {
                 .map(Map.Entry::getValue)
                 .toList();
         if (!loads.isEmpty()) {
-            final String title = "Latency by percentile, all rounds: " + HeadlineTable.setup(run.plan());
+            final String title =
+                    "Latency by percentile, all rounds that did not fail: " + HeadlineTable.setup(run.plan());
             Files.writeString(
                     directory.picture(),
                     LatencyPicture.draw(title, List.copyOf(figures.titles().values()), loads));

@@ -95,6 +95,17 @@ final class TrialTest {
 
     @Test
     @Thorough
+    void shouldFailALoadWhenOnlyTheGreedyClientIsRefused() throws Exception {
+        register(RefusingSystem.class);
+        final PeerLoad load = PeerLoad.open(20, 256).besideGreedyClient(2 * RefusingSystem.MOST_OUTSTANDING);
+
+        final PeerTrial trial = run(RefusingSystem.NAME, 1, load).get(0);
+
+        assertThat(trial.loads().get(0).failure()).contains("greedy client", "busy");
+    }
+
+    @Test
+    @Thorough
     void shouldMeasureUntilTheNextCommandWhenAllNodesStartAgain() throws Exception {
         final PeerTrial trial = run(1, PeerLoad.recovery(1, 4096)).get(0);
 

@@ -11,10 +11,12 @@ import io.balsa.bench.peers.trial.PeerTrial;
 import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
+import io.balsa.compare.report.Chart;
 import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -66,6 +68,38 @@ class PeersPageTest {
         assertThat(picture.getElementsByTagName("polyline").getLength())
                 .as("three systems in the legend, and two curves")
                 .isEqualTo(5);
+    }
+
+    @Test
+    void shouldContinueALongLegendOnTheNextLine() {
+        final List<String> systems = List.of("a".repeat(60), "b".repeat(60));
+        final Chart load = new Chart(
+                "curves",
+                "",
+                "1,000/s",
+                List.of(1.0),
+                List.of(new Chart.Series(systems.get(0), List.of(2.0), "")),
+                null,
+                List.of());
+
+        assertThat(LatencyPicture.draw("", systems, List.of(load)))
+                .containsPattern("<text x=\"90.0\" y=\"48.0\".*>a+<")
+                .containsPattern("<text x=\"90.0\" y=\"66.0\".*>b+<");
+    }
+
+    @Test
+    void shouldNameAFigureThatLacksSomeOfItsRounds() throws IOException {
+        final PeersRecord whole = directory.read();
+        final LoadFigures missed = new LoadFigures(
+                SamplePeers.RATE, "rate missed", 1, null, 1, 1, null, null, 0, "", null, null, Map.of());
+        final List<PeerTrial> trials = new ArrayList<>(whole.trials());
+        trials.set(0, new PeerTrial("balsa", "Balsa", 1, null, List.of(missed), null));
+        final PeersRecord run =
+                new PeersRecord(PeersRecord.SCHEMA_VERSION, "", whole.plan(), List.of(), List.of(), null, trials);
+
+        assertThat(new HeadlineTable(run).caption())
+                .contains("Failed rounds do not count: 1 of 3 for Balsa, 10,000/s.");
+        assertThat(new HeadlineTable(whole).caption()).doesNotContain("Failed rounds");
     }
 
     @Test
