@@ -1,0 +1,71 @@
+package io.balsa.ci;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.ci.FakeCheckout.Outcome;
+import io.balsa.testing.OnlyOnLinux;
+import io.balsa.testing.Slow;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code scripts/campaign} publishes only complete figures of one commit. */
+@OnlyOnLinux("the fake checkout needs bash and the GNU tools")
+@Slow
+class CampaignTest {
+    /** Writes a run into the folder of the last argument. {@code $MISSING} are the systems that were not available. */
+    private static final String BENCH = """
+        run=${!#}/run
+        mkdir -p "$run/report" && touch "$run"/report/{report.md,latency.svg,index.html}
+        echo "\\"missing\\" : [ ${MISSING:-}]" >"$run/peers.json"
+        mkdir -p results/baselines/machine/campaign && git rev-parse HEAD >results/baselines/machine/campaign/env.json
+        """;
+
+    private FakeCheckout checkout;
+
+    @BeforeEach
+    void create(@TempDir final Path folder) throws Exception {
+        checkout = new FakeCheckout(folder);
+        checkout.copy(Path.of("scripts/campaign"));
+        checkout.program("scripts/bench", BENCH);
+        checkout.program("scripts/verdict-times", "");
+        checkout.program("../tools/chromium", "");
+        checkout.write("docs/pictures/latency.svg", "old");
+        checkout.commit(0);
+    }
+
+    @Test
+    void shouldFillThePagesOnlyIfAllPartsAreOfThisCommit() throws Exception {
+        assertThat(checkout.succeed("scripts/campaign").callsOf("balsa.accept")).hasSize(1);
+        assertThat(checkout.succeed("scripts/campaign tls").callsOf("balsa.accept"))
+                .hasSize(1);
+        checkout.commit(1);
+
+        final Outcome outcome = checkout.run("scripts/campaign verdict");
+
+        assertThat(outcome.exitCode()).isOne();
+        assertThat(outcome.output()).contains("scripts/campaign cluster peers rocksdb");
+        assertThat(outcome.callsOf("balsa.accept")).isEmpty();
+        checkout.succeed("git diff --exit-code results/campaign/README.md");
+    }
+
+    @Test
+    void shouldNotSaveAPartWithoutOneOfItsSystems() throws Exception {
+        final Outcome outcome = checkout.run("MISSING='{ etcd } ' scripts/campaign peers");
+
+        assertThat(outcome.exitCode()).isOne();
+        assertThat(outcome.output()).contains("a system was not available");
+        checkout.succeed("git diff --exit-code && test ! -e results/campaign/peers");
+    }
+
+    @Test
+    void shouldNotSaveABaselineWithLocalChanges() throws Exception {
+        checkout.write("docs/pictures/latency.svg", "new");
+
+        final Outcome outcome = checkout.run("scripts/campaign cluster");
+
+        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(outcome.calls()).isEmpty();
+    }
+}
