@@ -11,7 +11,10 @@ import java.io.IOException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Adds up numbers. It reads each command where the node keeps it, and writes the answer into the node's buffer. */
+/**
+ * Adds up numbers. It reads each command where the node keeps it, and writes the answer into the node's buffer. {@link SumClient} sends the
+ * commands.
+ */
 public final class Sum implements StateMachine {
     private long sum;
 
