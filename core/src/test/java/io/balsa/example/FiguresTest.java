@@ -120,7 +120,8 @@ class FiguresTest {
         for (final Path part : parts()) {
             final String name = part.getFileName().toString();
             final String report = Files.readString(part.resolve("report.md"));
-            for (final String row : List.of("busy cores were paused", "other programs used")) {
+            for (final String row :
+                    List.of("busy cores were paused", "the hypervisor or a quota withheld", "other programs used")) {
                 final Matcher share = Pattern.compile(row + " (\\d+%)").matcher(report);
                 figures.put(List.of("report", row, "report"), row);
                 figures.put(List.of("report", row, name), share.find() ? share.group(1) : "-");
