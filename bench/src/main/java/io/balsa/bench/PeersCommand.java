@@ -128,6 +128,8 @@ final class PeersCommand implements Callable<Integer> {
         System.out.println(headline.caption());
         run.warmups().forEach(System.out::println);
         run.unreachedLoads().forEach(System.out::println);
+        System.out.println("systems measured: " + run.measured().size() + " of "
+                + run.plan().systems().size());
         run.withoutFigures()
                 .forEach(system -> System.out.println("not measured: " + system.system() + ": " + system.reason()));
         final List<String> failures = run.plan().hasRanges() || run.plan().hasEvents() ? run.failures() : List.of();
@@ -137,9 +139,7 @@ final class PeersCommand implements Callable<Integer> {
         System.out.println("report: " + page.toAbsolutePath().normalize());
         final boolean isComparison =
                 run.plan().systems().size() > 1 && !run.plan().hasEvents();
-        final long measured = run.plan().systems().stream()
-                .filter(name -> run.withoutFigures().stream()
-                        .noneMatch(missing -> missing.system().equals(name)))
+        final long measured = run.measured().stream()
                 .map(name -> run.plan().isBalsa(name) ? run.plan().balsa() : name)
                 .distinct()
                 .count();

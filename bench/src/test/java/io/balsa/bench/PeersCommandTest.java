@@ -1,12 +1,15 @@
 package io.balsa.bench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.SamplePeers;
 import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Slow;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -173,6 +176,21 @@ class PeersCommandTest {
     void shouldFailIfOnlyVariantsOfBalsaWereMeasured() throws IOException {
         assertThat(PeersCommand.tell(SamplePeers.writeVariants(place, 2))).isEqualTo(Main.EXIT_INVALID);
         assertThat(PeersCommand.tell(SamplePeers.writeVariants(place, 3))).isZero();
+    }
+
+    /** {@code scripts/campaign} reads this line. One system of the sample is not installed, and one fails in every round. */
+    @Test
+    void shouldCountOnlyTheSystemsThatHaveRunALoad() throws IOException {
+        final PrintStream usual = System.out;
+        final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, UTF_8));
+        try {
+            PeersCommand.tell(SamplePeers.write(place));
+        } finally {
+            System.setOut(usual);
+        }
+
+        assertThat(printed.toString(UTF_8).lines()).contains("systems measured: 3 of 5");
     }
 
     @Test

@@ -9,16 +9,18 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code scripts/campaign} publishes only complete figures of one commit. */
 @OnlyOnLinux("the fake checkout needs bash and the GNU tools")
 @Slow
 class CampaignTest {
-    /** Writes a run into the folder of the last argument. {@code $MISSING} are the systems that were not available. */
+    /** Writes a run into the folder of the last argument. {@code $SAID} replaces what it says about its systems. */
     private static final String BENCH = """
         run=${!#}/run
         mkdir -p "$run/report" && touch "$run"/report/{report.md,latency.svg,index.html}
-        echo "\\"missing\\" : [ ${MISSING:-}]" >"$run/peers.json"
+        echo "${SAID-systems measured: 5 of 5}"
         mkdir -p results/baselines/machine/campaign && git rev-parse HEAD >results/baselines/machine/campaign/env.json
         """;
 
@@ -50,12 +52,13 @@ class CampaignTest {
         checkout.succeed("git diff --exit-code results/campaign/README.md");
     }
 
-    @Test
-    void shouldNotSaveAPartWithoutOneOfItsSystems() throws Exception {
-        final Outcome outcome = checkout.run("MISSING='{ etcd } ' scripts/campaign peers");
+    @ParameterizedTest
+    @ValueSource(strings = {"systems measured: 4 of 5", "systems measured: 1 of 10", ""})
+    void shouldSaveAPartOnlyIfAllItsSystemsWereMeasured(final String said) throws Exception {
+        final Outcome outcome = checkout.run("SAID='" + said + "' scripts/campaign peers");
 
         assertThat(outcome.exitCode()).isOne();
-        assertThat(outcome.output()).contains("a system was not available");
+        assertThat(outcome.output()).contains("not all systems were measured");
         checkout.succeed("git diff --exit-code && test ! -e results/campaign/peers");
     }
 

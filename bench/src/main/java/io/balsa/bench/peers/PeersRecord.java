@@ -149,6 +149,15 @@ public record PeersRecord(
     /** A system without results, and the reason. */
     public record Missing(String system, String reason) {}
 
+    /** Returns the systems that have run a load in at least one round. */
+    public List<String> measured() {
+        return trials.stream()
+                .filter(trial -> !trial.loads().isEmpty())
+                .map(PeerTrial::system)
+                .distinct()
+                .toList();
+    }
+
     /** Returns the systems that could not be built, and those that failed in every round. */
     public List<Missing> withoutFigures() {
         final List<Missing> all = new ArrayList<>(missing);
