@@ -118,6 +118,23 @@ class CompletenessTest extends CountingHosts {
 
     @Test
     @Thorough
+    void shouldRefuseAnEndedGroupWhenAllDisksWereReplaced() {
+        startApart(0);
+        admin().remove(7, 1);
+        for (final int id : List.of(2, 1)) {
+            hosts.stop(id);
+            startEmpty(id);
+            Spin.poll(() -> hosts.inventory(id).hasEnded(7));
+        }
+
+        for (final RaftHost host : List.of(hosts.host(1), hosts.host(2))) {
+            assertThatThrownBy(() -> Spin.join(host.join(7, 2))).hasMessageContaining("removed from all hosts");
+            assertThatThrownBy(() -> Spin.join(host.create(7, 1, 2))).hasMessageContaining("removed from all hosts");
+        }
+    }
+
+    @Test
+    @Thorough
     void shouldMissALostGroupWhoseIdHasEndedBefore() {
         startApart(0);
         backups().create(folder());

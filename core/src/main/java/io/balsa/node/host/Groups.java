@@ -262,7 +262,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
         final GroupLoop loop = loopOf(groupId);
         final boolean reusesId = loop.log().isDissolved(groupId)
                 || Origin.replaces(origin, loop.log().originOf(groupId));
-        if (reusesId && (origin == 0 || origin == loop.log().originOf(groupId))) {
+        // The inventory still knows the end when the disks with the tombstones have been replaced.
+        if (origin == 0
+                ? reusesId || holdings.inventory().get().hasEnded(groupId)
+                : reusesId && origin == loop.log().originOf(groupId)) {
             throw new IllegalStateException(
                     "the group was removed from all hosts: groupId=" + groupId + "; choose another id");
         }
