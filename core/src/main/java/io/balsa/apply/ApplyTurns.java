@@ -220,7 +220,9 @@ public final class ApplyTurns {
     void tick() {
         lentTicks += progress.isLent() ? 1 : 0;
         final long appliedIndex = progress.appliedIndex();
-        if (appliedIndex < awaitedIndex && !progress.lacksRoom()) {
+        // The state machine is not late while it waits for the disk, for a split, or for the other members.
+        final boolean isPaused = progress.lacksRoom() || (progress.isAtHand() && applier.entries.isPaused());
+        if (appliedIndex < awaitedIndex && !isPaused) {
             awaitedTicks++;
         } else {
             awaitedIndex = progress.commitIndex();

@@ -74,9 +74,11 @@ class SplitCopiesTest extends SplittingHosts {
         assertThat(purse(3, 0).coins).isEqualTo(50);
     }
 
-    @Test
-    void shouldHandOverWhileOnlyTheLeaderIsPaused() {
-        start(3, false);
+    /** A state on disk has an apply thread, for which the verdict is a committed entry that waits. */
+    @ParameterizedTest(name = "on disk: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldHandOverWhileOnlyTheLeaderIsPaused(final boolean isOnDisk) {
+        start(3, isOnDisk);
         Spin.join(hosts.leader(0).transferLeadership(1));
         purse(1, 0).writesParts = false;
 
