@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Orders of events around splits and invitations that a test can only make if it runs each step of the hosts. */
 class SplitStepsTest extends SteppedHosts {
@@ -78,6 +81,44 @@ class SplitStepsTest extends SteppedHosts {
             assertThat(hosts.values()).noneMatch(SplitStepsTest::hasChild);
 
             ticksUntil(() -> running().allMatch(SplitStepsTest::hasChild));
+        }
+    }
+
+    /** The node that leaves has the command, but no part in the child. Version 9 has no verdicts. */
+    @ParameterizedTest(name = "{0}, of the leader: {1}, peer.version: {2}")
+    @CsvSource({"REMOVE, true, 0", "REMOVE, true, 9", "REMOVE, false, 0", "REMOVE, false, 9", "ADD_LEARNER, true, 0"})
+    void shouldEndASplitThatFollowsAChangeOfTheMembers(
+            final Operation operation, final boolean isOfLeader, final int peerVersion) {
+        settings = config -> config.set(NodeSetting.PEER_VERSION, peerVersion);
+        begin();
+        final RaftHost leader = hosts.get(leaderId(0));
+        final int leavingId = isOfLeader ? leaderId(0) : leaderId(0) % 3 + 1;
+        final RaftHost leaving = hosts.get(leavingId);
+        try (Client client = new Client()) {
+            run(ELECTION_TICKS);
+            final long lastIndex = leader.group(0).status().lastIndex();
+            final CompletableFuture<?> change =
+                    leader.group(0).changeMembership(MembershipChange.of(operation, leavingId));
+            work(List.of(leader));
+            client.send(Kind.SPLIT, 1);
+            work(List.of(leader));
+            final RaftStatus raft = leader.find(0).replica().raft().status();
+            assertThat(raft.commitIndex()).isEqualTo(lastIndex);
+            assertThat(raft.unappliedMembershipIndex())
+                    .as("the command follows the change")
+                    .isEqualTo(lastIndex + 1)
+                    .isLessThan(raft.lastIndex());
+            final long splitIndex = raft.lastIndex();
+
+            pausedId = (leaderId(0) + 1) % 3 + 1;
+            run(ELECTION_TICKS / 2);
+            assertThat(leader.group(0).status().appliedIndex()).isEqualTo(splitIndex);
+            assertThat(client.replies).as("no majority has the child yet").isEmpty();
+
+            pausedId = 0;
+            ticksUntil(() -> change.isDone() && running().allMatch(host -> host == leaving || hasChild(host)));
+
+            assertThat(change).isCompleted();
         }
     }
 

@@ -205,10 +205,12 @@ public final class ReplicaSplits implements SplitHandler, Part {
             return 0;
         }
         // A later member was added by a leader that had completed the split.
+        // A removed leader waits for its successor, because its snapshot would let the members skip the split.
         final Membership members = replica.raft().membership();
-        if (members.contains(nodeId)
-                && !past.isComplete(index)
-                && !proceed(owned, split, new Descent(groupId, index))) {
+        final boolean waits = members.contains(nodeId)
+                ? !past.isComplete(index) && !proceed(owned, split, new Descent(groupId, index))
+                : replica.raft().isLeader();
+        if (waits) {
             return 0;
         }
         open = null;
@@ -382,7 +384,8 @@ public final class ReplicaSplits implements SplitHandler, Part {
         } else if (open != null && open.index == index) {
             open.onReport(from, stage.isClaim() ? Stage.OPEN : stage);
             own = open.stage();
-        } else if (hasPassed(index)) {
+        } else if (hasPassed(index) && replica.raft().membership().contains(nodeId)) {
+            // A removed replica may have passed the split before any member has stored the child.
             own = host.has(childId) ? Stage.COMPLETE : Stage.GONE;
         }
         if (isQuestion) {

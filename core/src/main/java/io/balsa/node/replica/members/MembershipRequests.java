@@ -270,8 +270,19 @@ public final class MembershipRequests {
             raft.stepDown();
             complete();
         }
+        if (handOverTicksLeft == 0 && raft.isLeader() && !raft.membership().contains(nodeId)) {
+            leaveIfConfirmed();
+        }
         if (!admissions.isEmpty()) {
             admissions.removeIf(this::isGivenUp);
+        }
+    }
+
+    /** A removed leader cannot wait until it has applied the confirmation, because a split before that entry needs another leader. */
+    private void leaveIfConfirmed() {
+        final long index = raft.status().unappliedMembershipIndex();
+        if (index != 0 && index <= raft.commitIndex()) {
+            onConfirmed(index);
         }
     }
 
@@ -387,8 +398,12 @@ public final class MembershipRequests {
             confirmation = now.isJoint() ? MembershipChange.twoZones(now.needsTwoZones()) : VoterAdmission.NOTHING;
             return;
         }
+        onConfirmed(index);
+    }
+
+    private void onConfirmed(final long index) {
         confirmedIndex = index;
-        if (!now.isVoter(nodeId)) {
+        if (!raft.membership().isVoter(nodeId)) {
             if (handOver.tryLeave()) {
                 handOverTicksLeft = electionTicks;
                 return;
