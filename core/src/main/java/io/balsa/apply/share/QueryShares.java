@@ -3,6 +3,7 @@ package io.balsa.apply.share;
 import io.balsa.client.request.WaitReason;
 import io.balsa.client.request.WaitTimes;
 import org.agrona.collections.Long2LongCounterMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the queue of slow queries short. When they have kept others waiting for {@link #QUEUE_NS}, each connection gets a last slice of time.
@@ -14,8 +15,10 @@ public final class QueryShares {
     private static final long QUEUE_NS = 100_000_000;
     private static final long SLICE_NS = 2_000_000;
 
-    private final Long2LongCounterMap spentNs = new Long2LongCounterMap(0);
     private final WaitTimes waits;
+    /** Null until a query is timed, which most groups of a host never need. */
+    private @Nullable Long2LongCounterMap spentNs;
+
     private long queuedNs;
     private boolean areQueriesLeft;
 
@@ -43,16 +46,21 @@ public final class QueryShares {
     }
 
     public boolean isUsedUp(final long connectionId) {
-        return spentNs.get(connectionId) >= SLICE_NS;
+        return spentNs != null && spentNs.get(connectionId) >= SLICE_NS;
     }
 
     /** Gives all connections their time back. */
     public void restart() {
         queuedNs = 0;
-        spentNs.clear();
+        if (spentNs != null) {
+            spentNs.clear();
+        }
     }
 
     public void onAnswered(final long connectionId, final long queryNs) {
+        if (spentNs == null) {
+            spentNs = new Long2LongCounterMap(0);
+        }
         spentNs.getAndAdd(connectionId, queryNs);
     }
 }

@@ -13,7 +13,7 @@ final class EntryAddresses {
 
     private final PagePool pool;
     /** A ring with the pages from {@link #firstPage} to {@link #endPage}, exclusive. Its length is a power of two. */
-    private int[] pages = new int[8];
+    private int[] pages = new int[2];
 
     private long firstPage;
     private long endPage;

@@ -22,12 +22,16 @@ public final class ProgressTimes {
     private static final int SLOTS = 1024;
 
     private static final int GROUP_SLOTS = 4;
+    private static final long[] NONE = {};
 
     private final NanoClock clock;
     private final TimeHistogram commitTimes;
     private final TimeHistogram applyTimes;
-    private final long[] lastIndexes;
-    private final long[] receivedNs;
+    private final int slots;
+    // Empty until the first batch, because most replicas of a host only follow.
+    private long[] lastIndexes = NONE;
+    private long[] receivedNs = NONE;
+
     private int firstBatch;
     private int batchCount;
     /** Index of the last entry whose commit time was recorded. */
@@ -47,8 +51,7 @@ public final class ProgressTimes {
         this.clock = clock;
         this.commitTimes = commitTimes;
         this.applyTimes = applyTimes;
-        lastIndexes = new long[slots];
-        receivedNs = new long[slots];
+        this.slots = slots;
     }
 
     /** Returns a small measurement for one of many groups, which records into the same histograms. */
@@ -68,10 +71,14 @@ public final class ProgressTimes {
 
     /** Records that the leader has appended a batch. The leader received the batch at the given time. */
     void onAppended(final long firstIndex, final long lastIndex, final long atNs) {
+        if (lastIndexes.length == 0) {
+            lastIndexes = new long[slots];
+            receivedNs = new long[slots];
+        }
         if (batchCount == 0) {
             recordedIndex = firstIndex - 1;
         }
-        if (batchCount < lastIndexes.length) {
+        if (batchCount < slots) {
             receivedNs[slot(batchCount)] = atNs;
             batchCount++;
         }
@@ -114,6 +121,6 @@ public final class ProgressTimes {
 
     /** Returns the slot of a batch. {@code batch} is 0 for the oldest batch, 1 for the next one, and so on. */
     private int slot(final int batch) {
-        return (firstBatch + batch) & (lastIndexes.length - 1);
+        return (firstBatch + batch) & (slots - 1);
     }
 }
