@@ -49,6 +49,7 @@ public final class SimMachine implements RegisterMachine.Listener {
     private @Nullable Replacement replacement;
     private long downUntilNs;
     private Survival survival = Survival.FORCED_ONLY;
+    private long cutAtOperation = Long.MAX_VALUE;
     private int starts;
     private int mostSegments;
 
@@ -235,8 +236,16 @@ public final class SimMachine implements RegisterMachine.Listener {
 
     /** Cuts the power during one of the next disk operations. */
     public void cutPowerAtOperation(final int operation, final Survival newSurvival) {
+        if (!hasLostPower()) {
+            cutAtOperation = disk.operations() + operation;
+        }
         survival = newSurvival;
         disk.cutPowerAfter(operation);
+    }
+
+    /** The process may still run then, because a future can catch the disk's error. */
+    private boolean hasLostPower() {
+        return disk.operations() >= cutAtOperation;
     }
 
     /** Kills the process. */
@@ -261,6 +270,7 @@ public final class SimMachine implements RegisterMachine.Listener {
 
     /** Returns the disk after the end of a process. */
     private void reboot(final Survival wanted) {
+        cutAtOperation = Long.MAX_VALUE;
         disk = damage.afterReboot(disk, wanted);
         damage.onReboot(wanted);
     }
@@ -363,6 +373,10 @@ public final class SimMachine implements RegisterMachine.Listener {
 
     /** From now on, the disk has no errors and the machine is running. */
     public void heal() {
+        if (hasLostPower()) {
+            crash(survival);
+        }
+        cutAtOperation = Long.MAX_VALUE;
         disk.heal();
         commandTrouble.heal();
         downUntilNs = 0;

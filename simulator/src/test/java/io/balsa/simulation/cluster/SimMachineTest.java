@@ -1,10 +1,13 @@
 package io.balsa.simulation.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
+import io.balsa.node.SteppedNode;
 import io.balsa.simulation.Moment;
 import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.fault.Fault;
@@ -16,6 +19,7 @@ import io.balsa.testing.QuietNodes;
 import io.balsa.testing.Slow;
 import java.util.List;
 import java.util.Objects;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -134,6 +138,42 @@ class SimMachineTest {
 
         assertThat(cluster.machine(2).isRunning()).isTrue();
         assertThat(cluster.network().connection(1, 3).isCutBothWays()).isFalse();
+    }
+
+    /** A host writes some files in futures, which catch all errors. If it is idle, no later operation ends its process. */
+    @Test
+    void shouldRebootWhenAllFaultsEndIfItsPowerCutWasCaught() {
+        cluster.start();
+        pass(1);
+        final SimMachine machine = cluster.machine(1);
+        final SteppedNode before = machine.node();
+        machine.cutPowerAtOperation(1, Survival.ALL);
+        final ThrowingCallable sync = () -> machine.disk().syncDirectory(machine.dataDirectory());
+        assertThatThrownBy(sync).isInstanceOf(SimDisk.PowerCut.class);
+
+        machine.heal();
+
+        assertThat(machine.node()).isNotNull().isNotSameAs(before);
+        assertThatCode(sync).doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldKeepItsProcessWhenAllFaultsEndBeforeOrLongAfterAPowerCut() {
+        cluster.start();
+        final SimMachine early = cluster.machine(1);
+        final SimMachine late = cluster.machine(2);
+        final SteppedNode cut = early.node();
+        early.cutPowerAtOperation(1, Survival.ALL);
+        pass(2);
+        late.cutPowerAtOperation(1, Survival.ALL);
+        final List<SteppedNode> before = List.of(early.node(), late.node());
+
+        for (int times = 0; times < 2; times++) {
+            cluster.machines().forEach(SimMachine::heal);
+            pass(1);
+        }
+
+        assertThat(List.of(early.node(), late.node())).isEqualTo(before).doesNotContain(cut);
     }
 
     @Test
