@@ -1,5 +1,6 @@
 package io.balsa.ranges.client;
 
+import io.balsa.ranges.protocol.Key;
 import java.util.concurrent.CompletableFuture;
 
 /** All that the client and the keeper need from outside: the groups, time and chance. A simulation can replace it. Threading: any thread. */
@@ -24,4 +25,9 @@ public interface Groups {
 
     /** Returns a random number, at least 0. */
     long random();
+
+    /** Returns the name under which an operator sees the snapshots of this process. */
+    default Key processName() {
+        return ClientName.OF_PROCESS;
+    }
 }

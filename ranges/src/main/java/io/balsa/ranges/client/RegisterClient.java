@@ -232,7 +232,7 @@ public final class RegisterClient {
             request.number(renewed.version());
         }
         return ask(
-                () -> command(request.key(ClientName.OF_PROCESS)),
+                () -> command(request.key(groups.processName())),
                 in -> {
                     final boolean isPinned = in.flag();
                     return Optional.of(new Id(in.number(), nonce)).filter(any -> isPinned);

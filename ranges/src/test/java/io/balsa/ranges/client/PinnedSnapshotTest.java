@@ -52,6 +52,7 @@ class PinnedSnapshotTest {
                                 : CompletableFuture.completedFuture(
                                         new Out().flag(true).number(VERSION).toBytes());
                     case "pause" -> new CompletableFuture<Void>();
+                    case "processName" -> ClientName.OF_PROCESS;
                     default -> 1L;
                 });
         return Spin.join(PinnedSnapshot.open(new StoreClient(groups, () -> true)));

@@ -10,7 +10,8 @@ enum Invariant {
     HORIZON("a read below the horizon fails, and the horizon never passes a pin"),
     CALM("after the faults, every key is served, no lock is left, and all changes complete"),
     GREEN("all signals turn green without a repair, and the end of a group fails no probe"),
-    SOUND("replicas agree, count their bytes correctly, and throw no exception");
+    SOUND("replicas agree, count their bytes correctly, and throw no exception"),
+    REPEATABLE("a run depends only on its seed");
 
     final String text;
 

@@ -410,5 +410,10 @@ final class ModelRun {
         public long random() {
             return random.nextLong() & Long.MAX_VALUE;
         }
+
+        @Override
+        public Key processName() {
+            return Overseer.PROCESS_NAME;
+        }
     }
 }

@@ -1,10 +1,13 @@
 package io.balsa.ranges.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.balsa.ranges.Snapshot;
 import io.balsa.ranges.protocol.Change;
 import io.balsa.ranges.protocol.Commit;
 import io.balsa.ranges.protocol.Id;
 import io.balsa.ranges.protocol.In;
+import io.balsa.ranges.protocol.Key;
 import io.balsa.ranges.protocol.RegisterOperation;
 import io.balsa.ranges.protocol.Span;
 import io.balsa.ranges.range.Head;
@@ -26,6 +29,9 @@ import java.util.stream.Collectors;
 
 /** Sees each command when its first replica applies it, and so knows the newest state of every group. */
 final class Overseer {
+    /** The real name differs in length from one start to the next, and so would the run of a seed. */
+    static final Key PROCESS_NAME = Key.of("123@simulated".getBytes(UTF_8));
+
     /** A little less than the register keeps a pin. */
     private static final long PIN_MS = 59_000;
 
@@ -165,9 +171,17 @@ final class Overseer {
                 onRecordDeleted(request.id());
             }
             case PIN -> {
+                final long nonce = request.number();
                 if (response.flag()) {
-                    onPinned(new Id(response.number(), request.number()));
+                    onPinned(new Id(response.number(), nonce));
                 }
+                if (request.flag()) {
+                    request.number();
+                }
+                judge.require(
+                        !request.hasMore() || request.key().equals(PROCESS_NAME),
+                        Invariant.REPEATABLE,
+                        () -> "a pin has the name of the real process");
             }
             case UNPIN -> pinnedAtMs.remove(request.id());
             case HORIZON -> onHorizon(response.number());

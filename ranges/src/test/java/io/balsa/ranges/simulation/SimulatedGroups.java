@@ -3,6 +3,7 @@ package io.balsa.ranges.simulation;
 import io.balsa.client.ClientConfig;
 import io.balsa.ranges.client.Futures;
 import io.balsa.ranges.client.Groups;
+import io.balsa.ranges.protocol.Key;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimScheduler;
 import io.balsa.simulation.cluster.GroupClientProcess;
@@ -79,5 +80,10 @@ record SimulatedGroups(GroupClientProcess.Life life, SimScheduler scheduler, Sim
     @Override
     public long random() {
         return numbers.nextLong() & Long.MAX_VALUE;
+    }
+
+    @Override
+    public Key processName() {
+        return Overseer.PROCESS_NAME;
     }
 }
