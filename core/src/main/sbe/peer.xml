@@ -346,6 +346,7 @@
     <sbe:message name="SnapshotOffer" id="20" blockLength="56"
                  description="Offers a snapshot, because the leader's log no longer has the entries that the follower needs">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="marks" id="8" type="int32" description="1 if the leader marks its commands for split verdicts; older releases send 0, and ignore it"/>
         <field name="term" id="2" type="int64" offset="8" description="Term of the leader"/>
         <field name="index" id="3" type="int64" description="Index of the last log entry that the snapshot includes"/>
         <field name="snapshotTerm" id="4" type="int64" description="Term of the last log entry that the snapshot includes"/>

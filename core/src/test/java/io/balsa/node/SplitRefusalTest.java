@@ -4,6 +4,9 @@ import static io.balsa.node.CountingMachine.countOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.ClientConfig;
+import io.balsa.client.SnapshotRequest;
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.node.PurseMachine.Kind;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -122,6 +125,33 @@ class SplitRefusalTest extends SplittingHosts {
         hosts.start(3);
         assertWhole(1, 2, 3);
         assertThat(hosts.host(3).groups()).containsExactly(0);
+    }
+
+    /** The new leader has seen neither a marked command nor the version of host 3. */
+    @Test
+    void shouldRefuseWhileAMemberIsDownAfterTheLeaderHasJoinedByASnapshot() {
+        snapshotEntries = 4;
+        start(3, false);
+        useTheId(1, 2);
+        IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
+        hosts.stop(3);
+        shortenLog(0, 1, 2);
+        final long index = SnapshotRequest.send(ClientConfig.builder()
+                        .members(hosts.clientAddresses())
+                        .group(0)
+                        .build())
+                .index();
+        Spin.until(() -> hosts.leader(0).status().snapshotIndex() >= index);
+        Spin.join(hosts.start(4).join(0, 1, 2, 3));
+        Spin.until(
+                () -> IntStream.of(1, 2).allMatch(id -> hosts.host(id).hosts().size() == 4));
+        Spin.join(hosts.leader(0)
+                .changeMembership(MembershipChange.builder().addVoter(4).build()));
+        Spin.join(hosts.leader(0).transferLeadership(4));
+
+        assertRefused(send(0, Kind.SPLIT, 1));
+
+        assertWhole(1, 2, 4);
     }
 
     @ParameterizedTest(name = "on disk: {0}")

@@ -86,6 +86,7 @@ public final class ReplicaBuilder {
     private final Election election;
     private final WaitingReads reads;
     private final OutputRouter output;
+    private final SnapshotPublisher offers;
     private @Nullable ReplicaSplits splits;
     private Consumer<InvariantViolation> beforeStop = violation -> {};
 
@@ -159,8 +160,8 @@ public final class ReplicaBuilder {
         apply.wakeWith(wakeUp);
         recovery.replay(apply, raft.status());
         snapshots = new SnapshotWork(host.snapshots(), host.addresses()::nodeIds, local, host.replies(), wakeUp);
-        snapshots.connect(
-                new SnapshotPublisher(transport, seat.groupId(), seat.peers().codecs()), peerOrigins, onMembership);
+        offers = new SnapshotPublisher(transport, seat.groupId(), seat.peers().codecs());
+        snapshots.connect(offers, peerOrigins, onMembership);
         states = new StateComparison(config, host.clock(), raft, apply, apply.state(), counters);
         state = newStateWork();
 
@@ -298,7 +299,7 @@ public final class ReplicaBuilder {
         apply.state().splits().allow(seat.groupId(), children.refusalsOf(seat.groupId()));
         added.reportTo(states.exceptions());
         if (PartSettings.uses(config, Feature.SPLIT_VERDICTS)) {
-            added.markCommandsOf(requests);
+            added.markCommandsOf(requests, offers);
         }
         agenda.add(Topic.CHILD, child);
         agenda.add(Topic.SPLITS, added);

@@ -16,6 +16,7 @@ import io.balsa.node.replica.peers.Features;
 import io.balsa.node.replica.peers.Invitation;
 import io.balsa.node.replica.peers.PeerPublisher;
 import io.balsa.node.replica.peers.ReplicaLinks;
+import io.balsa.node.replica.peers.SnapshotPublisher;
 import io.balsa.node.replica.peers.SplitHandler;
 import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.node.replica.turn.Part;
@@ -59,6 +60,7 @@ public final class ReplicaSplits implements SplitHandler, Part {
     /** Null if this host keeps verdicts off. */
     private @Nullable ClientRequests requests;
 
+    private @Nullable SnapshotPublisher offers;
     private @Nullable ExceptionComparison exceptions;
     private @Nullable TentativeSplit tentative;
     /** The ticks until a replica with a refused split restarts. */
@@ -99,8 +101,16 @@ public final class ReplicaSplits implements SplitHandler, Part {
     }
 
     /** Lets the commands of this replica wait for verdicts, once all members can apply them. */
-    void markCommandsOf(final ClientRequests ofReplica) {
+    void markCommandsOf(final ClientRequests ofReplica, final SnapshotPublisher publisher) {
         requests = ofReplica;
+        offers = publisher;
+    }
+
+    @Override
+    public void onMarkedOffer(final int from) {
+        if (from == replica.raft().leaderId()) {
+            updateMarks(true);
+        }
     }
 
     /** Tells a comparison of the splits at which the other members wait. */
@@ -111,9 +121,12 @@ public final class ReplicaSplits implements SplitHandler, Part {
     }
 
     /** A member counts with its last connection, or with what was known before. So an id is also refused while it is down. */
-    private void updateMarks(final ClientRequests marker, final boolean wasLastMarked) {
+    private void updateMarks(final boolean hasSeenMark) {
+        if (requests == null || offers == null) {
+            return;
+        }
         final Membership members = replica.raft().membership();
-        final boolean wasKnown = past.usesVerdicts() || wasLastMarked;
+        final boolean wasKnown = past.usesVerdicts() || hasSeenMark;
         boolean uses = true;
         for (int slot = 0; slot < members.memberCount(); slot++) {
             final int version = links.lastVersion(members.memberAt(slot));
@@ -121,7 +134,8 @@ public final class ReplicaSplits implements SplitHandler, Part {
                     || (version == ProtocolVersions.NONE ? wasKnown : Feature.SPLIT_VERDICTS.isIn(version));
         }
         past.useVerdicts(uses);
-        marker.markCommands(uses);
+        requests.markCommands(uses);
+        offers.reportMarks(uses);
     }
 
     @Override
@@ -184,9 +198,7 @@ public final class ReplicaSplits implements SplitHandler, Part {
     public int afterApply() {
         past.update();
         final OwnedState owned = replica.apply().tryState();
-        if (requests != null) {
-            updateMarks(requests, owned != null && owned.wasLastCommandMarked());
-        }
+        updateMarks(owned != null && owned.wasLastCommandMarked());
         if (owned == null) {
             return 0;
         }

@@ -280,7 +280,7 @@ public final class PeerDispatcher implements FrameHandler {
             case ZoneDecoder.TEMPLATE_ID -> onZone(from, buffer, block);
             case ExceptionCountDecoder.TEMPLATE_ID -> onExceptionCount(from, buffer, block);
             case SnapshotRequestDecoder.TEMPLATE_ID -> onSnapshotRequest(from, buffer, block);
-            case SnapshotOfferDecoder.TEMPLATE_ID -> snapshots.onOffer(from, buffer, block);
+            case SnapshotOfferDecoder.TEMPLATE_ID -> snapshots.onOffer(from, buffer, block, splits);
             case SnapshotPullDecoder.TEMPLATE_ID -> snapshots.onPull(from, buffer, block);
             case SnapshotPartDecoder.TEMPLATE_ID -> {
                 final int body = block + PeerMessage.blockLength(buffer, offset);

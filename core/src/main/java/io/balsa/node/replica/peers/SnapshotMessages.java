@@ -30,7 +30,7 @@ final class SnapshotMessages {
     }
 
     @Nullable
-    String onOffer(final int from, final DirectBuffer buffer, final int block) {
+    String onOffer(final int from, final DirectBuffer buffer, final int block, final @Nullable SplitHandler splits) {
         final SnapshotOfferDecoder message =
                 codecs.snapshotOfferIn.wrap(buffer, block, SnapshotOfferDecoder.BLOCK_LENGTH, 0);
         final long term = message.term();
@@ -42,6 +42,9 @@ final class SnapshotMessages {
         }
         if (origins.mayFollow(from, term, id.index(), id.term())) {
             handler.onSnapshotOffer(from, term, id, leastIndex);
+            if (splits != null && message.marks() != 0) {
+                splits.onMarkedOffer(from);
+            }
         } else {
             handler.onIgnoredOffer(from, term, id);
         }

@@ -23,6 +23,7 @@ public final class SnapshotPublisher {
     private final int groupId;
     private final PeerCodecs codecs;
     private final MessageSender sender;
+    private boolean marksCommands;
 
     /**
      * Creates the publisher of a group.
@@ -54,6 +55,11 @@ public final class SnapshotPublisher {
         return transport.version(peerId);
     }
 
+    /** Sets what later offers report, see {@link SplitHandler#onMarkedOffer}. */
+    public void reportMarks(final boolean marks) {
+        marksCommands = marks;
+    }
+
     /**
      * Offers a snapshot.
      *
@@ -65,6 +71,7 @@ public final class SnapshotPublisher {
                 .wrap(
                         sender.begin(groupId, SnapshotOfferEncoder.TEMPLATE_ID, SnapshotOfferEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
+                .marks(marksCommands ? 1 : 0)
                 .term(term)
                 .index(id.index())
                 .snapshotTerm(id.term())

@@ -29,4 +29,7 @@ public interface SplitHandler {
 
     /** @param isQuestion whether the sender waits for the stage of this replica */
     void onSplitStatus(int from, int childId, long index, Stage stage, boolean isQuestion);
+
+    /** A member that marks its commands has offered a snapshot. That may replace all commands from which this replica could learn to do so. */
+    void onMarkedOffer(int from);
 }
