@@ -49,7 +49,6 @@ public final class SimMachine implements RegisterMachine.Listener {
     private @Nullable Replacement replacement;
     private long downUntilNs;
     private Survival survival = Survival.FORCED_ONLY;
-    private long cutAtOperation = Long.MAX_VALUE;
     private int starts;
     private int mostSegments;
 
@@ -236,16 +235,8 @@ public final class SimMachine implements RegisterMachine.Listener {
 
     /** Cuts the power during one of the next disk operations. */
     public void cutPowerAtOperation(final int operation, final Survival newSurvival) {
-        if (!hasLostPower()) {
-            cutAtOperation = disk.operations() + operation;
-        }
         survival = newSurvival;
         disk.cutPowerAfter(operation);
-    }
-
-    /** The process may still run then, because a future can catch the disk's error. */
-    private boolean hasLostPower() {
-        return disk.operations() >= cutAtOperation;
     }
 
     /** Kills the process. */
@@ -270,7 +261,6 @@ public final class SimMachine implements RegisterMachine.Listener {
 
     /** Returns the disk after the end of a process. */
     private void reboot(final Survival wanted) {
-        cutAtOperation = Long.MAX_VALUE;
         disk = damage.afterReboot(disk, wanted);
         damage.onReboot(wanted);
     }
@@ -373,10 +363,10 @@ public final class SimMachine implements RegisterMachine.Listener {
 
     /** From now on, the disk has no errors and the machine is running. */
     public void heal() {
-        if (hasLostPower()) {
+        if (disk.hasLostPower()) {
+            // The process may still run, because a future can catch the disk's error.
             crash(survival);
         }
-        cutAtOperation = Long.MAX_VALUE;
         disk.heal();
         commandTrouble.heal();
         downUntilNs = 0;
