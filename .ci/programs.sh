@@ -72,7 +72,7 @@ find_browser() {
   page=$(mktemp -d)/page.html
   echo '<p>seen</p>' >"$page"
   for name in chromium chromium-browser google-chrome google-chrome-stable; do
-    if timeout 60 "$name" --headless --no-sandbox --disable-gpu --dump-dom "file://$page" 2>/dev/null | grep seen >/dev/null; then
+    if timeout 60 "$name" --headless --no-sandbox --disable-gpu --disable-background-networking --dump-dom "file://$page" 2>/dev/null | grep seen >/dev/null; then
       echo "$name"
       found=0
       break
