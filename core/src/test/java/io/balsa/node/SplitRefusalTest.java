@@ -127,31 +127,45 @@ class SplitRefusalTest extends SplittingHosts {
         assertThat(hosts.host(3).groups()).containsExactly(0);
     }
 
-    /** The new leader has seen neither a marked command nor the version of host 3. */
-    @Test
-    void shouldRefuseWhileAMemberIsDownAfterTheLeaderHasJoinedByASnapshot() {
+    @ParameterizedTest(name = "a former member has an older release: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseWhileAMemberIsDownAfterTheLeaderHasJoinedByASnapshot(final boolean hadOlderMember) {
         snapshotEntries = 4;
-        start(3, false);
+        start(4, false);
         useTheId(1, 2);
-        IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
-        hosts.stop(3);
-        shortenLog(0, 1, 2);
-        final long index = SnapshotRequest.send(ClientConfig.builder()
-                        .members(hosts.clientAddresses())
-                        .group(0)
-                        .build())
-                .index();
-        Spin.until(() -> hosts.leader(0).status().snapshotIndex() >= index);
-        Spin.join(hosts.start(4).join(0, 1, 2, 3));
-        Spin.until(
-                () -> IntStream.of(1, 2).allMatch(id -> hosts.host(id).hosts().size() == 4));
+        Spin.join(hosts.leader(0).transferLeadership(1));
         Spin.join(hosts.leader(0)
-                .changeMembership(MembershipChange.builder().addVoter(4).build()));
-        Spin.join(hosts.leader(0).transferLeadership(4));
+                .changeMembership(MembershipChange.builder().remove(4).build()));
+        if (hadOlderMember) {
+            restartAsOlderRelease(4);
+        }
+        leadByANewHostWithoutHost3(5);
 
         assertRefused(send(0, Kind.SPLIT, 1));
 
-        assertWhole(1, 2, 4);
+        assertWhole(1, 2, 5);
+    }
+
+    private void restartAsOlderRelease(final int hostId) {
+        hosts.stop(hostId);
+        hosts.start(hosts.config(hostId).set(NodeSetting.PEER_VERSION, 9).build());
+    }
+
+    /** The new host sees neither a command nor the version of host 3. */
+    private void leadByANewHostWithoutHost3(final int hostId) {
+        IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 0));
+        hosts.stop(3);
+        shortenLog(0, 1, 2);
+        final ClientConfig ofGroup =
+                ClientConfig.builder().members(hosts.clientAddresses()).group(0).build();
+        final long index = SnapshotRequest.send(ofGroup).index();
+        Spin.until(() -> hosts.leader(0).status().snapshotIndex() >= index);
+        Spin.join(hosts.start(hostId).join(0, hosts.leader(0).firstMembers()));
+        Spin.until(
+                () -> IntStream.of(1, 2).allMatch(id -> hosts.host(id).hosts().size() == hostId));
+        Spin.join(hosts.leader(0)
+                .changeMembership(MembershipChange.builder().addVoter(hostId).build()));
+        Spin.join(hosts.leader(0).transferLeadership(hostId));
     }
 
     @ParameterizedTest(name = "on disk: {0}")
@@ -293,14 +307,19 @@ class SplitRefusalTest extends SplittingHosts {
         assertThat(isReleased).isTrue();
     }
 
-    @Test
-    void shouldWriteNoVerdictWhileAMemberHasAnOlderRelease() {
+    @ParameterizedTest(name = "the leader has joined by a snapshot: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldWriteNoVerdictWhileAMemberHasAnOlderRelease(final boolean hasJoined) {
+        snapshotEntries = hasJoined ? 4 : snapshotEntries;
         start(3, false);
         useTheId(1, 2);
-        hosts.stop(3);
-        hosts.start(hosts.config(3).set(NodeSetting.PEER_VERSION, 9).build());
-        catchUp(3, 0);
-        hosts.stop(3);
+        restartAsOlderRelease(3);
+        if (hasJoined) {
+            leadByANewHostWithoutHost3(4);
+        } else {
+            catchUp(3, 0);
+            hosts.stop(3);
+        }
 
         final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
 

@@ -61,6 +61,9 @@ public final class ReplicaSplits implements SplitHandler, Part {
     private @Nullable ClientRequests requests;
 
     private @Nullable SnapshotPublisher offers;
+    /** An offer counts until its snapshot is applied, because the members before that may be others. */
+    private long markedOfferIndex = -1;
+
     private @Nullable ExceptionComparison exceptions;
     private @Nullable TentativeSplit tentative;
     /** The ticks until a replica with a refused split restarts. */
@@ -107,9 +110,9 @@ public final class ReplicaSplits implements SplitHandler, Part {
     }
 
     @Override
-    public void onMarkedOffer(final int from) {
+    public void onMarkedOffer(final int from, final long index) {
         if (from == replica.raft().leaderId()) {
-            updateMarks(true);
+            markedOfferIndex = index;
         }
     }
 
@@ -121,12 +124,13 @@ public final class ReplicaSplits implements SplitHandler, Part {
     }
 
     /** A member counts with its last connection, or with what was known before. So an id is also refused while it is down. */
-    private void updateMarks(final boolean hasSeenMark) {
+    private void updateMarks(final boolean wasLastMarked) {
         if (requests == null || offers == null) {
             return;
         }
         final Membership members = replica.raft().membership();
-        final boolean wasKnown = past.usesVerdicts() || hasSeenMark;
+        final boolean wasKnown =
+                past.usesVerdicts() || wasLastMarked || replica.apply().appliedIndex() <= markedOfferIndex;
         boolean uses = true;
         for (int slot = 0; slot < members.memberCount(); slot++) {
             final int version = links.lastVersion(members.memberAt(slot));

@@ -43,7 +43,7 @@ final class SnapshotMessages {
         if (origins.mayFollow(from, term, id.index(), id.term())) {
             handler.onSnapshotOffer(from, term, id, leastIndex);
             if (splits != null && message.marks() != 0) {
-                splits.onMarkedOffer(from);
+                splits.onMarkedOffer(from, id.index());
             }
         } else {
             handler.onIgnoredOffer(from, term, id);
