@@ -8,9 +8,11 @@ import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimMachine;
 import io.balsa.simulation.fault.Effect;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -35,6 +37,7 @@ final class GroupOperator {
     private final Map<SimReplica, HostCall> removals = new LinkedHashMap<>();
 
     private final Map<Integer, Move> moves = new TreeMap<>();
+    private final Set<SimGroup> seenGroups = new HashSet<>();
 
     /** @param from null when it is gone */
     private record Move(@Nullable SimReplica from, SimReplica to) {}
@@ -114,6 +117,7 @@ final class GroupOperator {
     /** Takes the next steps, now and from now on. */
     void run() {
         cluster.scheduler().after(LOOK_NS, this::run);
+        groups.all().stream().filter(seenGroups::add).forEach(this::inheritMove);
         removals.keySet().removeIf(SimReplica::hasPromisedAbsence);
         removals.forEach((replica, call) -> {
             final CompletableFuture<Boolean> unused = replica.call(call);
@@ -134,6 +138,17 @@ final class GroupOperator {
                 discardStrays(group, leader);
             }
             restoreMissing(group);
+        }
+    }
+
+    /** A split between the two steps of a move gives the child both voters. Placement keeps their number, so the operator must end that move. */
+    private void inheritMove(final SimGroup child) {
+        final SimGroup parent = child.parent();
+        final Move move = parent == null || !groups.hasPlacement() ? null : moves.get(parent.id());
+        if (move != null && move.from() != null && move.from() != move.to()) {
+            moves.put(
+                    child.id(),
+                    new Move(child.on(move.from().hostId()), child.on(move.to().hostId())));
         }
     }
 

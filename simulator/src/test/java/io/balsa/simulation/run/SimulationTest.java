@@ -79,7 +79,9 @@ class SimulationTest {
         "46, salvage, 4",
         "230738791, placement, 5",
         "235648528, reshape, 3",
-        "235648536, disk, 5"
+        "235648536, disk, 5",
+        "148750742, reuse, 4",
+        "102870440, placement, 4"
     })
     void shouldFindNoViolationWithSeedsThatOnceShowedABug(final long seed, final String plan, final int nodeCount) {
         assertThat(check(RunSpec.of(seed, FaultPlan.of(plan), nodeCount)).committedIndex())
