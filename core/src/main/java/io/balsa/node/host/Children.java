@@ -275,7 +275,7 @@ final class Children implements SplitHost {
     private ReplicaStorage store(final NewGroup child, final SharedLog log) {
         final ReplicaStorage storage = child.storeIn(log);
         final HostedGroup parent = groups.find(child.descent().parentId());
-        if (parent != null && parent.move.isSet()) {
+        if (parent != null && parent.move.covers(child.descent().index())) {
             MoveMark.setIn(storage.state());
         }
         return storage;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Records that a move has chosen this replica as a voter, until it is one. That tells its learner from the learner of an operator, even after
  * the planner and this host have both restarted. The mark is stored like those of {@link PastSplits}.
  *
- * <p>Threading: the loop. Any thread may call {@link #isSet}.
+ * <p>Threading: the loop. Any thread may call {@link #isSet} and {@link #covers}.
  */
 public final class MoveMark implements Part {
     private static final int ID = -2;
@@ -18,6 +18,9 @@ public final class MoveMark implements Part {
     private @Nullable ReplicaState state;
     private @Nullable RaftStatus raft;
     private volatile boolean isSet;
+    /** The commit index at which the move has ended, 0 if none has since the start of the host. */
+    private volatile long endIndex;
+
     private boolean wasCleared;
     private Runnable onCleared = () -> {};
 
@@ -33,6 +36,11 @@ public final class MoveMark implements Part {
 
     public boolean isSet() {
         return isSet;
+    }
+
+    /** Returns whether a move ends after a split. The child's invitation may come when this replica already is a voter. */
+    public boolean covers(final long splitIndex) {
+        return isSet || splitIndex <= endIndex;
     }
 
     public void set() {
@@ -64,6 +72,7 @@ public final class MoveMark implements Part {
     @Override
     public int afterApply() {
         if (isSet && isVoter(Objects.requireNonNull(raft))) {
+            endIndex = raft.commitIndex();
             clear();
         }
         return 0;
