@@ -168,6 +168,13 @@ final class GroupOperator {
         final Membership members = leader.raft().membership();
         if (move.from() != move.to() && !isVoter(members, move.to())) {
             add(leader, move.to());
+        } else if (move.from() == null && groups.hasPlacement() && members.voters().length > REPLICAS) {
+            // Placement has replaced the old voter meanwhile, so the new one must go again.
+            final int keptId = IntStream.of(members.voters())
+                    .filter(id -> id != move.to().hostId())
+                    .min()
+                    .orElseThrow();
+            moves.put(group.id(), new Move(move.to(), group.on(keptId)));
         } else if (move.from() == null) {
             moves.remove(group.id());
             cluster.effects().on(Effect.REPLICA_MOVED);
