@@ -1,9 +1,11 @@
 package io.balsa.simulation.liveness;
 
+import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk.Survival;
+import io.balsa.node.ChangeException;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimRandom;
 import io.balsa.simulation.SimViolation;
@@ -152,7 +154,7 @@ public final class QuorumAloneChecker {
         final long endNs = cluster.scheduler().nowNs() + COMMIT_BOUND_NS;
         final CompletableFuture<Void> unused = cluster.requests()
                 .change(node, MembershipChange.of(Operation.REMOVE, otherId))
-                .thenCompose(next -> cluster.requests().change(node, MembershipChange.of(Operation.ADD_VOTER, otherId)))
+                .thenCompose(next -> addVoter(node, otherId, endNs))
                 .thenRun(() -> {
                     if (cluster.scheduler().nowNs() < endNs) {
                         broken.add(new Broken(leader, Trouble.OFF));
@@ -164,6 +166,17 @@ public final class QuorumAloneChecker {
         }
         awaitCommit(COMMIT_BOUND_NS);
         leader.comeBack();
+    }
+
+    /** The storm has just ended, so the node may still have to connect. The operator then asks again. */
+    private CompletableFuture<Membership> addVoter(final SteppedNode leader, final int nodeId, final long endNs) {
+        return cluster.requests()
+                .change(leader, MembershipChange.of(Operation.ADD_VOTER, nodeId))
+                .exceptionallyCompose(error -> error instanceof ChangeException refused
+                                && refused.refusal() == Refusal.NOT_CONNECTED
+                                && cluster.scheduler().nowNs() < endNs
+                        ? addVoter(leader, nodeId, endNs)
+                        : CompletableFuture.failedFuture(error));
     }
 
     /** A node that has lost acknowledged data may need all other nodes. During membership changes, the members are not certain. */
