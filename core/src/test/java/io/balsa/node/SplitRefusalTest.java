@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,33 @@ class SplitRefusalTest extends SplittingHosts {
         // Both timers have stayed with the parent.
         Spin.until(() -> coins(0) == 3100);
         assertThat(List.of(countOf(send(0, Kind.SPLIT, 2)), coins(1), coins(2))).containsExactly(1550L, 7L, 1550L);
+    }
+
+    /** A host names its new groups with its next tick. */
+    @Test
+    void shouldRefuseAnIdThatOnlyTheSlowestMemberKnowsToBeUsed() {
+        tickMs = 100;
+        start(3, false);
+        Spin.join(hosts.leader(0).transferLeadership(1));
+        catchUp(3, 0);
+        purse(3, 0).beforeSplit = () -> LockSupport.parkNanos(50_000_000);
+        hosts.create(IntStream.of(1), 3);
+        Spin.join(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
+
+        assertRefused(send(0, Kind.SPLIT, 1));
+    }
+
+    @Test
+    void shouldSplitWhileAConnectedMemberLags() {
+        start(3, false);
+        Spin.join(hosts.leader(0).transferLeadership(1));
+        catchUp(3, 0);
+        final CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        purse(3, 0).beforeSplit = () -> Spin.join(answer);
+
+        answer.complete(Spin.join(send(0, Kind.SPLIT, 1)));
+
+        assertThat(List.of(coins(0), coins(1))).containsOnly(50L);
     }
 
     @ParameterizedTest(name = "silent: {0}")

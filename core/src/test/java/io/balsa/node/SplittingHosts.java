@@ -39,6 +39,7 @@ abstract class SplittingHosts {
     GroupClient client;
     int snapshotEntries = 100_000;
     int peerVersion;
+    int tickMs = 10;
     volatile boolean writesParts = true;
     volatile boolean failsParts;
     volatile long commandNs;
@@ -85,6 +86,7 @@ abstract class SplittingHosts {
                         .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
                         .set(NodeSetting.HOST_LOOPS, 2)
                         .set(NodeSetting.PEER_VERSION, peerVersion)
+                        .set(NodeSetting.TICK_MS, tickMs)
                         .adminUsers("*"));
         hosts.create(IntStream.of(0), IntStream.rangeClosed(1, hostCount).toArray());
         client = GroupClient.open(hosts.clientAddresses());

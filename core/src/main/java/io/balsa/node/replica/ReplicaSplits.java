@@ -260,7 +260,7 @@ public final class ReplicaSplits implements SplitHandler, Part {
                 current.onReport(peerId, Stage.CLAIMED);
             }
         }
-        final boolean hasAppended = current.proceed();
+        final boolean hasAppended = current.proceed(links.presentMask(replica.raft().membership()));
         tell(split, descent, current.stage(), replica.raft().isLeader());
         // A leader that refuses a split stays for a moment, so that the followers learn of the commit.
         restartTicks = replica.raft().isLeader() && links.peerIds().length > 0 ? LINGER_TICKS : 0;

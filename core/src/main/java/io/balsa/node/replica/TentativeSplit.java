@@ -48,6 +48,7 @@ final class TentativeSplit {
     private boolean isRefused;
 
     private @Nullable CompletableFuture<Stage> claiming;
+    private long checkedMask;
     private long claimedMask;
     private boolean isBarred;
     private boolean isTaken;
@@ -140,7 +141,9 @@ final class TentativeSplit {
 
     void onReport(final int memberId, final Stage stage) {
         final int slot = status.membership().slotOf(memberId);
-        claimedMask |= slot >= 0 && stage == Stage.CLAIMED ? 1L << slot : 0;
+        final long member = slot < 0 ? 0 : 1L << slot;
+        checkedMask |= stage.isClaim() ? member : 0;
+        claimedMask |= stage == Stage.CLAIMED ? member : 0;
         isBarred |= stage == Stage.BARRED;
         isTaken |= stage == Stage.TAKEN;
     }
@@ -149,8 +152,12 @@ final class TentativeSplit {
         ticks++;
     }
 
-    /** Takes the next step after {@link #tryRead}. Returns whether this replica has appended the verdict. */
-    boolean proceed() {
+    /**
+     * Takes the next step after {@link #tryRead}. Returns whether this replica has appended the verdict.
+     *
+     * @param presentMask the other members that are connected, and not silent
+     */
+    boolean proceed(final long presentMask) {
         if (verdictIndex != 0) {
             return false;
         }
@@ -158,7 +165,10 @@ final class TentativeSplit {
             claiming = claim.get();
         }
         onReport(status.config().nodeId(), stage());
+        // Only its own host knows a group that is younger than a tick. The parent is paused, so the wait is short.
+        final boolean awaitsMember = (presentMask & ~checkedMask) != 0 && ticks < status.config().heartbeatTicks();
         final boolean accepts = !isTaken
+                && !awaitsMember
                 && stage() != Stage.OPEN
                 && JointQuorum.vote(status.membership(), claimedMask, 0) == VoteResult.WON;
         // The other hosts get some time to outvote one that has only removed a replica.
