@@ -60,7 +60,6 @@ public final class ReplicaSplits implements SplitHandler, Part {
     /** Null if this host keeps verdicts off. */
     private @Nullable ClientRequests requests;
 
-    private @Nullable SnapshotPublisher offers;
     /** An offer counts until its snapshot is applied, because the members before that may be others. */
     private long markedOfferIndex = -1;
 
@@ -104,9 +103,9 @@ public final class ReplicaSplits implements SplitHandler, Part {
     }
 
     /** Lets the commands of this replica wait for verdicts, once all members can apply them. */
-    void markCommandsOf(final ClientRequests ofReplica, final SnapshotPublisher publisher) {
+    void markCommandsOf(final ClientRequests ofReplica, final SnapshotPublisher offers) {
         requests = ofReplica;
-        offers = publisher;
+        offers.reportMarks(past::usesVerdicts);
     }
 
     @Override
@@ -125,7 +124,7 @@ public final class ReplicaSplits implements SplitHandler, Part {
 
     /** A member counts with its last connection, or with what was known before. So an id is also refused while it is down. */
     private void updateMarks(final boolean wasLastMarked) {
-        if (requests == null || offers == null) {
+        if (requests == null) {
             return;
         }
         final Membership members = replica.raft().membership();
@@ -139,7 +138,6 @@ public final class ReplicaSplits implements SplitHandler, Part {
         }
         past.useVerdicts(uses);
         requests.markCommands(uses);
-        offers.reportMarks(uses);
     }
 
     @Override
@@ -260,7 +258,8 @@ public final class ReplicaSplits implements SplitHandler, Part {
                 current.onReport(peerId, Stage.CLAIMED);
             }
         }
-        final boolean hasAppended = current.proceed(links.presentMask(replica.raft().membership()));
+        final boolean hasAppended =
+                current.proceed(links.presentMask(replica.raft().membership()));
         tell(split, descent, current.stage(), replica.raft().isLeader());
         // A leader that refuses a split stays for a moment, so that the followers learn of the commit.
         restartTicks = replica.raft().isLeader() && links.peerIds().length > 0 ? LINGER_TICKS : 0;

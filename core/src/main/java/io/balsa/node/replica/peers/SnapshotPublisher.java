@@ -10,6 +10,7 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.snapshot.SnapshotId;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Encodes and sends the messages about snapshots. {@link SnapshotMessageHandler} has the corresponding methods for the receiver.
@@ -23,7 +24,7 @@ public final class SnapshotPublisher {
     private final int groupId;
     private final PeerCodecs codecs;
     private final MessageSender sender;
-    private boolean marksCommands;
+    private BooleanSupplier marksCommands = () -> false;
 
     /**
      * Creates the publisher of a group.
@@ -55,8 +56,8 @@ public final class SnapshotPublisher {
         return transport.version(peerId);
     }
 
-    /** Sets what later offers report, see {@link SplitHandler#onMarkedOffer}. */
-    public void reportMarks(final boolean marks) {
+    /** Sets the source of what each offer reports, see {@link SplitHandler#onMarkedOffer}. */
+    public void reportMarks(final BooleanSupplier marks) {
         marksCommands = marks;
     }
 
@@ -71,7 +72,7 @@ public final class SnapshotPublisher {
                 .wrap(
                         sender.begin(groupId, SnapshotOfferEncoder.TEMPLATE_ID, SnapshotOfferEncoder.BLOCK_LENGTH),
                         PeerMessage.BLOCK_OFFSET)
-                .marks(marksCommands ? 1 : 0)
+                .marks(marksCommands.getAsBoolean() ? 1 : 0)
                 .term(term)
                 .index(id.index())
                 .snapshotTerm(id.term())
