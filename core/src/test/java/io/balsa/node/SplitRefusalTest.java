@@ -75,7 +75,8 @@ class SplitRefusalTest extends SplittingHosts {
 
     @Test
     void shouldSplitWhileAConnectedMemberLags() {
-        start(3, false);
+        // The apply thread waits, so the host does not fall silent.
+        start(3, true);
         Spin.join(hosts.leader(0).transferLeadership(1));
         catchUp(3, 0);
         final CompletableFuture<byte[]> answer = new CompletableFuture<>();
