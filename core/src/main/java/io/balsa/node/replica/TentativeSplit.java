@@ -166,7 +166,8 @@ final class TentativeSplit {
         }
         onReport(status.config().nodeId(), stage());
         // Only its own host knows a group that is younger than a tick. The parent is paused, so the wait is short.
-        final boolean awaitsMember = (presentMask & ~checkedMask) != 0 && ticks < status.config().heartbeatTicks();
+        final boolean awaitsMember =
+                (presentMask & ~checkedMask) != 0 && ticks < status.config().heartbeatTicks();
         final boolean accepts = !isTaken
                 && !awaitsMember
                 && stage() != Stage.OPEN
