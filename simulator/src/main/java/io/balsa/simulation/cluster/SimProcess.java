@@ -238,6 +238,8 @@ final class SimProcess {
     private void look(final SteppedAgents running) {
         if (!ended) {
             try {
+                // A host survives the error of one replica or future, but no process survives its machine.
+                machine.disk().rethrowPowerCut();
                 hosts.look(machine, running);
             } catch (final RuntimeException | Error e) {
                 fail(e);

@@ -158,6 +158,24 @@ class SimMachineTest {
     }
 
     @Test
+    void shouldEndItsProcessInTheNextStepIfItsPowerCutWasCaught() {
+        cluster.start();
+        pass(1);
+        final SimMachine machine = cluster.machine(1);
+        // Without a majority, the node writes nothing.
+        List.of(2, 3).forEach(id -> cluster.machine(id).retire());
+        pass(2);
+        final SteppedNode before = machine.node();
+        machine.cutPowerAtOperation(1, Survival.ALL);
+        assertThatThrownBy(() -> machine.disk().syncDirectory(machine.dataDirectory()))
+                .isInstanceOf(SimDisk.PowerCut.class);
+
+        pass(0.5);
+
+        assertThat(machine.node()).isNotNull().isNotSameAs(before);
+    }
+
+    @Test
     void shouldKeepItsProcessWhenAllFaultsEndBeforeOrLongAfterAPowerCut() {
         cluster.start();
         final SimMachine early = cluster.machine(1);
