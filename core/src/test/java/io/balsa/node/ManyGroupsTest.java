@@ -68,6 +68,20 @@ class ManyGroupsTest extends CountingHosts {
     }
 
     @Test
+    void shouldNotTakeARemovedReplicaForLostBeforeTheNextTick() throws IOException {
+        final int port = Ports.free();
+        start(1, config -> config.set(NodeSetting.MONITORING_PORT, port).set(NodeSetting.TICK_MS, 200));
+        hosts.create(IntStream.range(0, 5), 1);
+        Spin.until(() -> hosts.metric(1, "balsa_groups_led") == 5);
+
+        for (int left = 4; left > 0; left--) {
+            Spin.join(hosts.host(1).remove(left));
+
+            assertThat(get(port, "/readyz")).contains(" 200 ", "groups=" + left + ", without leader=0");
+        }
+    }
+
+    @Test
     void shouldKeepMetricsPagesAndEventsShort() throws IOException {
         final int port = Ports.free();
         start(1, config -> config.set(NodeSetting.MONITORING_PORT, port).set(NodeSetting.HOST_LOOPS, 2));

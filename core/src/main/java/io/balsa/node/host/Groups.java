@@ -578,11 +578,12 @@ public final class Groups implements GroupAdmin, AutoCloseable {
                             return group.loop.whenDurable();
                         },
                         group.loop)
+                // The row goes first, or a survey or a probe would take the replica for lost.
+                .thenRun(() -> holdings.inventory().onReplica(group.id, false))
+                .thenRunAsync(holdings.inventory()::current, loops.get(0))
                 .thenRunAsync(
                         () -> {
                             unclosedRemovals--;
-                            // A survey must not take the replica for lost.
-                            holdings.inventory().onReplica(group.id, false);
                             retire(group, () -> listed.remove(group.id));
                             group.loop.execute(() -> group.loop.router().onAbsent(group.id));
                             worker.execute(() -> tellWatchers(group.id));

@@ -74,7 +74,11 @@ final class Readiness {
 
     /** Returns the groups that this host should have, but of which it has no replica. */
     IntStream lostIds() {
-        return inventory.get().groupsOf(config.nodeId()).filter(id -> groups.find(id) == null);
+        // A removal may have cleared the row since the first look.
+        return inventory
+                .get()
+                .groupsOf(config.nodeId())
+                .filter(id -> groups.find(id) == null && groups.holdings().isListed(id));
     }
 
     void tick(final long nowNs) {

@@ -165,7 +165,7 @@ final class TentativeSplit {
             claiming = claim.get();
         }
         onReport(status.config().nodeId(), stage());
-        // Only its own host knows a group that is younger than a tick. The parent is paused, so the wait is short.
+        // A member names a new group only with its next tick. The parent is paused, so the wait is short.
         final boolean awaitsMember =
                 (presentMask & ~checkedMask) != 0 && ticks < status.config().heartbeatTicks();
         final boolean accepts = !isTaken
