@@ -131,7 +131,7 @@ public final class RaftHost implements ClientConfig.LocalNode, AutoCloseable {
     /**
      * Creates an empty replica of a group that runs on other hosts. Unless this host is still a member, add it afterwards with
      * {@link RaftGroup#changeMembership} on the leader. The replica votes only after it has caught up. Only this method brings back a
-     * removed replica. Repeating the call has no effect.
+     * removed replica. Repeating the call has no effect. Like {@link #create}, it first waits for the other hosts after a start.
      *
      * @param firstMemberIds the group's {@link RaftGroup#firstMembers}, not its current members
      * @return completes when the replica is durable and runs, before it has caught up. Fails with an {@link IllegalStateException} if

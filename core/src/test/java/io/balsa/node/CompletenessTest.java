@@ -16,6 +16,7 @@ import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,22 @@ class CompletenessTest extends CountingHosts {
             assertThatThrownBy(() -> Spin.join(host.join(7, 2))).hasMessageContaining("removed from all hosts");
             assertThatThrownBy(() -> Spin.join(host.create(7, 1, 2))).hasMessageContaining("removed from all hosts");
         }
+    }
+
+    @Test
+    @Thorough
+    void shouldRefuseAJoinOfAnEndedGroupThatComesBeforeTheInventory() {
+        startApart(0);
+        admin().remove(7, 1);
+        Spin.poll(() -> hosts.inventory(1).hasEnded(7));
+        hosts.stop(1);
+        hosts.stop(2);
+        startEmpty(2);
+
+        final CompletableFuture<Void> joined = hosts.host(2).join(7, 2);
+        hosts.start(1);
+
+        assertThatThrownBy(() -> Spin.join(joined)).hasMessageContaining("removed from all hosts");
     }
 
     @Test

@@ -212,7 +212,10 @@ public final class Groups implements GroupAdmin, AutoCloseable {
             final int groupId, final int[] firstMemberIds, final long origin, final boolean isForMove) {
         final Membership members = membership(groupId, firstMemberIds);
         return inTurn(groupId, () -> {
-            final CompletableFuture<Void> added = add(groupId, members, true, origin);
+            final CompletableFuture<Void> added = origin != 0 || listed.containsKey(groupId)
+                    ? add(groupId, members, true, origin)
+                    : holdings.whenInformedOfEnd(groupId)
+                            .thenComposeAsync(none -> add(groupId, members, true, 0), loopOf(groupId));
             return added.thenComposeAsync(none -> markMove(groupId, isForMove), loopOf(groupId));
         });
     }

@@ -66,6 +66,17 @@ final class Holdings {
         });
     }
 
+    /** Completes when this host knows whether a group has ended, as far as it can. A split may just have used an ended id again. */
+    CompletableFuture<Void> whenInformedOfEnd(final int groupId) {
+        return inventory
+                .whenInformed()
+                .thenCompose(none -> inventory.get().hasEnded(groupId)
+                        ? CompletableFuture.completedFuture(groupId)
+                                .thenComposeAsync(
+                                        inventory::refresh, groups.loops().get(0))
+                        : CompletableFuture.completedFuture(null));
+    }
+
     /** Called when the stored groups are listed, before the loops run. */
     void checkAll() {
         IntStream.concat(IntStream.of(groups.groups()), inventory.get().groupsOf(nodeId))

@@ -202,6 +202,15 @@ public final class InventoryExchange {
         }
     }
 
+    /** Reads the rows of a group from the hosts in contact, without waiting for their next tick. Ignores those that do not answer. */
+    public CompletableFuture<Void> refresh(final int groupId) {
+        return CompletableFuture.allOf(IntStream.of(knownIds.get())
+                .filter(wire::hasInventory)
+                .mapToObj(hostId ->
+                        read(hostId, get().firstCall(groupId, groupId)).exceptionally(error -> null))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
     private CompletableFuture<Void> read(final int hostId) {
         return read(hostId, get().firstCall(0, Integer.MAX_VALUE));
     }
