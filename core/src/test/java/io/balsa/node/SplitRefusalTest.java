@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,30 +60,60 @@ class SplitRefusalTest extends SplittingHosts {
 
     /** A host names its new groups with its next tick. */
     @Test
-    void shouldRefuseAnIdThatOnlyTheSlowestMemberKnowsToBeUsed() {
-        tickMs = 100;
-        start(3, false);
-        Spin.join(hosts.leader(0).transferLeadership(1));
-        catchUp(3, 0);
-        purse(3, 0).beforeSplit = () -> LockSupport.parkNanos(50_000_000);
-        hosts.create(IntStream.of(1), 3);
-        Spin.join(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
+    void shouldRefuseAnIdThatALaggingMemberHasJustUsed() {
+        tickMs = 50;
+        final CompletableFuture<Void> release = startWithALaggingHost3();
+        purse(1, 0).beforeSplit = () -> {
+            hosts.create(IntStream.of(1), 3);
+            Spin.join(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
+            // Either verdict starts a state machine. Host 3 must then go on, because it may become the leader.
+            beforeMachine = (hostId, groupId) -> release.complete(null);
+        };
 
         assertRefused(send(0, Kind.SPLIT, 1));
+
+        assertThat(List.of(coins(0), coins(1))).containsExactly(100L, 7L);
     }
 
     @Test
     void shouldSplitWhileAConnectedMemberLags() {
-        // The apply thread waits, so the host does not fall silent.
+        final CompletableFuture<Void> release = startWithALaggingHost3();
+
+        Spin.join(send(0, Kind.SPLIT, 1));
+        release.complete(null);
+
+        assertThat(List.of(coins(0), coins(1))).containsOnly(50L);
+    }
+
+    /** Host 3 applies no split until the result is completed. Only its apply thread waits, so it does not fall silent. */
+    private CompletableFuture<Void> startWithALaggingHost3() {
         start(3, true);
         Spin.join(hosts.leader(0).transferLeadership(1));
         catchUp(3, 0);
-        final CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        purse(3, 0).beforeSplit = () -> Spin.join(answer);
+        final CompletableFuture<Void> release = new CompletableFuture<>();
+        purse(3, 0).beforeSplit = () -> Spin.join(release);
+        return release;
+    }
 
-        answer.complete(Spin.join(send(0, Kind.SPLIT, 1)));
+    /** A host sends the changes of its inventory with its next tick. */
+    @ParameterizedTest(name = "down during the split: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldJoinAChildWhoseIdHasEndedBefore(final boolean wasDown) {
+        tickMs = 100;
+        start(3, false);
+        hosts.create(IntStream.of(1, 5), 1);
+        Spin.join(send(5, Kind.ADD, 10));
+        Spin.join(hosts.host(1).end(1));
+        Spin.poll(() -> hosts.inventory(3).hasEnded(1));
+        if (wasDown) {
+            hosts.stop(3);
+        }
+        Spin.join(send(5, Kind.SPLIT, 1));
+        final RaftHost host = wasDown ? hosts.start(3) : hosts.host(3);
 
-        assertThat(List.of(coins(0), coins(1))).containsOnly(50L);
+        Spin.join(host.join(1, 1));
+
+        assertThat(host.groups()).containsExactly(0, 1);
     }
 
     @ParameterizedTest(name = "silent: {0}")

@@ -48,6 +48,7 @@ final class TentativeSplit {
     private boolean isRefused;
 
     private @Nullable CompletableFuture<Stage> claiming;
+    private boolean hasCheckedAgain;
     private long checkedMask;
     private long claimedMask;
     private boolean isBarred;
@@ -164,13 +165,19 @@ final class TentativeSplit {
         if (claiming == null) {
             claiming = claim.get();
         }
-        onReport(status.config().nodeId(), stage());
-        // A member names a new group only with its next tick. The parent is paused, so the wait is short.
-        final boolean awaitsMember =
-                (presentMask & ~checkedMask) != 0 && ticks < status.config().heartbeatTicks();
+        // Another thread completes the check, so its result is read once.
+        final Stage own = stage();
+        onReport(status.config().nodeId(), own);
+        // A member names a new group only with its next tick. So if its report is late, the leader checks again.
+        final boolean awaitsMember = (presentMask & ~checkedMask) != 0 && !hasCheckedAgain;
+        final boolean isLate = ticks >= status.config().heartbeatTicks();
+        if (awaitsMember && isLate && raft.isLeader() && own != Stage.OPEN) {
+            hasCheckedAgain = true;
+            claiming = claim.get();
+        }
         final boolean accepts = !isTaken
                 && !awaitsMember
-                && stage() != Stage.OPEN
+                && own != Stage.OPEN
                 && JointQuorum.vote(status.membership(), claimedMask, 0) == VoteResult.WON;
         // The other hosts get some time to outvote one that has only removed a replica.
         final boolean refuses = isTaken || (isBarred && ticks >= status.config().electionTicks());
