@@ -117,13 +117,16 @@ class NodeMonitoringTest {
                 ThreadingMode.SHARED,
                 config -> config.set(NodeSetting.MONITORING_PORT, config.build().nodeId() == 1 ? port : 0))) {
             Spin.until(() -> get("/readyz").startsWith(OK));
-            // The others learn of the node's entries with its reports.
+            // A running member must know of the node's entries. Before the node's first report, only its leader does.
+            cluster.stop(5);
             try (NumberClient client = new NumberClient(cluster.clientAddresses())) {
                 Spin.until(() -> client.step(10, 1) >= 0 && client.endedCount() == 10);
             }
+            final long written = cluster.node(cluster.leaderId()).status().commitIndex();
+            Spin.until(() -> cluster.node(1).status().appliedIndex() >= written);
             cluster.stop(1);
-            cluster.stop(5);
             IoUtil.delete(cluster.config(1).dataDirectory().toFile(), false);
+            Spin.until(() -> cluster.leaderId() != 0);
             final long commitIndex = cluster.node(cluster.leaderId()).status().commitIndex();
 
             cluster.start(1);
