@@ -116,13 +116,16 @@ class SplitRefusalTest extends SplittingHosts {
         assertThat(host.groups()).containsExactly(0, 1);
     }
 
-    @ParameterizedTest(name = "silent: {0}")
-    @ValueSource(booleans = {false, true})
-    void shouldRefuseAnIdThatOnlyOtherHostsUse(final boolean isSilent) {
+    /** The ticks are long, so that the split comes before host 3 names its new groups. */
+    @ParameterizedTest(name = "silent: {0}, groups that are created with it: {1}")
+    @CsvSource({"false, 0", "false, 20", "true, 0"})
+    void shouldRefuseAnIdThatOnlyOtherHostsUse(final boolean isSilent, final int otherCount) {
+        tickMs = 100;
         start(3, false);
-        useTheId(3, 3);
         hosts.create(IntStream.of(5), 1, 2);
         Spin.join(send(5, Kind.ADD, 10));
+        hosts.create(IntStream.concat(IntStream.range(10, 10 + otherCount), IntStream.of(1)), 3);
+        Spin.join(hosts.leader(1).submit(PurseMachine.command(Kind.ADD, 7)));
         if (isSilent) {
             Spin.poll(() -> hosts.inventory(1).isSet(3, 1) && hosts.inventory(2).isSet(3, 1));
             hosts.stop(3);

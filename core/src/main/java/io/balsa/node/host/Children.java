@@ -1,6 +1,5 @@
 package io.balsa.node.host;
 
-import io.balsa.client.hosts.HostDesk.Presence;
 import io.balsa.client.hosts.Standing;
 import io.balsa.client.hosts.Standing.Kind;
 import io.balsa.consensus.membership.Membership;
@@ -109,9 +108,7 @@ final class Children implements SplitHost {
                 .inventory()
                 .get()
                 .holdersOf(groupId)
-                .filter(hostId -> hostId != nodeId
-                        && !members.contains(hostId)
-                        && peers.presence(hostId, groupId) != Presence.ABSENT);
+                .filter(hostId -> hostId != nodeId && !members.contains(hostId));
         return IntStream.concat(IntStream.of(peers.hostsWith(groupId)), holderIds)
                 .distinct()
                 .mapToObj(hostId -> CompletableFuture.completedFuture(Standing.call(groupId))

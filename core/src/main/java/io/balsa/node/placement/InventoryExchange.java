@@ -197,8 +197,9 @@ public final class InventoryExchange {
             final CompletableFuture<Void> step = peer.isRead
                     ? tell(hostId, peer)
                     : read(hostId).thenRun(() -> peer.isRead = true).thenRun(this::checkInformed);
-            // The next tick repeats a step that has failed.
-            final CompletableFuture<Void> unused = step.whenComplete((none, error) -> peer.isBusy = false);
+            // What has changed meanwhile follows at once. The next tick repeats a step that has failed.
+            final CompletableFuture<Void> unused =
+                    step.whenComplete((none, error) -> peer.isBusy = false).thenRun(() -> advance(hostId, peer));
         }
     }
 
