@@ -109,22 +109,23 @@ class NodeMonitoringTest {
     }
 
     @Thorough
-    @Test
-    void shouldNotBeReadyBeforeAnEmptiedNodeMayVoteAgain() {
+    @ParameterizedTest(name = "first leader: {0}")
+    @ValueSource(ints = {2, 5})
+    void shouldNotBeReadyBeforeAnEmptiedNodeMayVoteAgain(final int leaderId) {
         try (LocalCluster cluster = new LocalCluster(
                 directory,
                 5,
                 ThreadingMode.SHARED,
                 config -> config.set(NodeSetting.MONITORING_PORT, config.build().nodeId() == 1 ? port : 0))) {
             Spin.until(() -> get("/readyz").startsWith(OK));
-            // A running member must know of the node's entries. Before the node's first report, only its leader does.
-            cluster.stop(5);
+            Spin.until(() -> cluster.leaderId() != 0);
+            Spin.join(cluster.node(cluster.leaderId()).transferLeadership(leaderId));
+            // The others learn of the node's entries with its reports.
             try (NumberClient client = new NumberClient(cluster.clientAddresses())) {
                 Spin.until(() -> client.step(10, 1) >= 0 && client.endedCount() == 10);
             }
-            final long written = cluster.node(cluster.leaderId()).status().commitIndex();
-            Spin.until(() -> cluster.node(1).status().appliedIndex() >= written);
             cluster.stop(1);
+            cluster.stop(5);
             IoUtil.delete(cluster.config(1).dataDirectory().toFile(), false);
             Spin.until(() -> cluster.leaderId() != 0);
             final long commitIndex = cluster.node(cluster.leaderId()).status().commitIndex();

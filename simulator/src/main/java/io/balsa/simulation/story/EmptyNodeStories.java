@@ -4,8 +4,12 @@ import static io.balsa.simulation.story.StoryCluster.MOMENT_MS;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ReadMode;
+import io.balsa.codec.FrameChecksum;
+import io.balsa.codec.WireFrame;
+import io.balsa.codec.sbe.peer.IndexReportEncoder;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.disk.SimDisk;
+import io.balsa.network.PeerMessage;
 import io.balsa.node.NodeSetting;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.MachineDamage;
@@ -371,12 +375,19 @@ final class EmptyNodeStories {
     }
 
     /**
-     * Node 3 loses its disk before it has reported its log to the others. Only the leader knows of the loss, and all lost entries fit into
+     * Node 3 loses its disk before a report of its log has reached the others. Only the leader knows of the loss, and all lost entries fit into
      * one message.
      */
     static void diskIsLostBeforeTheFirstReport(final StoryCluster cluster) {
         final StoryNode emptied = cluster.node(3);
         emptied.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        // An index of 0 has the effect of a lost report.
+        cluster.network().alter((message, from) -> {
+            if (from == 3 && PeerMessage.templateId(message, 0) == IndexReportEncoder.TEMPLATE_ID) {
+                new IndexReportEncoder().wrap(message, PeerMessage.BLOCK_OFFSET).heldIndex(0);
+                WireFrame.seal(message, 0, message.capacity() - WireFrame.HEADER_LENGTH, 0, new FrameChecksum());
+            }
+        });
         cluster.start(1, 2, 3, 4, 5);
         cluster.elect(1, 2, 3, 4, 5);
         cluster.commit(1, cluster.random().between(1, 5), 2, 3, 4, 5);

@@ -16,9 +16,6 @@ final class Bulletins {
     /** Groups that repeat their reports per tick. Each report is a write at its receiver. */
     static final int REPORTS_PER_TICK = 10;
 
-    /** The first report matters most: it shows a replica with an emptied disk that it had data. */
-    private static final int FIRST_REPORTS_PER_TICK = 256;
-
     private static final int COMMITS_PER_TICK = 16;
     /** A commit that has waited this long is announced in any case. */
     static final int LONGEST_COMMIT_TICKS = 200;
@@ -50,14 +47,12 @@ final class Bulletins {
 
     private final IntFunction<@Nullable ReplicaLinks> replicas;
     private final Line commits = new Line(1);
-    private final Line firstReports;
     private final Line reports;
     private long tick;
 
     /** @param replicas returns null for a group that has left */
     Bulletins(final IntFunction<@Nullable ReplicaLinks> replicas, final int electionTicks) {
         this.replicas = replicas;
-        firstReports = new Line(electionTicks);
         reports = new Line(electionTicks);
     }
 
@@ -68,7 +63,7 @@ final class Bulletins {
 
     void addReport(final ReplicaLinks replica) {
         replica.owesReport = true;
-        (replica.hasReportedIndex ? reports : firstReports).add(replica.groupId, tick);
+        reports.add(replica.groupId, tick);
     }
 
     void tick(final int ticks) {
@@ -84,17 +79,11 @@ final class Bulletins {
                 }
             }
         }
-        report(firstReports, ticks * FIRST_REPORTS_PER_TICK);
-        report(reports, ticks * REPORTS_PER_TICK);
-    }
-
-    private void report(final Line line, final int most) {
-        for (int left = most; left > 0 && line.isDue(tick); left--) {
-            final ReplicaLinks replica = replicas.apply(line.remove());
+        for (int left = ticks * REPORTS_PER_TICK; left > 0 && reports.isDue(tick); left--) {
+            final ReplicaLinks replica = replicas.apply(reports.remove());
             if (replica != null && replica.owesReport) {
                 final boolean isDone = replica.listener().tryReport();
                 replica.owesReport = false;
-                replica.hasReportedIndex = true;
                 if (!isDone) {
                     addReport(replica);
                 }

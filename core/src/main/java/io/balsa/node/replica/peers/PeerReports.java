@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>the {@linkplain StateGuard#ownKey key} of the sender, if its state machine has one
  * </ul>
  *
- * <p>A node repeats its report when more of its log is durable and committed, at most once per minimum election timeout. While the
+ * <p>A node reports its first index at once, because that index shows a replica with an emptied disk that it had data. It repeats the
+ * report when more of its log is durable and committed, at most once per minimum election timeout. While the
  * replica gets no ticks, its host asks for the report. The receiver does
  * not store the zone and the command version on disk, because the sender may restart with other settings or another build.
  *
@@ -146,7 +147,7 @@ public final class PeerReports implements IndexReportHandler, Part {
         if (schedule.elapsedTicks() < dueTick) {
             return;
         }
-        // The first index matters most: it shows a replica with an emptied disk that it had data.
+        // Before the first commit, a lost zone must not wait for the reports of many other groups.
         dueTick = schedule.elapsedTicks() + Math.max(ticksBetween, ownIndex == 0 ? 0 : links.reportTicks());
         tryReport();
         // Repeat this node's zone, in case the message was lost. Commits may be blocked until the peer knows the zone.
@@ -168,6 +169,22 @@ public final class PeerReports implements IndexReportHandler, Part {
             }
         }
         return 0;
+    }
+
+    @Override
+    public int afterApply() {
+        if (!watchesCore() || raft.status().reportableIndex() == 0) {
+            return 0;
+        }
+        ownIndex = raft.status().reportableIndex();
+        tryReport();
+        return 1;
+    }
+
+    /** Returns whether the first index is still to come. */
+    @Override
+    public boolean watchesCore() {
+        return promises && ownIndex == 0;
     }
 
     /** Returns the ticks until a peer no longer counts as lagging. */

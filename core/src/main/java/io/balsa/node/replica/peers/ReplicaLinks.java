@@ -85,8 +85,6 @@ public final class ReplicaLinks implements Peers {
     boolean owesCommit;
     boolean owesReport;
 
-    boolean hasReportedIndex;
-
     /** When the replica next invites its members, 0 for never; see {@link GroupNotices}. */
     long invitesAtNs;
 
