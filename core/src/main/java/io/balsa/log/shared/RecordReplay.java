@@ -4,6 +4,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.disk.StorageException;
 import io.balsa.log.EntryConsumer;
+import io.balsa.log.segment.RecoveredEntries;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -123,12 +124,12 @@ final class RecordReplay implements EntryConsumer {
             group.bytes = group.totalBytes / Math.max(1, found.seenCount) * (group.lastIndex - group.baseIndex);
             final long firstIndex = group.baseIndex + 1;
             final Map.Entry<Long, Head> before = found.heads.floorEntry(firstIndex);
+            final RecoveredEntries recovered = new RecoveredEntries();
             if (before != null && before.getKey() < firstIndex) {
-                group.recovered.add(firstIndex, before.getValue().term(), EntryType.COMMAND);
+                recovered.add(firstIndex, before.getValue().term(), EntryType.COMMAND);
             }
-            found.heads
-                    .tailMap(firstIndex)
-                    .forEach((index, head) -> group.recovered.add(index, head.term(), head.type()));
+            found.heads.tailMap(firstIndex).forEach((index, head) -> recovered.add(index, head.term(), head.type()));
+            group.recovered = recovered;
             all.put(group.id, group);
         }
         return all;

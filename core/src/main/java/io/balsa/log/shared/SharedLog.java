@@ -543,7 +543,7 @@ public final class SharedLog implements LoopStorage {
 
         @Override
         public RecoveredEntries recoveredEntries() {
-            return group.recovered;
+            return group.recovered == null ? new RecoveredEntries() : group.recovered;
         }
     }
 }

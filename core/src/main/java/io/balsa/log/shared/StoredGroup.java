@@ -39,7 +39,10 @@ final class StoredGroup {
     /** Position of the newest state record, 0 for none. */
     long statePosition;
 
-    RecoveredEntries recovered = new RecoveredEntries();
+    /** Null for a group that was created after the start. */
+    @Nullable
+    RecoveredEntries recovered;
+
     /** Length of the entries. It is an estimate, because a removed entry counts with the average length. */
     long bytes;
     /** Length of all entries that the log had at the start or has got since, including compacted ones. */

@@ -2,8 +2,10 @@ package io.balsa.node.replica.leadership;
 
 import io.balsa.consensus.Raft;
 import io.balsa.node.replica.turn.Schedule;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prepares a node to stop. The node rejects new requests. If it is the leader, it transfers leadership to the follower with the most
@@ -14,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 public final class GracefulStop {
     private final int patienceTicks;
     private final Schedule schedule;
-    private final CountDownLatch done = new CountDownLatch(1);
-    private volatile boolean asked;
+    /** Null until the stop is asked for. */
+    private volatile @Nullable CountDownLatch done;
+
     private int elapsedTicks;
     private boolean isHandingOver;
 
@@ -26,28 +29,31 @@ public final class GracefulStop {
     }
 
     public boolean isAsked() {
-        return asked && done.getCount() != 0;
+        final CountDownLatch latch = done;
+        return latch != null && latch.getCount() != 0;
     }
 
     /** Asks the node to prepare for the stop. {@link #await} waits until the node is ready. */
-    public void ask() {
-        asked = true;
+    public synchronized void ask() {
+        if (done == null) {
+            done = new CountDownLatch(1);
+        }
         schedule.wakeUp();
     }
 
     /**
-     * Waits until the node may stop.
+     * Waits until the node may stop. Call {@link #ask} first.
      *
      * @return false after a timeout
      */
     public boolean await(final long timeoutMs) throws InterruptedException {
-        return done.await(timeoutMs, TimeUnit.MILLISECONDS);
+        return Objects.requireNonNull(done).await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 
     /** Handles a tick while the stop {@linkplain #isAsked is asked for}. */
     public void tick(final HandOver handOver) {
         if (++elapsedTicks > patienceTicks || isDispensable(handOver)) {
-            done.countDown();
+            Objects.requireNonNull(done).countDown();
         } else if (!isHandingOver) {
             // Start the leadership transfer only once. A second transfer could make a second follower start an
             // election, and the two would split the votes.
