@@ -103,10 +103,9 @@ public final class CommandShares {
         if (group.count < LEAST_COUNT || asking.count == 0) {
             return null;
         }
-        // If few commands are slow, most of many sessions look cheap. The mean of the group has seen more commands.
         final double shareNs = busyCount < MANY_SESSIONS
                 ? Math.max(2 * (budgetNs - workNs), budgetNs / (busyCount + 0.5))
-                : Math.max(2 * (MANY_PART * budgetNs - Math.max(workNs, group.workNs())), LEAST_SHARE_NS * part);
+                : Math.max(shareAmongManyNs(), LEAST_SHARE_NS * part);
         if (asking.workNs() + asking.costNs / 2 >= shareNs) {
             return WaitReason.SHARE;
         }
@@ -114,6 +113,16 @@ public final class CommandShares {
         final long stallNs = ROUNDS * (roundNs - STALL_NS);
         final boolean isTrusted = asking.trustsOneMore(leastCount, stallNs);
         return group.trustsOneMore(2 * leastCount, stallNs) && isTrusted ? null : WaitReason.BURST;
+    }
+
+    /**
+     * If few commands are slow, most of many sessions look cheap, so the mean of the group counts too. A session asks when its last command
+     * is answered, and nothing may be free at that point of any round. So it gets at least an equal part.
+     */
+    private double shareAmongManyNs() {
+        final double allNs = MANY_PART * budgetNs;
+        final double equalNs = allNs / busyCount * Math.min(1, asking.costNs / Math.max(1, group.costNs));
+        return Math.max(2 * (allNs - Math.max(workNs, group.workNs())), equalNs);
     }
 
     private Allowance allowanceOf(final long sessionId) {
