@@ -1,6 +1,8 @@
 package io.balsa.simulation.liveness;
 
 import io.balsa.consensus.membership.Membership;
+import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.ForeignClient;
@@ -66,11 +68,14 @@ public final class LivenessChecker {
         while (!areAllAnswered(cluster, asked)) {
             pass(endNs, "not every client is answered");
         }
-        while (cluster.machines().stream().anyMatch(SimMachine::isBeingReplaced)) {
+        while (isReplacing() && !(cluster.scheduler().nowNs() >= endNs && isWindowFull())) {
             pass(endNs, "a node that was replaced is no member yet");
         }
         cluster.stopClients();
         endNs = cluster.scheduler().nowNs() + BOUND_NS;
+        while (isReplacing()) {
+            pass(endNs, "a node that was replaced is no member without load");
+        }
         while (!cluster.clients().stream().allMatch(SimClient::isServed)) {
             pass(endNs, "not every client is served");
         }
@@ -88,6 +93,24 @@ public final class LivenessChecker {
         new CalmOperator(cluster).run();
         agree();
         requireAnswers();
+    }
+
+    private boolean isReplacing() {
+        return cluster.machines().stream().anyMatch(SimMachine::isBeingReplaced);
+    }
+
+    /**
+     * Returns whether more entries wait than the leader may send to a member at a time. A learner then gets entries no faster than they are
+     * committed. So it cannot catch up, and must not become a voter.
+     */
+    private boolean isWindowFull() {
+        final SteppedNode leading = leading();
+        if (leading == null) {
+            return false;
+        }
+        final NodeConfig config = leading.node().config();
+        return leading.raft().lastIndex() - leading.raft().commitIndex()
+                > config.get(NodeSetting.INFLIGHT_MAX) * config.get(NodeSetting.APPEND_MAX_ENTRIES);
     }
 
     /** Checks that the leader answers each kind of request. */
