@@ -96,6 +96,9 @@ public final class PeerReports implements IndexReportHandler, Part {
     private @Nullable PeerPublisher peers;
     private @Nullable StateGuard guard;
     private long ownIndex;
+    /** False from the start if a commit mark lies beyond the snapshot, because the replica has stored that mark with a report. */
+    private boolean owesFirstIndex;
+
     private long dueTick;
     private long askedTick = -1;
     private Supplier<CatchUp> own = () -> CatchUp.NONE;
@@ -120,6 +123,7 @@ public final class PeerReports implements IndexReportHandler, Part {
         ticksBetween = config.getInt(NodeSetting.ELECTION_TICKS);
         dueTick = schedule.elapsedTicks() + ticksBetween;
         promises = config.syncPolicy() != SyncPolicy.NEVER;
+        owesFirstIndex = promises && raft.history().committedIndex() == raft.commitIndex();
         for (final PeerIndexes.HeldIndex held : indexes.all()) {
             known.add(new Peer(held, false));
         }
@@ -173,18 +177,17 @@ public final class PeerReports implements IndexReportHandler, Part {
 
     @Override
     public int afterApply() {
-        if (!watchesCore() || raft.status().reportableIndex() == 0) {
+        if (!owesFirstIndex || raft.status().reportableIndex() == 0) {
             return 0;
         }
-        ownIndex = raft.status().reportableIndex();
+        owesFirstIndex = false;
         tryReport();
         return 1;
     }
 
-    /** Returns whether the first index is still to come. */
     @Override
     public boolean watchesCore() {
-        return promises && ownIndex == 0;
+        return owesFirstIndex;
     }
 
     /** Returns the ticks until a peer no longer counts as lagging. */
