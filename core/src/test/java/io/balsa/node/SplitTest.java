@@ -252,7 +252,8 @@ class SplitTest extends SplittingHosts {
                     .changeMembership(MembershipChange.builder().addVoter(4).build()));
         }
         Spin.join(send(0, Kind.SPLIT, 1));
-        catchUp(hostId, 1);
+        // The hooks below are meant for the wiped host, so no other one may still have to start the child.
+        IntStream.rangeClosed(1, hostId).forEach(id -> catchUp(id, 1));
         wipe(hostId);
         beforeMachine = (id, groupId) ->
                 assertThat(groupId).as("only the parent may start").isZero();
