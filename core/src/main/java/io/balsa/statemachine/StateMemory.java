@@ -31,6 +31,8 @@ public final class StateMemory implements AutoCloseable {
     /** Memory allocated above the limit, in bytes. */
     private static final AtomicLong BEYOND = new AtomicLong();
 
+    private static final FreedMemory FREED = new FreedMemory();
+
     /** A busy Java needs up to this much for code, classes, threads and its compiler, however small the container is. */
     private static final long JAVA_BYTES = 96 << 20;
     /** One sixteenth of the machine's memory is reserved besides, for the allocator's waste and for the page cache. */
@@ -56,6 +58,7 @@ public final class StateMemory implements AutoCloseable {
      */
     public StateMemory(final int bytes) {
         Limit.update();
+        FREED.makeRoom(freeBytes());
         direct = allocateDirect(bytes);
         if (direct == null) {
             buffer = new UnsafeBuffer(UnsafeApi.allocateMemory(bytes), bytes);
@@ -170,6 +173,8 @@ public final class StateMemory implements AutoCloseable {
             BufferUtil.free(direct);
         }
         Limit.update();
+        FREED.add(buffer.capacity());
+        FREED.makeRoom(freeBytes());
     }
 
     /** The limit for memory outside the heap. It is computed at its first use, when a node starts. */
