@@ -58,7 +58,7 @@ public final class StateMemory implements AutoCloseable {
      */
     public StateMemory(final int bytes) {
         Limit.update();
-        FREED.makeRoom(freeBytes());
+        FREED.makeRoom(freeBytes() - bytes);
         direct = allocateDirect(bytes);
         if (direct == null) {
             buffer = new UnsafeBuffer(UnsafeApi.allocateMemory(bytes), bytes);

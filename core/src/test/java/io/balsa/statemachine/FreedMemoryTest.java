@@ -1,20 +1,20 @@
 package io.balsa.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
 
+import io.balsa.rig.Background;
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Slow;
-import java.io.IOException;
+import io.balsa.testing.Spin;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,15 +58,18 @@ class FreedMemoryTest {
     /** A snapshot replaces a state at once. The answers of the gateway take over the pages of a store bit by bit. */
     @Slow
     @OnlyOnLinux("/proc")
-    @ParameterizedTest
-    @CsvSource({"1024, 192", "1024, 1", "256, 1"})
-    void shouldStayWithinTheLimitWhenAnotherThreadReplacesTheBlocks(final int blockKib, final int stepMib)
+    @ParameterizedTest(name = "{0} MiB in blocks of {1} KiB, replaced in {2} steps by blocks of {3} KiB")
+    @CsvSource({"192, 1024, 1, 1024", "192, 1024, 192, 256", "192, 256, 192, 1024", "112, 1024, 1, 196608"})
+    void shouldStayWithinTheLimitWhenAnotherThreadReplacesTheBlocks(
+            final String oldMib, final String oldBlockKib, final String steps, final String newBlockKib)
             throws Exception {
         final List<String> command = ChildJvm.command(
                 List.of("-XX:MaxDirectMemorySize=" + LIMIT_BYTES, "-XX:+UseSerialGC", "-Xmx16m"),
                 FreedMemoryTest.class,
-                String.valueOf(blockKib << 10),
-                String.valueOf(stepMib * MIB));
+                oldMib,
+                oldBlockKib,
+                steps,
+                newBlockKib);
 
         final Process process =
                 new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -76,45 +79,44 @@ class FreedMemoryTest {
     }
 
     /** Replaces a state in steps, and fails if the process has then grown by more than its limit. */
-    public static void main(final String[] arguments) throws Exception {
-        final int blockBytes = Integer.parseInt(arguments[0]);
-        final int stepBytes = Integer.parseInt(arguments[1]);
+    public static void main(final String[] arguments) {
+        final int oldBytes = Integer.parseInt(arguments[0]) * MIB;
+        final int oldBlockBytes = Integer.parseInt(arguments[1]) << 10;
+        final int steps = Integer.parseInt(arguments[2]);
+        final int newBlockBytes = Integer.parseInt(arguments[3]) << 10;
         // glibc maps a block on its own, and unmaps it, only until it has freed a longer one.
         new StateMemory(2 * MIB).close();
         final long idleBytes = residentBytes();
         final Queue<StateMemory> state = new ArrayDeque<>();
         final List<StateMemory> others = new ArrayList<>();
-        CompletableFuture.runAsync(() -> {
-                    for (int bytes = 0; bytes < STATE_BYTES; bytes += blockBytes) {
-                        state.add(new StateMemory(blockBytes));
-                        if (bytes % (32 * MIB) == 0) {
-                            // A block that stays keeps glibc from giving up a whole area.
-                            others.add(new StateMemory(blockBytes));
-                        }
-                    }
-                })
-                .join();
+        Spin.join(Background.run(() -> {
+            for (int bytes = 0; bytes < oldBytes; bytes += oldBlockBytes) {
+                state.add(new StateMemory(oldBlockBytes));
+                if (bytes % (32 * MIB) == 0) {
+                    // A block that stays keeps glibc from giving up a whole area.
+                    others.add(new StateMemory(oldBlockBytes));
+                }
+            }
+        }));
 
-        for (int step = 0; step < STATE_BYTES / stepBytes; step++) {
-            for (int bytes = 0; bytes < stepBytes; bytes += blockBytes) {
+        for (int step = 0; step < steps; step++) {
+            for (int bytes = 0; bytes < oldBytes / steps; bytes += oldBlockBytes) {
                 state.remove().close();
             }
-            for (int bytes = 0; bytes < stepBytes; bytes += blockBytes) {
-                state.add(new StateMemory(blockBytes));
+            for (int bytes = 0; bytes < STATE_BYTES / steps; bytes += newBlockBytes) {
+                state.add(new StateMemory(newBlockBytes));
             }
         }
 
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (residentBytes() - idleBytes > LIMIT_BYTES && System.nanoTime() - deadlineNs < 0) {
-            Thread.sleep(10);
-        }
+        final long deadlineNs = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        Spin.poll(() -> residentBytes() - idleBytes <= LIMIT_BYTES || System.nanoTime() - deadlineNs > 0);
         assertThat(residentBytes() - idleBytes).isBetween((long) STATE_BYTES, (long) LIMIT_BYTES);
         others.forEach(StateMemory::close);
         state.forEach(StateMemory::close);
     }
 
-    private static long residentBytes() throws IOException {
-        return Files.readAllLines(Path.of("/proc/self/status")).stream()
+    private static long residentBytes() {
+        return linesOf(Path.of("/proc/self/status")).stream()
                 .filter(line -> line.startsWith("RssAnon:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
                 .sum();
