@@ -94,6 +94,7 @@ final class Leader {
     boolean tick() {
         final RaftConfig config = state.config();
         final long now = clock.now();
+        tickTransfer(config.electionTicks());
         if (now - heartbeatAtTick >= config.heartbeatTicks()) {
             heartbeatAtTick = now;
             reads.onHeartbeatDue();
@@ -108,6 +109,15 @@ final class Leader {
             tracker.progressAt(ownSlot).onHeard();
         }
         return !config.checkQuorum() || tracker.takeQuorumActive();
+    }
+
+    private void tickTransfer(final int timeoutTicks) {
+        if (transfer.isLastRoundDue(timeoutTicks)
+                && tracker.progressAt(tracker.slotOf(transfer.targetId())).state() == ProgressState.REPLICATE) {
+            transfer.onLastRoundBegun(reads.rounds().begin(false));
+            replication.oweHeartbeats();
+        }
+        transfer.tick(timeoutTicks);
     }
 
     /** Returns the tick of the next heartbeat or the next check of the quorum. */
@@ -327,11 +337,13 @@ final class Leader {
         progress.onHeard();
         progress.onReadRoundAcked(readRound);
         progress.onHeartbeatAnswered(state.lastIndex());
+        transfer.onAnswer(tracker.memberAt(slot), readRound);
     }
 
     void onUnreachable(final int slot, final int peerId) {
         tracker.progressAt(slot).onUnreachable();
         reads.onPeerUnreachable(peerId);
+        transfer.onUnreachable(peerId);
         state.retellHistory();
     }
 
@@ -410,9 +422,6 @@ final class Leader {
             // heard from this leader. So the lease is no longer safe.
             reads.forfeitLease();
             if (state.failover() != null) {
-                // Entries that follow a timeout make the target lose its election, which leaves the group without a
-                // leader.
-                // So on nodes and hosts, the catch-up of the target does not shorten the time for that election.
                 transfer.prolong();
             }
             sent = true;

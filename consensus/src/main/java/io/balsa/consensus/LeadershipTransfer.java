@@ -5,6 +5,11 @@ package io.balsa.consensus;
  * has the whole log. It then asks the follower to start an election immediately, and repeats the request with each heartbeat. If the
  * transfer does not succeed within an election timeout, the leader cancels the transfer and accepts proposals again.
  *
+ * <p>A new entry makes a target that has just started its election lose it, which leaves the group without a leader. So on nodes and hosts,
+ * the timeout starts again with the first request. After that timeout the leader stops asking and starts a <em>last round</em> of
+ * heartbeats. An answer of the target shows that it has ignored all requests, and cancels the transfer. So does a broken connection to the
+ * target, or one more timeout.
+ *
  * <p>If too few disks have room for the leader's last entries, these entries can never be committed. In that case, the caller may allow a
  * transfer to a follower that lacks these entries.
  *
@@ -21,6 +26,9 @@ final class LeadershipTransfer {
     private long startedAtTick;
     private boolean told;
     private boolean isProlonged;
+    /** The last round, or 0 before it has begun. */
+    private long lastRound;
+
     private boolean isWithoutTail;
     private int deposedForId;
     /** Target ids of the transfers that have ended but were not reported yet, in order. An id is negated if its transfer failed. */
@@ -57,6 +65,7 @@ final class LeadershipTransfer {
         clock.wake();
         told = false;
         isProlonged = false;
+        lastRound = 0;
     }
 
     /** Starts the timeout again, but only once per transfer. */
@@ -65,6 +74,27 @@ final class LeadershipTransfer {
             isProlonged = true;
             startedAtTick = clock.now();
         }
+    }
+
+    /** Returns whether the timeout that started with the first request has passed, and the last round has not begun. */
+    boolean isLastRoundDue(final int timeoutTicks) {
+        return isUnderWay() && isProlonged && lastRound == 0 && clock.now() >= dueAtTick(timeoutTicks);
+    }
+
+    void onLastRoundBegun(final long round) {
+        lastRound = round;
+        startedAtTick = clock.now();
+    }
+
+    /** Handles an answer to a heartbeat in the term of this leader. */
+    void onAnswer(final int peerId, final long round) {
+        if (peerId == targetId && lastRound != 0 && round >= lastRound) {
+            giveUp();
+        }
+    }
+
+    void onUnreachable(final int peerId) {
+        onAnswer(peerId, Long.MAX_VALUE);
     }
 
     /**
@@ -124,7 +154,7 @@ final class LeadershipTransfer {
      * @return whether the request was sent now
      */
     boolean drain(final RaftOutput output, final long term, final boolean isReady) {
-        if (!isUnderWay() || told || !isReady) {
+        if (!isUnderWay() || told || lastRound != 0 || !isReady) {
             return false;
         }
         told = output.sendTimeoutNow(targetId, term);

@@ -185,7 +185,7 @@ public class Raft {
 
     /**
      * Transfers leadership to another voter (dissertation, 3.10). Proposals are rejected during the transfer, at most for an election
-     * timeout. {@link RaftOutput#onTransferEnded} reports the end.
+     * timeout, or for three with a {@link #failover}. {@link RaftOutput#onTransferEnded} reports the end.
      *
      * @return 0, or {@link Refusal#NOT_LEADER}, {@link Refusal#NOT_A_VOTER}, {@link Refusal#WITNESS}
      */

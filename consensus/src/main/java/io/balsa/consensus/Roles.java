@@ -258,13 +258,12 @@ final class Roles {
     }
 
     private void tickAwaited() {
-        final int electionTicks = state.config().electionTicks();
-        transfer.tick(electionTicks);
         if (isLeader()) {
             if (!leader.tick()) {
                 becomeFollower(state.term(), 0);
             }
         } else {
+            transfer.tick(state.config().electionTicks());
             tickFollower();
         }
         clock.sleepUntil(dueAtTick());

@@ -190,8 +190,89 @@ class LeadershipTransferTest {
             assertThat(leader.raft().status().transferTargetId()).isEqualTo(2);
             leader.tick(1);
         }
+        leader.raft().onHeartbeatReply(2, 1, 1);
 
         assertThat(leader.raft().isLeader()).isTrue();
         assertThat(leader.raft().status().transferTargetId()).isZero();
+    }
+
+    /** The last request may be on its way, and a new entry would make the target lose its election. */
+    @Test
+    void shouldRejectProposalsAfterTheTimeoutUntilTheTargetHasIgnoredAllRequests() {
+        final ScriptedRaft leader = leaderAtTheTimeoutOfItsRequests();
+        assertThat(leader.drain()).contains("heartbeat to=2 term=1 commit=1 round=1");
+
+        leader.raft().onHeartbeatReply(2, 1, 0);
+        leader.raft().onHeartbeatReply(3, 1, 1);
+        assertThat(leader.raft().propose(1)).isEqualTo(Refusal.TRANSFERRING);
+
+        leader.raft().onHeartbeatReply(2, 1, 1);
+        assertThat(leader.drain("transfer-ended")).containsExactly("transfer-ended to=2 failed");
+        assertThat(leader.raft().propose(1)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldVoteForATargetThatCampaignsOnlyAfterTheTimeout() {
+        final ScriptedRaft leader = leaderAtTheTimeoutOfItsRequests();
+        leader.raft().propose(1);
+
+        leader.raft().onVoteRequest(2, 2, false, true, 0, 1, 1);
+        assertThat(leader.settle()).contains("vote-reply to=2 term=2 granted");
+
+        leader.raft().onHeartbeat(2, 2, 1, 0);
+        assertThat(leader.drain("transfer-ended")).containsExactly("transfer-ended to=2 succeeded");
+    }
+
+    @Test
+    void shouldWaitOneMoreTimeoutWithoutAskingWhenTheTargetIsSilent() {
+        final ScriptedRaft leader = leaderAtTheTimeoutOfItsRequests();
+
+        for (int tick = 0; tick < ELECTION_TICKS; tick++) {
+            assertThat(leader.drain("timeout-now")).isEmpty();
+            assertThat(leader.raft().propose(1)).isEqualTo(Refusal.TRANSFERRING);
+            leader.tick(1);
+        }
+
+        assertThat(leader.raft().propose(1)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldNotWaitAfterTheTimeoutWhenTheConnectionToTheTargetBreaks() {
+        final ScriptedRaft early = ScriptedRaft.settledLeader(3);
+        early.raft().failover();
+        early.raft().transferLeadership(2);
+        early.settle();
+        early.raft().onPeerUnreachable(2);
+        early.tick(ELECTION_TICKS);
+        assertThat(early.raft().propose(1)).isEqualTo(2);
+
+        final ScriptedRaft late = leaderAtTheTimeoutOfItsRequests();
+        late.raft().onPeerUnreachable(3);
+        assertThat(late.raft().propose(1)).isEqualTo(Refusal.TRANSFERRING);
+        late.raft().onPeerUnreachable(2);
+        assertThat(late.raft().propose(1)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldAskAgainWhenATransferToTheSameTargetFollowsAFailedOne() {
+        final ScriptedRaft leader = leaderAtTheTimeoutOfItsRequests();
+        leader.raft().onHeartbeatReply(2, 1, 1);
+
+        leader.raft().transferLeadership(2);
+        leader.raft().onHeartbeatReply(2, 1, 1);
+
+        assertThat(leader.drain("timeout-now")).containsExactly("timeout-now to=2 term=1");
+    }
+
+    /** Returns a leader as on nodes and hosts, which has asked node 2 for a whole election timeout. */
+    private static ScriptedRaft leaderAtTheTimeoutOfItsRequests() {
+        final ScriptedRaft leader = ScriptedRaft.settledLeader(3);
+        leader.raft().failover();
+        leader.raft().transferLeadership(2);
+        for (int tick = 0; tick < ELECTION_TICKS; tick++) {
+            leader.settle();
+            leader.tick(1);
+        }
+        return leader;
     }
 }
