@@ -6,9 +6,9 @@ package io.balsa.consensus;
  * transfer does not succeed within an election timeout, the leader cancels the transfer and accepts proposals again.
  *
  * <p>A new entry makes a target that has just started its election lose it, which leaves the group without a leader. So on nodes and hosts,
- * the timeout starts again with the first request. After that timeout the leader stops asking and starts a <em>last round</em> of
- * heartbeats. An answer of the target shows that it has ignored all requests, and cancels the transfer. So does a broken connection to the
- * target, or one more timeout.
+ * the timeout starts again with the first request. If the leader still replicates to the target after that timeout, it stops asking and
+ * starts a <em>last round</em> of heartbeats. An answer of the target shows that it has ignored all requests, and cancels the transfer. So
+ * does a broken connection to the target, or one more timeout.
  *
  * <p>If too few disks have room for the leader's last entries, these entries can never be committed. In that case, the caller may allow a
  * transfer to a follower that lacks these entries.
@@ -53,12 +53,17 @@ final class LeadershipTransfer {
         return isWithoutTail;
     }
 
-    /** @param withoutTail whether the target may take over without the last entries of the leader's log */
+    /**
+     * Starts a transfer, or joins the same one. A transfer in its last round starts again, because it no longer asks its target.
+     *
+     * @param withoutTail whether the target may take over without the last entries of the leader's log
+     */
     void start(final int target, final boolean withoutTail) {
-        if (target == targetId && withoutTail == isWithoutTail) {
+        if (target != targetId || withoutTail != isWithoutTail) {
+            giveUp();
+        } else if (lastRound == 0) {
             return;
         }
-        giveUp();
         targetId = target;
         isWithoutTail = withoutTail;
         startedAtTick = clock.now();

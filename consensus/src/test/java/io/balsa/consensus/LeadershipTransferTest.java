@@ -264,6 +264,17 @@ class LeadershipTransferTest {
         assertThat(leader.drain("timeout-now")).containsExactly("timeout-now to=2 term=1");
     }
 
+    @Test
+    void shouldAskAgainWhenTheTransferIsRequestedAgainDuringItsLastRound() {
+        final ScriptedRaft leader = leaderAtTheTimeoutOfItsRequests();
+        leader.settle();
+
+        leader.raft().transferLeadership(2);
+        leader.raft().onHeartbeatReply(2, 1, 1);
+
+        assertThat(leader.drain()).containsExactly("timeout-now to=2 term=1");
+    }
+
     /** Returns a leader as on nodes and hosts, which has asked node 2 for a whole election timeout. */
     private static ScriptedRaft leaderAtTheTimeoutOfItsRequests() {
         final ScriptedRaft leader = ScriptedRaft.settledLeader(3);

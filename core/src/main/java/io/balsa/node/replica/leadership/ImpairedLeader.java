@@ -46,7 +46,7 @@ public final class ImpairedLeader {
     /**
      * Creates the instance for one node.
      *
-     * @param ticksBetween number of ticks after which a leadership transfer counts as failed
+     * @param ticksBetween number of ticks after which the next leadership transfer starts
      * @param isPreferred whether this node is a preferred leader
      */
     public ImpairedLeader(final int nodeId, final int ticksBetween, final boolean isPreferred) {
