@@ -1,8 +1,6 @@
 package io.balsa.simulation.liveness;
 
 import io.balsa.consensus.membership.Membership;
-import io.balsa.node.NodeConfig;
-import io.balsa.node.NodeSetting;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.ForeignClient;
@@ -68,8 +66,10 @@ public final class LivenessChecker {
         while (!areAllAnswered(cluster, asked)) {
             pass(endNs, "not every client is answered");
         }
-        while (isReplacing() && !(cluster.scheduler().nowNs() >= endNs && isWindowFull())) {
+        final LearnerWindow window = new LearnerWindow();
+        while (isReplacing() && !(cluster.scheduler().nowNs() >= endNs && window.isUsedUp())) {
             pass(endNs, "a node that was replaced is no member yet");
+            window.look(leading());
         }
         cluster.stopClients();
         endNs = cluster.scheduler().nowNs() + BOUND_NS;
@@ -97,20 +97,6 @@ public final class LivenessChecker {
 
     private boolean isReplacing() {
         return cluster.machines().stream().anyMatch(SimMachine::isBeingReplaced);
-    }
-
-    /**
-     * Returns whether more entries wait than the leader may send to a member at a time. A learner then gets entries no faster than they are
-     * committed. So it cannot catch up, and must not become a voter.
-     */
-    private boolean isWindowFull() {
-        final SteppedNode leading = leading();
-        if (leading == null) {
-            return false;
-        }
-        final NodeConfig config = leading.node().config();
-        return leading.raft().lastIndex() - leading.raft().commitIndex()
-                > config.get(NodeSetting.INFLIGHT_MAX) * config.get(NodeSetting.APPEND_MAX_ENTRIES);
     }
 
     /** Checks that the leader answers each kind of request. */
