@@ -30,7 +30,8 @@ final class LeadershipTransfer {
     private long lastRound;
 
     private boolean isWithoutTail;
-    private int deposedForId;
+    /** Whether this node has lost its leadership during the transfer, and waits to learn the next leader. */
+    private boolean isDeposed;
     /** Target ids of the transfers that have ended but were not reported yet, in order. An id is negated if its transfer failed. */
     private int[] ended = NONE;
 
@@ -41,11 +42,11 @@ final class LeadershipTransfer {
     }
 
     boolean isUnderWay() {
-        return targetId != 0;
+        return targetId() != 0;
     }
 
     int targetId() {
-        return targetId;
+        return isDeposed ? 0 : targetId;
     }
 
     /** Returns whether the target may take over without the last entries of the leader's log. */
@@ -59,7 +60,7 @@ final class LeadershipTransfer {
      * @param withoutTail whether the target may take over without the last entries of the leader's log
      */
     void start(final int target, final boolean withoutTail) {
-        if (target != targetId || withoutTail != isWithoutTail) {
+        if (target != targetId() || withoutTail != isWithoutTail) {
             giveUp();
         } else if (lastRound == 0) {
             return;
@@ -93,7 +94,7 @@ final class LeadershipTransfer {
 
     /** Handles an answer to a heartbeat in the term of this leader. */
     void onAnswer(final int peerId, final long round) {
-        if (peerId == targetId && lastRound != 0 && round >= lastRound) {
+        if (peerId == targetId() && lastRound != 0 && round >= lastRound) {
             giveUp();
         }
     }
@@ -110,15 +111,9 @@ final class LeadershipTransfer {
         told = false;
     }
 
-    /** Cancels the current transfer, because it took too long or the target is no longer a voter. */
+    /** Cancels the current transfer, also one that waits for the next leader: its target may never win the election. */
     void giveUp() {
-        if (targetId != 0) {
-            remember(targetId, false);
-            targetId = 0;
-        }
-        // An earlier transfer may still be waiting until the next leader is known. Count that transfer as failed.
-        // Otherwise it could wait forever if its target did not win the election.
-        onLeaderKnown(0);
+        end(false);
     }
 
     /** Handles a transfer whose target is this leader itself. The transfer succeeds immediately. */
@@ -129,7 +124,7 @@ final class LeadershipTransfer {
 
     /** Returns the tick at which the transfer is cancelled, or the maximum value if there is no transfer. */
     long dueAtTick(final int timeoutTicks) {
-        return isUnderWay() || deposedForId != 0 ? startedAtTick + timeoutTicks : Long.MAX_VALUE;
+        return targetId != 0 ? startedAtTick + timeoutTicks : Long.MAX_VALUE;
     }
 
     void tick(final int timeoutTicks) {
@@ -140,16 +135,14 @@ final class LeadershipTransfer {
 
     /** Handles the loss of leadership. The id of the next leader will later show whether the transfer was successful. */
     void onDeposed() {
-        deposedForId = targetId;
+        isDeposed = targetId != 0;
         startedAtTick = clock.now();
-        targetId = 0;
     }
 
     /** Ends the transfer for which this node gave up leadership. The transfer succeeded if the new leader is the target of the transfer. */
     void onLeaderKnown(final int leaderId) {
-        if (deposedForId != 0) {
-            remember(deposedForId, leaderId == deposedForId);
-            deposedForId = 0;
+        if (isDeposed) {
+            end(leaderId == targetId);
         }
     }
 
@@ -176,6 +169,14 @@ final class LeadershipTransfer {
         }
         endedCount = 0;
         return true;
+    }
+
+    private void end(final boolean succeeded) {
+        if (targetId != 0) {
+            remember(targetId, succeeded);
+        }
+        targetId = 0;
+        isDeposed = false;
     }
 
     private void remember(final int target, final boolean succeeded) {
