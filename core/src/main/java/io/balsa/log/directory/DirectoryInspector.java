@@ -138,6 +138,10 @@ public final class DirectoryInspector {
                         found.set(term);
                     }
                 });
+                if (found.get() == 0 && !disk.exists(segment.file())) {
+                    throw new StorageException(
+                            "the log has changed while it was read: removed=" + segment.file() + "; try again");
+                }
             }
         }
         return found.get();

@@ -137,7 +137,7 @@ public final class LogInspector {
             final List<Path> found = new ArrayList<>();
             for (final Path file : disk.list(directory)) {
                 if (SegmentLayout.sequence(file.getFileName().toString()) >= inspector.firstSegment) {
-                    final long firstIndex = SegmentHeader.firstIndexOf(disk, file);
+                    final long firstIndex = firstIndexUnlessRemoved(disk, file);
                     if (firstIndex > 0 && firstIndex <= fromIndex) {
                         found.clear();
                     }
@@ -152,9 +152,17 @@ public final class LogInspector {
         }
     }
 
+    private static long firstIndexUnlessRemoved(final Disk disk, final Path file) throws IOException {
+        try {
+            return SegmentHeader.firstIndexOf(disk, file);
+        } catch (final NoSuchFileException e) {
+            return 0;
+        }
+    }
+
     /**
      * Passes the valid entries of one segment to the consumer. Ends at the first entry that is incomplete, does not follow the previous
-     * one, or is being removed.
+     * one, or is being removed. A segment that a running node has removed has no entries.
      *
      * @throws StorageException if the file cannot be read or is not a segment
      */
@@ -182,6 +190,8 @@ public final class LogInspector {
                         at,
                         EntryFrame.length(buffer, at) - EntryFrame.HEADER_LENGTH);
             }
+        } catch (final NoSuchFileException e) {
+            // The caller notices that entries are missing.
         } catch (final IOException e) {
             throw StorageException.of("segment cannot be read", file, e);
         }

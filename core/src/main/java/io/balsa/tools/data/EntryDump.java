@@ -10,6 +10,8 @@ import io.balsa.log.shared.GroupSummary;
 import io.balsa.log.shared.StoredLog;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -29,6 +31,7 @@ final class EntryDump {
 
     private long printed;
     private boolean more;
+    private boolean hasGap;
 
     /**
      * Creates a dump.
@@ -43,18 +46,34 @@ final class EntryDump {
     }
 
     /**
-     * Prints entries.
+     * Prints entries. If a running node removes the next ones meanwhile, continues at the new start of its log.
      *
      * @param fromIndex index of the first entry, inclusive
      * @param toIndex index of the last entry, inclusive
      */
     void print(final Disk disk, final Path dataDirectory, final long fromIndex, final long toIndex) {
         printHeadings();
-        for (final Path segment : LogInspector.segmentsFrom(
-                disk, dataDirectory, fromIndex, () -> DataReport.newestSnapshotIn(disk, dataDirectory))) {
+        final Supplier<List<Path>> segments = () -> LogInspector.segmentsFrom(
+                disk, dataDirectory, fromIndex, () -> DataReport.newestSnapshotIn(disk, dataDirectory));
+        List<Path> left = segments.get();
+        while (!left.isEmpty() && nextIndex <= toIndex && !more) {
+            final Path lastRead = printSegments(disk, left, fromIndex, toIndex);
+            left = segments.get();
+            if (!left.isEmpty() && left.get(0).compareTo(lastRead) <= 0) {
+                return;
+            }
+        }
+    }
+
+    /** Prints entries until a segment does not continue the one before. Returns the last segment that did, or else the first one. */
+    private Path printSegments(final Disk disk, final List<Path> segments, final long fromIndex, final long toIndex) {
+        final long startIndex = nextIndex;
+        Path lastRead = segments.get(0);
+        for (final Path segment : segments) {
             final long expected = nextIndex;
             LogInspector.forEachEntry(disk, segment, (index, term, type, buffer, frameOffset, payloadLength) -> {
-                if (nextIndex == 0 || index == nextIndex) {
+                if (index == nextIndex || (nextIndex == startIndex && index > nextIndex)) {
+                    hasGap |= printed > 0 && index != nextIndex;
                     nextIndex = index + 1;
                     if (index >= fromIndex && index <= toIndex) {
                         onEntry(index, term, type, buffer, frameOffset, payloadLength);
@@ -62,9 +81,11 @@ final class EntryDump {
                 }
             });
             if (nextIndex == expected || nextIndex > toIndex || more) {
-                return;
+                break;
             }
+            lastRead = segment;
         }
+        return lastRead;
     }
 
     /** Prints entries of a group in a shared log. */
@@ -101,6 +122,11 @@ final class EntryDump {
     /** Returns whether there were more entries than the limit. */
     boolean hasMore() {
         return more;
+    }
+
+    /** Returns whether a running node has removed entries before they could be printed. */
+    boolean hasGap() {
+        return hasGap;
     }
 
     private void onEntry(

@@ -259,7 +259,8 @@ class CertificateUsersTest {
             ann.put(VALUE, new byte[2000]);
         }
         snapshot();
-        Spin.until(() -> status().firstIndex() > oldIndex);
+        // The status shows the new start of the log before the files do.
+        Spin.until(() -> !log("dump", data.toString()).contains("shop/1"));
         ann.put(KEY, VALUE);
         bob.put(KEY, VALUE);
 

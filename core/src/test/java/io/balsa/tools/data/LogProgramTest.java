@@ -2,6 +2,7 @@ package io.balsa.tools.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,6 +20,9 @@ import io.balsa.kv.protocol.KvRequestLayout;
 import io.balsa.kv.tools.data.StoreLog;
 import io.balsa.kv.tools.data.StoreService;
 import io.balsa.log.directory.DataDirectory;
+import io.balsa.log.directory.DirectoryInspector;
+import io.balsa.log.directory.LogInspection;
+import io.balsa.log.directory.NewestSnapshot;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
 import io.balsa.log.state.ReplicaFiles;
@@ -43,6 +47,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -65,7 +70,13 @@ class LogProgramTest {
     private final Disk disk = new FileDisk();
     private final StringWriter errors = new StringWriter();
     private final StringWriter help = new StringWriter();
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private Runnable afterWrite = () -> {};
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream() {
+        @Override
+        public void flush() {
+            afterWrite.run();
+        }
+    };
     private NanoClock clock = () -> 0;
     private Path data = Path.of("");
 
@@ -171,6 +182,48 @@ class LogProgramTest {
             assertThat(printed(1, "repair")).isEmpty();
             assertThat(errors.toString()).contains("data directory is in use by a running process");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 0", "Lisbon, 2", "k20, 20", "k40, 40"})
+    void shouldContinueADumpAtTheNewStartWhenTheNodeRemovesOldEntries(final String printedFirst, final long seenIndex) {
+        try (DataDirectory directory = DataDirectory.open(disk, data, 77, 1, 0xabc, SIZES);
+                SegmentedLog log = directory.openLog()) {
+            afterWrite = () -> {
+                if (output.toString(UTF_8).contains(printedFirst)) {
+                    log.compactPrefix(LAST_INDEX);
+                    while (log.prepare()) {
+                        // Each call does one step.
+                    }
+                }
+            };
+
+            final List<Long> indexes = printed(0, "dump")
+                    .lines()
+                    .skip(1)
+                    .map(line -> Long.valueOf(line.substring(0, 12).strip()))
+                    .toList();
+
+            assertThat(segment(3)).doesNotExist();
+            assertThat(indexes).isSorted().doesNotHaveDuplicates();
+            assertThat(indexes)
+                    .containsAll(LongStream.rangeClosed(1, LAST_INDEX)
+                            .filter(index -> index <= seenIndex || index >= log.firstIndex())
+                            .boxed()
+                            .toList());
+            final boolean hasGap = indexes.size() <= LAST_INDEX - indexes.get(0);
+            assertThat(errors.toString().contains("removed entries")).isEqualTo(hasGap);
+        }
+    }
+
+    @Test
+    void shouldNotTakeARemovedSegmentForALogWithoutTheEntry() throws IOException {
+        final LogInspection log = DirectoryInspector.inspect(disk, data, () -> NewestSnapshot.NONE, bytes -> {})
+                .log();
+        Files.delete(segment(1));
+
+        assertThatThrownBy(() -> DirectoryInspector.termAt(disk, log, 4))
+                .hasMessageContaining("the log has changed while it was read");
     }
 
     @Test
