@@ -190,10 +190,10 @@ public final class LogInspector {
                         at,
                         EntryFrame.length(buffer, at) - EntryFrame.HEADER_LENGTH);
             }
-        } catch (final NoSuchFileException e) {
-            // The caller notices that entries are missing.
         } catch (final IOException e) {
-            throw StorageException.of("segment cannot be read", file, e);
+            if (!(e instanceof NoSuchFileException) || disk.isTaken(file)) {
+                throw StorageException.of("segment cannot be read", file, e);
+            }
         }
     }
 

@@ -31,7 +31,7 @@ final class EntryDump {
 
     private long printed;
     private boolean more;
-    private boolean hasGap;
+    private boolean isOvertaken;
 
     /**
      * Creates a dump.
@@ -56,12 +56,13 @@ final class EntryDump {
         final Supplier<List<Path>> segments = () -> LogInspector.segmentsFrom(
                 disk, dataDirectory, fromIndex, () -> DataReport.newestSnapshotIn(disk, dataDirectory));
         List<Path> left = segments.get();
-        while (!left.isEmpty() && nextIndex <= toIndex && !more) {
+        while (!left.isEmpty()) {
             final Path lastRead = printSegments(disk, left, fromIndex, toIndex);
-            left = segments.get();
-            if (!left.isEmpty() && left.get(0).compareTo(lastRead) <= 0) {
+            left = more || nextIndex > toIndex ? List.of() : segments.get();
+            if (left.isEmpty() || left.get(0).compareTo(lastRead) <= 0) {
                 return;
             }
+            isOvertaken |= printed > 0 && printed < limit;
         }
     }
 
@@ -73,7 +74,6 @@ final class EntryDump {
             final long expected = nextIndex;
             LogInspector.forEachEntry(disk, segment, (index, term, type, buffer, frameOffset, payloadLength) -> {
                 if (index == nextIndex || (nextIndex == startIndex && index > nextIndex)) {
-                    hasGap |= printed > 0 && index != nextIndex;
                     nextIndex = index + 1;
                     if (index >= fromIndex && index <= toIndex) {
                         onEntry(index, term, type, buffer, frameOffset, payloadLength);
@@ -124,9 +124,9 @@ final class EntryDump {
         return more;
     }
 
-    /** Returns whether a running node has removed entries before they could be printed. */
-    boolean hasGap() {
-        return hasGap;
+    /** Returns whether a running node has removed the entries at which the dump had arrived. */
+    boolean isOvertaken() {
+        return isOvertaken;
     }
 
     private void onEntry(

@@ -161,7 +161,7 @@ public final class LogProgram {
                     }
                 },
                 archive -> dump.printArchived(disk, archive.fullestNode().folder(), fromIndex, toIndex));
-        printNote(dump.hasGap() ? "the node has removed entries during the dump, so the indexes have a gap" : null);
+        printNote(dump.isOvertaken() ? "the node has removed entries during the dump, so some may be missing" : null);
         printNote(dump.hasMore() ? "there are more entries; print them with --from or --limit" : null);
         return exitCode;
     }

@@ -192,9 +192,7 @@ class LogProgramTest {
             afterWrite = () -> {
                 if (output.toString(UTF_8).contains(printedFirst)) {
                     log.compactPrefix(LAST_INDEX);
-                    while (log.prepare()) {
-                        // Each call does one step.
-                    }
+                    prepareAll(log);
                 }
             };
 
@@ -213,6 +211,39 @@ class LogProgramTest {
                             .toList());
             final boolean hasGap = indexes.size() <= LAST_INDEX - indexes.get(0);
             assertThat(errors.toString().contains("removed entries")).isEqualTo(hasGap);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dump, true", "dump --limit 2, false"})
+    void shouldSayThatADumpLacksEntriesWhenASnapshotEmptiesTheLog(final String line, final boolean lacksEntries) {
+        try (DataDirectory directory = DataDirectory.open(disk, data, 77, 1, 0xabc, SIZES);
+                SegmentedLog log = directory.openLog()) {
+            afterWrite = () -> {
+                if (output.toString(UTF_8).contains("Lisbon") && log.lastIndex() == LAST_INDEX) {
+                    log.reset(500, 3);
+                    prepareAll(log);
+                }
+            };
+
+            assertThat(printed(0, line)).doesNotContain("k40");
+            assertThat(errors.toString().contains("removed entries")).isEqualTo(lacksEntries);
+        }
+    }
+
+    @Test
+    void shouldFailADumpWhenASegmentIsALinkWithoutATarget() throws IOException {
+        Files.delete(segment(2));
+        Files.createSymbolicLink(segment(2), folder.resolve("unmounted"));
+
+        printed(1, "dump");
+
+        assertThat(errors.toString()).contains("segment cannot be read");
+    }
+
+    private static void prepareAll(final SegmentedLog log) {
+        for (int step = 0; log.prepare(); step++) {
+            assertThat(step).isLessThan(1000);
         }
     }
 
