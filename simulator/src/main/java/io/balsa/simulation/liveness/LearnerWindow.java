@@ -19,35 +19,40 @@ final class LearnerWindow {
     /** By how many entries learners have fallen behind while their windows were full, less those that they have made up. */
     private long fallenBehind;
 
-    private boolean isQueueLonger;
-
     void look(final @Nullable SteppedNode leader) {
+        if (leader == null) {
+            look(Map.of(), 0);
+            return;
+        }
+        final Map<Integer, Progress> learners = new HashMap<>();
+        for (final int learnerId : leader.raft().membership().learners()) {
+            learners.put(
+                    learnerId,
+                    leader.raft().progressAt(leader.raft().membership().slotOf(learnerId)));
+        }
+        look(learners, leader.raft().lastIndex());
+    }
+
+    void look(final Map<Integer, Progress> learners, final long lastIndex) {
         final Map<Integer, Long> earlier = lags;
-        lags = leader == null ? Map.of() : lagsWithFullWindow(leader);
-        lags.forEach((learnerId, lag) -> fallenBehind += lag - earlier.getOrDefault(learnerId, lag));
-        isQueueLonger =
-                leader != null && leader.raft().lastIndex() - leader.raft().commitIndex() > entriesOf(leader);
+        lags = new HashMap<>();
+        learners.forEach((learnerId, progress) -> {
+            if (progress.state() == ProgressState.REPLICATE && progress.isInflightFull()) {
+                final long lag = lastIndex - progress.matchIndex();
+                lags.put(learnerId, lag);
+                fallenBehind += lag - earlier.getOrDefault(learnerId, lag);
+            }
+        });
     }
 
     /** Entries queue up if commits need the window of a voter. A leader that commits alone outruns its learner instead. */
-    boolean isUsedUp() {
-        return isQueueLonger || fallenBehind > 0;
+    boolean isUsedUp(final @Nullable SteppedNode leader) {
+        return fallenBehind > 0 || (leader != null && isQueueLongerThanWindow(leader));
     }
 
-    private static Map<Integer, Long> lagsWithFullWindow(final SteppedNode leader) {
-        final Map<Integer, Long> lags = new HashMap<>();
-        for (final int learnerId : leader.raft().membership().learners()) {
-            final Progress progress =
-                    leader.raft().progressAt(leader.raft().membership().slotOf(learnerId));
-            if (progress.state() == ProgressState.REPLICATE && progress.isInflightFull()) {
-                lags.put(learnerId, leader.raft().lastIndex() - progress.matchIndex());
-            }
-        }
-        return lags;
-    }
-
-    private static long entriesOf(final SteppedNode leader) {
+    private static boolean isQueueLongerThanWindow(final SteppedNode leader) {
         final NodeConfig config = leader.node().config();
-        return config.get(NodeSetting.INFLIGHT_MAX) * config.get(NodeSetting.APPEND_MAX_ENTRIES);
+        return leader.raft().lastIndex() - leader.raft().commitIndex()
+                > config.get(NodeSetting.INFLIGHT_MAX) * config.get(NodeSetting.APPEND_MAX_ENTRIES);
     }
 }

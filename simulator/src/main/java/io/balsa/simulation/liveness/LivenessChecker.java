@@ -67,7 +67,7 @@ public final class LivenessChecker {
             pass(endNs, "not every client is answered");
         }
         final LearnerWindow window = new LearnerWindow();
-        while (isReplacing() && !(cluster.scheduler().nowNs() >= endNs && window.isUsedUp())) {
+        while (isReplacing() && !(cluster.scheduler().nowNs() >= endNs && window.isUsedUp(leading()))) {
             pass(endNs, "a node that was replaced is no member yet");
             window.look(leading());
         }
