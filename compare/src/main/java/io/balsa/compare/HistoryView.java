@@ -42,7 +42,7 @@ public final class HistoryView {
             names = "--fingerprint",
             paramLabel = "F",
             description = "Show the machine with this fingerprint. A part of the fingerprint is enough. Default: this"
-                    + " machine, but all machines on the HTML page.")
+                    + " machine, or the only machine that has a history. The HTML page shows all machines.")
     private @Nullable String fingerprint;
 
     @Option(names = "--dirty", description = "Also show measurements of work trees with uncommitted changes.")
@@ -66,11 +66,7 @@ public final class HistoryView {
                         .map(record -> isAcrossMachines ? onAnyMachine(record) : record)
                         .toList();
         final Predicate<String> wanted = pattern().asPredicate();
-        final String machine = isAcrossMachines
-                ? ANY
-                : fingerprint == null
-                        ? EnvironmentReader.read(home, home, List.of()).fingerprint()
-                        : fingerprint;
+        final String machine = isAcrossMachines ? ANY : fingerprint == null ? defaultMachine(home, all) : fingerprint;
         final Ancestry ancestry = Ancestry.of(new Git(home), all);
         final List<MetricHistory> shown = MetricHistory.of(on(machine, all), wanted, ancestry);
         for (final MetricHistory history : shown) {
@@ -98,6 +94,19 @@ public final class HistoryView {
         final List<HistoryRecord> clean = new HistoryFile(results)
                 .read().stream().filter(record -> !record.dirty()).toList();
         return HistoryPage.write(results, MetricHistory.of(clean, metric -> true, Ancestry.of(new Git(home), clean)));
+    }
+
+    /** Returns this machine, unless the whole history is from one other machine, such as a runner of the CI. Then it prints a note. */
+    private static String defaultMachine(final Path home, final List<HistoryRecord> records) throws IOException {
+        final String here = EnvironmentReader.read(home, home, List.of()).fingerprint();
+        final List<String> known =
+                records.stream().map(HistoryRecord::fingerprint).distinct().toList();
+        if (known.size() != 1 || known.contains(here)) {
+            return here;
+        }
+        System.out.println(
+                "this machine has no history, so another one is shown: this=" + here + ", shown=" + known.get(0));
+        return known.get(0);
     }
 
     private static HistoryRecord onAnyMachine(final HistoryRecord one) {

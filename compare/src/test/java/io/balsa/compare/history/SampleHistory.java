@@ -102,7 +102,7 @@ public final class SampleHistory {
     }
 
     /** Returns a measurement. */
-    static HistoryRecord record(
+    public static HistoryRecord record(
             final int commit, final Kind kind, final String machine, final boolean dirty, final List<Figure> figures) {
         final Instant committedAt = Instant.parse("2026-11-01T12:00:00Z").plusSeconds(86_400L * commit);
         final @Nullable String profile = kind == Kind.RUN ? "quick" : null;
