@@ -2,7 +2,6 @@ package inmemory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.raw.ConfChange;
@@ -24,12 +23,12 @@ import java.util.TreeSet;
 public final class FiveNodes {
     record Node(RawNode raft, MemoryStorage storage, List<String> words) {}
 
-    final Map<Integer, Node> nodes = new TreeMap<>();
-    final Set<Integer> stopped = new TreeSet<>();
+    final Map<Long, Node> nodes = new TreeMap<>();
+    final Set<Long> stopped = new TreeSet<>();
     private final Queue<Message> network = new ArrayDeque<>();
 
     FiveNodes() {
-        for (int id = 1; id <= 5; id++) {
+        for (long id = 1; id <= 5; id++) {
             // Nodes that join later also start with the first members. The log brings them up to date.
             final MemoryStorage storage = new MemoryStorage(Membership.ofVoters(1, 2, 3));
             final RawNode raft = RawNode.builder(id).build(storage);
@@ -44,8 +43,8 @@ public final class FiveNodes {
 
     void run() {
         // Any member takes proposals: a follower forwards them to its leader.
-        final RawNode raft = nodes.get(3).raft;
-        nodes.get(1).raft.campaign();
+        final RawNode raft = nodes.get(3L).raft;
+        nodes.get(1L).raft.campaign();
         settle("elected", raft);
 
         raft.propose("one".getBytes(UTF_8));
@@ -61,8 +60,8 @@ public final class FiveNodes {
         settle("replaced", raft);
 
         // The others may need the vote of a removed node until they know of the removal. So ask the leader.
-        final RawNode leader = nodes.get(raft.status().leaderId()).raft;
-        for (final int id : List.of(1, 2)) {
+        final RawNode leader = nodes.get(raft.leaderId()).raft;
+        for (final long id : List.of(1L, 2L)) {
             if (leader.mayStop(id)) {
                 stopped.add(id);
                 System.out.println("stopped node " + id);
@@ -85,15 +84,14 @@ public final class FiveNodes {
             });
             while (!network.isEmpty()) {
                 final Message message = network.remove();
-                if (!stopped.contains(message.to())) {
-                    final Node receiver = nodes.get(message.to());
+                if (!stopped.contains(message.toId())) {
+                    final Node receiver = nodes.get(message.toId());
                     receiver.raft.step(message);
                     handleReady(receiver);
                 }
             }
         }
-        final RaftStatus status = observer.status();
-        System.out.println(step + ": leader=" + status.leaderId() + " " + status.membership());
+        System.out.println(step + ": leader=" + observer.leaderId() + " " + observer.membership());
     }
 
     /** Sends, stores and applies. No node compacts its log, so no batch contains a snapshot. */

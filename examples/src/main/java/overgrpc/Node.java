@@ -165,10 +165,10 @@ public final class Node implements Transport.Listener {
 
     private void report(final Message message, final boolean hasArrived) {
         if (message.type() == MessageType.SNAPSHOT) {
-            raft.reportSnapshot(message.to(), hasArrived);
+            raft.reportSnapshot(message.toId(), hasArrived);
         }
         if (!hasArrived) {
-            raft.reportUnreachable(message.to());
+            raft.reportUnreachable(message.toId());
         }
     }
 

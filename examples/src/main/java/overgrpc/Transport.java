@@ -61,7 +61,7 @@ final class Transport implements AutoCloseable {
             .setResponseMarshaller(new Marshaller<>(bytes -> bytes, bytes -> bytes))
             .build();
 
-    private final Map<Integer, Peer> peers = new HashMap<>();
+    private final Map<Long, Peer> peers = new HashMap<>();
     private final Listener listener;
     private final Server server;
 
@@ -78,7 +78,7 @@ final class Transport implements AutoCloseable {
                 .start();
         for (int id = 1; id <= ports.size(); id++) {
             if (id != nodeId) {
-                peers.put(id, new Peer(ports.get(id - 1)));
+                peers.put((long) id, new Peer(ports.get(id - 1)));
             }
         }
         peers.values().forEach(peer -> peer.sender.start());
@@ -86,7 +86,7 @@ final class Transport implements AutoCloseable {
 
     /** Queues a message without blocking. Returns false if the peer is unknown, or if its queue is full. */
     boolean trySend(final Message message) {
-        final Peer peer = peers.get(message.to());
+        final Peer peer = peers.get(message.toId());
         return peer != null && peer.queue.offer(message);
     }
 

@@ -14,13 +14,13 @@ class FiveNodesTest {
 
         example.run();
 
-        for (int id = 3; id <= 5; id++) {
+        for (long id = 3; id <= 5; id++) {
             final FiveNodes.Node node = example.nodes.get(id);
             assertEquals(List.of("one", "two", "three"), node.words());
             assertEquals(Membership.ofVoters(3, 4, 5), node.raft().status().membership());
         }
-        assertEquals(Set.of(1, 2), example.stopped);
-        assertEquals(List.of("one", "two"), example.nodes.get(1).words());
-        assertEquals(List.of("one", "two"), example.nodes.get(2).words());
+        assertEquals(Set.of(1L, 2L), example.stopped);
+        assertEquals(List.of("one", "two"), example.nodes.get(1L).words());
+        assertEquals(List.of("one", "two"), example.nodes.get(2L).words());
     }
 }

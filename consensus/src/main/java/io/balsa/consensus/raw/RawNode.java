@@ -57,10 +57,7 @@ public final class RawNode {
     private long advancedNumber;
     private @Nullable Ready openReady;
 
-    /**
-     * Like {@link #builder}, with two other defaults: the node logs at level DEBUG, and has no {@link RawNodeBuilder#maxUnappliedBytes}. So
-     * it needs no {@link #onApplied}, but a slow state machine on another thread has no brake.
-     */
+    /** Creates a node with the default limits of {@link #builder}. It logs at level DEBUG. */
     public RawNode(final RaftConfig config, final Storage storage) {
         this(new RawNodeBuilder(config), storage);
     }

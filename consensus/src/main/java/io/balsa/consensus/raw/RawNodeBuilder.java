@@ -36,7 +36,6 @@ public final class RawNodeBuilder {
     RawNodeBuilder(final RaftConfig config) {
         nodeId = config.nodeId();
         this.config = config;
-        maxUnappliedBytes = Long.MAX_VALUE;
         logLevel = Level.DEBUG;
     }
 

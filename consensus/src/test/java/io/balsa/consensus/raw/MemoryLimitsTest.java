@@ -94,9 +94,31 @@ class MemoryLimitsTest {
     }
 
     @Test
-    void shouldNeedNoReportsAfterTheConstructorWithoutABuilder() {
-        final TestNode node =
-                new TestNode(RaftConfig.builder(1).maxUncommittedBytes(1).build(), Membership.ofVoters(1));
+    void shouldLimitUnappliedBytesAfterTheConstructorWithoutABuilder() {
+        final TestNode node = new TestNode(RaftConfig.builder(1).build(), Membership.ofVoters(1));
+        node.raw.campaign();
+        node.work();
+        final byte[] large = new byte[1 << 20];
+
+        int delivered = 0;
+        for (int i = 0; i < 20; i++) {
+            node.raw.propose(large);
+            while (node.raw.hasReady()) {
+                delivered += node.take().committedEntries().size();
+                node.write();
+            }
+        }
+
+        assertThat(delivered).isEqualTo(16);
+        node.raw.onApplied(17);
+        assertThat(takeAll(node)).containsExactly(3, 1);
+    }
+
+    @Test
+    void shouldNeedNoReportsWithoutALimitForUnappliedBytes() {
+        final RawNodeBuilder settings =
+                RawNode.builder(1).raft(config -> config.maxUncommittedBytes(1)).maxUnappliedBytes(Long.MAX_VALUE);
+        final TestNode node = new TestNode(settings::build, Membership.ofVoters(1));
         node.raw.campaign();
         node.work();
         final byte[] large = new byte[1 << 20];
