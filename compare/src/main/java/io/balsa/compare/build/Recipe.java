@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -38,6 +39,16 @@ public final class Recipe {
     private Recipe(final List<String> choices, final Steps steps) {
         this.choices = choices;
         this.steps = steps;
+    }
+
+    /** Returns the recipe for the Gradle or Maven project in a folder, if Maven has not started this program; empty if there is no such project. */
+    public static Optional<Recipe> ofProject(final Path root, final List<String> options, final String version) {
+        if (Stream.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
+                .map(root::resolve)
+                .anyMatch(Files::exists)) {
+            return Optional.of(ofGradle(options));
+        }
+        return Files.exists(root.resolve("pom.xml")) ? Optional.of(ofOwnMaven(options, version)) : Optional.empty();
     }
 
     /**
