@@ -17,7 +17,7 @@ class CompareCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "ab . --jdk-b x|--new-jdk: not a JDK",
+                "compare . --new-jdk x|--new-jdk: not a JDK",
                 "compare . --load --iterations 3|--iterations does not work with --load",
                 "compare --save a --new-jvm-arg=-Xint|takes no --new-jdk or --new-jvm-arg",
                 "compare . --allocation warn|found=warn",
@@ -31,9 +31,9 @@ class CompareCommandTest {
                 "compare --base main appendd|no such benchmark",
                 "compare main --exclude .|all benchmarks are excluded",
                 "compare main . append --load|takes no benchmarks",
-                "ab . --load --flames|--flames does not work with --load",
-                "ab . --load --jdk-a x|--old-jdk: not a JDK",
-                "ab . --load --profile-b nowhere|nowhere",
+                "compare . --load --flames|--flames does not work with --load",
+                "compare . --load --old-jdk x|--old-jdk: not a JDK",
+                "compare . --load --profile-b nowhere|nowhere",
                 "aa --load --loads=closed-0|closed-256,open-5000",
                 "aa --load --loads=open-5,|closed-256,open-5000",
                 "aa --load --loads=|no load to compare"

@@ -34,7 +34,7 @@ class MainTest {
 
     @Test
     void shouldRequireOnlySettingsWithoutDefaultWhenAllAreMissing() {
-        assertThat(run("ab")).isEqualTo(Main.EXIT_USAGE);
+        assertThat(run("compare")).isEqualTo(Main.EXIT_USAGE);
         assertThat(run("bisect")).isEqualTo(Main.EXIT_USAGE);
 
         assertThat(said.toString())
@@ -93,7 +93,7 @@ class MainTest {
         final CommandLine command = Main.commandLine().setOut(new PrintWriter(said));
 
         assertThat(Main.run(command, "--version")).isZero();
-        assertThat(Main.run(command, "ab", "--version")).isZero();
+        assertThat(Main.run(command, "compare", "--version")).isZero();
 
         assertThat(said.toString().lines()).hasSize(2).allMatch(line -> line.startsWith("bench "));
     }
@@ -112,7 +112,7 @@ class MainTest {
 
     /** After an inconclusive comparison, the output recommends these options. */
     @ParameterizedTest
-    @ValueSource(strings = {"ab", "gate", "run"})
+    @ValueSource(strings = {"compare", "gate", "run"})
     void shouldTakeTheOptionsThatAnUncertainComparisonAdvises(final String command) {
         assertThat(Main.commandLine().getSubcommands().get(command))
                 .satisfies(
