@@ -170,6 +170,9 @@ public final class ComparisonDirectory {
         if (!comparison.has("cutShort")) {
             comparison.put("cutShort", hasProblem(comparison, "cut short"));
         }
+        if (!comparison.has("scope")) {
+            comparison.putNull("scope");
+        }
         for (final String arm : List.of("armA", "armB")) {
             if (comparison.path(arm).path("environment") instanceof ObjectNode environment) {
                 EnvironmentFile.fillIn(environment);

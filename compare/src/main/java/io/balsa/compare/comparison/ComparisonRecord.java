@@ -2,6 +2,7 @@ package io.balsa.compare.comparison;
 
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.reach.Scope;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.LateTurns;
 import io.balsa.compare.verdict.Question;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a comparison, saved as {@code comparison.json} beside its forks. The file exists from the start, at first without verdicts.
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
  * @param problems why the comparison is invalid, one reason per line; empty if it is valid
  * @param remarks notes for the reader of the verdicts, one per line
  * @param cutShort whether the comparison was killed; the verdicts then use only the forks that had ended
+ * @param scope what the comparison covers; null for clusters, and in old records
  */
 public record ComparisonRecord(
         int schemaVersion,
@@ -46,7 +49,8 @@ public record ComparisonRecord(
         List<AllocationChange> allocations,
         List<String> problems,
         List<String> remarks,
-        boolean cutShort) {
+        boolean cutShort,
+        @Nullable Scope scope) {
     /** The format version that this program writes. */
     public static final int SCHEMA_VERSION = 1;
 
@@ -56,9 +60,53 @@ public record ComparisonRecord(
     /** A part of each remark about benchmarks that only one build can run. */
     public static final String NOT_COMPARED = "not compared, because ";
 
+    /** Creates a record without a scope. */
+    public ComparisonRecord(
+            final int schemaVersion,
+            final String id,
+            final Kind kind,
+            final String startedAt,
+            final Question question,
+            final double elapsedSeconds,
+            final int blocks,
+            final Map<String, String> settings,
+            final ArmRecord armA,
+            final ArmRecord armB,
+            final List<Verdict> verdicts,
+            final List<AllocationChange> allocations,
+            final List<String> problems,
+            final List<String> remarks,
+            final boolean cutShort) {
+        this(
+                schemaVersion,
+                id,
+                kind,
+                startedAt,
+                question,
+                elapsedSeconds,
+                blocks,
+                settings,
+                armA,
+                armB,
+                verdicts,
+                allocations,
+                problems,
+                remarks,
+                cutShort,
+                null);
+    }
+
+    /** Returns whether the change is known to affect no benchmark. The comparison then passes without forks and verdicts. */
+    public boolean needsNoFork() {
+        return scope != null && scope.needsNoFork();
+    }
+
     /** Returns whether no benchmark runs in both builds, and no fork of the new build has failed. */
     public boolean lacksCommonBenchmarks() {
-        return verdicts.isEmpty() && problems.isEmpty() && !notCompared().isEmpty();
+        return verdicts.isEmpty()
+                && problems.isEmpty()
+                && !needsNoFork()
+                && !notCompared().isEmpty();
     }
 
     /** Returns the remarks about benchmarks that only one build can run. */
@@ -83,7 +131,12 @@ public record ComparisonRecord(
 
     /** Returns a copy in which {@code question} is replaced. */
     public ComparisonRecord asking(final Question other) {
-        return with(other, remarks);
+        return with(other, remarks, scope);
+    }
+
+    /** Returns a copy that says what it covers. */
+    public ComparisonRecord covering(final @Nullable Scope covered) {
+        return with(question, remarks, covered);
     }
 
     /** Returns a copy with more remarks. */
@@ -97,10 +150,11 @@ public record ComparisonRecord(
                 question,
                 Stream.concat(remarks.stream().filter(isOutdated.negate()), more.stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                scope);
     }
 
-    private ComparisonRecord with(final Question asked, final List<String> notes) {
+    private ComparisonRecord with(final Question asked, final List<String> notes, final @Nullable Scope covered) {
         return new ComparisonRecord(
                 schemaVersion,
                 id,
@@ -116,7 +170,8 @@ public record ComparisonRecord(
                 allocations,
                 problems,
                 notes,
-                cutShort);
+                cutShort,
+                covered);
     }
 
     /** Returns a copy with the results. */
@@ -141,7 +196,8 @@ public record ComparisonRecord(
                 changes,
                 troubles,
                 remarks,
-                wasKilled);
+                wasKilled,
+                scope);
     }
 
     /** Returns a copy that is marked as invalid because the comparison was killed. */
