@@ -40,6 +40,11 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
+      <artifactId>balsa-codecs</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
       <artifactId>balsa-rig</artifactId>
       <scope>test</scope>
     </dependency>
