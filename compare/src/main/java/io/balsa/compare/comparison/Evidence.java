@@ -142,9 +142,24 @@ final class Evidence {
                         || SettingDifferences.of(all.armA(), all.armB()).forbidVerdict();
     }
 
-    /** Returns whether the benchmark goes before the others: it has not run yet, or it looks changed and has too few pairs for a verdict. */
+    /** Returns whether the benchmark looks changed, and has too few pairs for a verdict. */
     boolean isUrgent() {
-        return forks.isEmpty() || (Interim.looksChanged(pairs, question) && pairsToVerdict() > 0);
+        return Interim.looksChanged(pairs, question) && pairsToVerdict() > 0;
+    }
+
+    NextPair.Candidate candidate() {
+        // The first pair has the longest warm-up, so the latest one is the better guess.
+        final double forkSeconds = forks.isEmpty()
+                ? benchmark.seconds()
+                : forks.get(forks.size() - 1).seconds()
+                        - forks.get(forks.size() - 1).warmupMs() / 1e3;
+        return new NextPair.Candidate(
+                benchmark,
+                (forks.size() + 1) / 2,
+                missingPairs(),
+                Interim.worstEffect(pairs) - question.margin(),
+                isUrgent(),
+                2 * forkSeconds);
     }
 
     /** Returns how many more pairs must run before the result can count. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -77,7 +78,7 @@ final class ForkSession {
     }
 
     /**
-     * Runs blocks until no benchmark needs more forks, or until the time is over. The time counts from the start of the progress display.
+     * Runs pairs until no benchmark needs more forks, or until the time is over. The time counts from the start of the progress display.
      *
      * @throws IOException if a JVM cannot start or a file cannot be written
      */
@@ -94,20 +95,28 @@ final class ForkSession {
             }
         });
         try {
-            for (int block = 0; !runner.isTimeOver(); block++) {
+            while (!runner.isTimeOver()) {
                 final List<ForkPlan> open = needs.open(forks);
-                final List<ForkPlan> next = next(open, needs, plan);
+                final Optional<ForkPlan> next = NextPair.choose(
+                        open.stream()
+                                .map(one -> needs.of(one, forks).candidate())
+                                .toList(),
+                        plan.seconds() - progress.elapsedSeconds(),
+                        plan.secondsAtMost() - progress.elapsedSeconds());
                 if (next.isEmpty()) {
-                    return;
+                    break;
+                }
+                final List<ForkRecord> own = next.get().among(forks);
+                if (!own.isEmpty()) {
+                    requireSuccess();
                 }
                 runner.release(key -> open.stream().noneMatch(one -> one.key().equals(key)));
-                for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
-                    if (next.contains(contest.plan()) && !runner.isTimeOver()) {
-                        runPair(contest, block, needs);
-                    }
-                }
-                requireSuccess();
+                runPair(
+                        schedule.contestOf(next.get()),
+                        own.isEmpty() ? 0 : own.get(own.size() - 1).block() + 1 - firstBlock,
+                        needs);
             }
+            requireSuccess();
         } finally {
             runner.release(key -> true);
             replace(runner.lateFailures(), needs);
@@ -149,33 +158,6 @@ final class ForkSession {
         }
     }
 
-    /** Chooses the benchmarks of a block. If time is short, a verdict on some of them is worth more than too few pairs of all. */
-    private List<ForkPlan> next(final List<ForkPlan> open, final Continuation needs, final ComparisonPlan plan) {
-        final List<ForkPlan> lacking = open.stream()
-                .filter(one -> forks.isEmpty() || needs.of(one, forks).missingPairs() > 0)
-                .toList();
-        double leftSeconds = (lacking.isEmpty() ? plan.seconds() : plan.secondsAtMost()) - progress.elapsedSeconds();
-        final List<ForkPlan> next = new ArrayList<>();
-        for (final ForkPlan one : lacking.isEmpty() ? open : lacking) {
-            final double seconds = Math.max(1, needs.of(one, forks).missingPairs()) * pairSeconds(one);
-            if (seconds <= leftSeconds) {
-                next.add(one);
-                leftSeconds -= seconds;
-            }
-        }
-        final List<ForkPlan> urgent =
-                next.stream().filter(one -> needs.of(one, forks).isUrgent()).toList();
-        return next.isEmpty() ? lacking.stream().limit(1).toList() : urgent.isEmpty() ? next : urgent;
-    }
-
-    private double pairSeconds(final ForkPlan plan) {
-        return 2
-                * plan.among(forks).stream()
-                        .mapToDouble(fork -> fork.seconds() - fork.warmupMs() / 1e3)
-                        .average()
-                        .orElse(plan.seconds());
-    }
-
     private void run(final ForkSchedule.Contest contest, final int block) throws IOException, InterruptedException {
         for (final ForkRecord fork : runner.run(contest, firstBlock + block, firstOrder + forks.size())) {
             ForkFile.append(file, fork);
@@ -197,8 +179,8 @@ final class ForkSession {
 
     private void requireSuccess() throws IOException {
         if (!forks.isEmpty() && forks.stream().allMatch(fork -> fork.failure() != null)) {
-            throw new IOException("no fork of the first block succeeded: failed=" + forks.size()
-                    + "; see the failures above; more blocks would fail in the same way");
+            throw new IOException("no fork has succeeded: failed=" + forks.size()
+                    + "; see the failures above; more forks would fail in the same way");
         }
     }
 

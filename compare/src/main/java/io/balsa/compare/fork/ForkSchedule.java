@@ -32,6 +32,14 @@ public final class ForkSchedule {
         return order;
     }
 
+    /** Returns a benchmark of this schedule, with its arms. */
+    public Contest contestOf(final ForkPlan benchmark) {
+        return contests.stream()
+                .filter(contest -> contest.plan().equals(benchmark))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Returns the longest duration of a block in seconds. */
     public double secondsPerBlock() {
         return contests.stream()

@@ -25,7 +25,16 @@ public final class Interim {
 
     /** Returns whether the estimate is a slowdown beyond the margin. */
     public static boolean looksSlower(final ForkPairs pairs, final Question question) {
-        return pairs.withMethods().stream().anyMatch(part -> effect(part) > question.margin());
+        return worstEffect(pairs) > question.margin();
+    }
+
+    /** Returns the highest estimate of a benchmark and its methods; NaN without any pair. */
+    public static double worstEffect(final ForkPairs pairs) {
+        return pairs.withMethods().stream()
+                .mapToDouble(Interim::effect)
+                .filter(effect -> !Double.isNaN(effect))
+                .max()
+                .orElse(Double.NaN);
     }
 
     /** Returns the estimate: {@code +1.2%, 2 pairs}. There must be a pair. */

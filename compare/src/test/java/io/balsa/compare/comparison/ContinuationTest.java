@@ -144,6 +144,14 @@ class ContinuationTest {
     }
 
     @Test
+    void shouldEndAtAProvenSlowdownAlthoughManyBenchmarksHaveNotRun() {
+        final Continuation needs = new Continuation(BEGUN, plan("Log.append", "Log.a", "Log.b", "Log.c"));
+
+        assertThat(needs.open(around(1.3, 0, 2))).hasSize(4);
+        assertThat(needs.open(around(1.3, 0, 4))).isEmpty();
+    }
+
+    @Test
     void shouldTellTheEstimateTheIntervalAndTheStateSoFar() {
         final Continuation needs = new Continuation(BEGUN, plan("Log.append"));
 
