@@ -8,6 +8,7 @@ import io.balsa.compare.flames.ProfileEvent;
 import io.balsa.compare.flames.Stacks;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.fork.Role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Spec;
         name = "diff-flame",
         description = {
             "Profiles the benchmarks of two branches and draws one flame graph of the difference. Red:"
-                    + " B spends a larger share of its time in this method than A. Blue: a smaller share."
+                    + " NEW spends a larger share of its time in this method than OLD. Blue: a smaller share."
                     + " Each share is relative to the total time of that branch."
                     + " Each branch is built once, and the two builds run in turns. These runs give no verdict.",
             "Exit codes: 0 the graph was drawn; 3 no profiler exists for this system, the kernel forbids profiling,"
@@ -42,13 +43,13 @@ final class DiffFlameCommand implements Callable<Integer> {
 
     @Parameters(
             index = "0",
-            paramLabel = "A",
+            paramLabel = "OLD",
             description = "The version to compare with: a branch, a tag or a commit.")
     private String revisionA;
 
     @Parameters(
             index = "1",
-            paramLabel = "B",
+            paramLabel = "NEW",
             description = "The version to examine: a branch, a tag or a commit. '.' is this work tree with its local"
                     + " changes.")
     private String revisionB;
@@ -105,8 +106,8 @@ final class DiffFlameCommand implements Callable<Integer> {
 
     /** Prints the difference, and returns a warning for each side whose code was cold. */
     static List<String> summarize(final Stacks stacksA, final Stacks stacksB, final ProfileEvent event) {
-        final List<String> warnings =
-                Stream.concat(coldness("A", stacksA), coldness("B", stacksB)).toList();
+        final List<String> warnings = Stream.concat(coldness(Role.OLD, stacksA), coldness(Role.NEW, stacksB))
+                .toList();
         warnings.forEach(System.out::println);
         System.out.print(FlameSummary.difference(stacksA, stacksB, event));
         return warnings;

@@ -9,17 +9,12 @@ import io.balsa.compare.verdict.ForkLatencies;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.JmhScore;
 import io.balsa.compare.verdict.Metric;
-import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.Verdict;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.apache.commons.statistics.descriptive.Median;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +38,6 @@ record Benchmark(
         List<ForkRecord> armA,
         List<ForkRecord> armB,
         @Nullable ForkPairs pairs) {
-    /** A percentile at the end of a verdict's key, such as {@code p99} or {@code p99.9}. */
-    private static final Pattern PERCENTILE = Pattern.compile("\\bp(\\d+(?:\\.\\d+)?)\\W*$");
-
     static Benchmark of(
             final String key,
             final List<Verdict> verdicts,
@@ -124,29 +116,14 @@ record Benchmark(
         return !forks.isEmpty() && score().unit().isRate();
     }
 
-    /** Returns one arm's value for a verdict, in the unit of the {@link #score}: that score, or a percentile. Empty if it is unknown. */
-    OptionalDouble level(final Verdict verdict, final List<ForkRecord> arm) {
-        if (arm.isEmpty()) {
-            return OptionalDouble.empty();
-        }
-        if (verdict.key().equals(key)) {
-            return OptionalDouble.of(score().mean(arm));
-        }
-        for (final String method : ForkPairs.methods(armA, armB)) {
-            final List<ForkRecord> own = ForkPairs.method(arm, method);
-            if ((verdict.key() + " ").startsWith(own.get(0).key() + " ")) {
-                return OptionalDouble.of(Stream.of(Percentile.values())
-                        .filter(one -> verdict.key().equals(own.get(0).key() + " " + one))
-                        .findFirst()
-                        .map(one -> score().unit().fromNs(Math.exp(one.level(own))))
-                        .orElse(score().mean(own)));
-            }
-        }
-        final Matcher percentile = PERCENTILE.matcher(verdict.key());
-        return percentile.find() && hasLatencies(arm)
-                ? OptionalDouble.of(score().unit()
-                        .fromNs((double) latencies(arm).getValueAtPercentile(Double.parseDouble(percentile.group(1)))))
-                : OptionalDouble.empty();
+    /** Formats a time in ns in the unit of the {@link #score}. */
+    String asScore(final double ns) {
+        return score().text(score().unit().fromNs(ns));
+    }
+
+    /** Returns one row per verdict. */
+    List<Row> rows() {
+        return verdicts.stream().map(verdict -> Row.of(this, verdict)).toList();
     }
 
     /** Returns a row for each counter of the benchmark: its name, its median in each arm, and the change. */

@@ -2,12 +2,16 @@ package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Role;
+import io.balsa.compare.reach.Scope;
 import io.balsa.compare.report.FlameLinks;
 import io.balsa.compare.report.HtmlTables;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.JmhScore;
 import io.balsa.compare.verdict.Metric;
+import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Quantity;
 import io.balsa.compare.verdict.Question;
@@ -18,21 +22,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.DoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The section of the page about one benchmark, with its verdicts, values and forks. */
 final class BenchmarkSection {
     private final Benchmark benchmark;
     private final String anchor;
-    private final String armA;
-    private final String armB;
     private final List<String> flames;
+    private final @Nullable String chosenBecause;
 
     BenchmarkSection(final Benchmark benchmark, final String anchor, final SavedComparison comparison) {
         this.benchmark = benchmark;
         this.anchor = anchor;
-        armA = comparison.record().armA().name();
-        armB = comparison.record().armB().name();
+        final Scope scope = comparison.record().scope();
+        chosenBecause = scope == null ? null : scope.chosen().get(benchmark.key());
         flames = comparison.flames().stream()
                 .filter(file -> !benchmark.forks().isEmpty()
                         && file.contains(benchmark.forks().get(0).benchmark()))
@@ -51,6 +55,9 @@ final class BenchmarkSection {
                 .append(Words.label(benchmark.allocation()))
                 .append("</h2>\n<div class=\"gist\">\n<div>");
         appendReasons(html);
+        if (chosenBecause != null) {
+            html.append("<p>Chosen: ").append(Words.html(chosenBecause)).append("</p>\n");
+        }
         appendFlames(html);
         html.append("</div>\n").append(HtmlTables.render(numbers())).append("</div>\n");
         if (benchmark.armA().isEmpty() && benchmark.armB().isEmpty()) {
@@ -94,7 +101,7 @@ final class BenchmarkSection {
         for (final ForkRecord fork : benchmark.forks()) {
             if (fork.failure() != null) {
                 failures.computeIfAbsent(fork.failure(), none -> new ArrayList<>())
-                        .add(fork.arm() + " #" + fork.block());
+                        .add(Role.of(fork.arm()) + " #" + fork.block());
             }
         }
         return failures;
@@ -107,23 +114,21 @@ final class BenchmarkSection {
     }
 
     private Table numbers() {
-        final Table table = new Table("", "<figure", armA, armB, "change", "<interval");
-        final Verdict verdict = benchmark.verdict();
-        if (verdict != null) {
+        final Table table = new Table("", "<figure", Role.OLD, Role.NEW, "change", "<interval");
+        if (!benchmark.armA().isEmpty() && !benchmark.armB().isEmpty()) {
+            final JmhScore score = benchmark.score();
+            final double before = score.mean(benchmark.armA());
+            final double after = score.mean(benchmark.armB());
+            final double ofTime = Math.log(benchmark.isRate() ? before / after : after / before);
             table.row(
                     "JMH's score",
-                    ComparisonTables.level(benchmark, verdict, benchmark.armA()),
-                    ComparisonTables.level(benchmark, verdict, benchmark.armB()),
-                    Words.effect(verdict.estimate(), benchmark.isRate()),
-                    Words.interval(verdict.estimate(), benchmark.isRate()));
+                    score.text(before),
+                    score.text(after),
+                    Percent.ofScore(ofTime, benchmark.isRate()),
+                    "");
         }
         for (final Metric metric : Metric.values()) {
-            table.row(
-                    metric.toString(),
-                    time(benchmark.armA(), metric),
-                    time(benchmark.armB(), metric),
-                    Words.effect(estimate(verdict, metric), false),
-                    Words.interval(estimate(verdict, metric), false));
+            add(table, metric, estimate(benchmark.verdict(), metric), benchmark.unit()::text);
         }
         final AllocationChange allocation = benchmark.allocation();
         if (allocation != null) {
@@ -136,7 +141,7 @@ final class BenchmarkSection {
         }
         if (Benchmark.hasLatencies(benchmark.armA()) && Benchmark.hasLatencies(benchmark.armB())) {
             for (final Percentile percentile : Percentile.values()) {
-                addPercentile(table, percentile);
+                add(table, percentile, estimate(percentile), benchmark::asScore);
             }
         }
         benchmark.counters().forEach(row -> table.row(row.get(0), row.get(1), row.get(2), row.get(3), ""));
@@ -152,33 +157,36 @@ final class BenchmarkSection {
                 : paired(metric);
     }
 
+    private @Nullable Estimate estimate(final Percentile percentile) {
+        for (final Verdict verdict : benchmark.verdicts()) {
+            if (verdict.key().equals(benchmark.key() + " " + percentile)) {
+                return verdict.estimate();
+            }
+        }
+        return paired(percentile);
+    }
+
     private @Nullable Estimate paired(final Quantity quantity) {
         final ForkPairs pairs = benchmark.pairs();
         return pairs != null && pairs.canCompare(quantity) ? quantity.paired(pairs, Question.CONFIDENCE) : null;
     }
 
-    private String time(final List<ForkRecord> forks, final Metric metric) {
-        final double median = forks.isEmpty() ? 0 : Benchmark.median(forks, metric);
-        return median > 0 ? benchmark.unit().text(median) : Words.NONE;
-    }
-
-    private void addPercentile(final Table table, final Percentile percentile) {
-        final Estimate ratio = paired(percentile);
+    private void add(
+            final Table table,
+            final Quantity quantity,
+            final @Nullable Estimate estimate,
+            final DoubleFunction<String> text) {
+        final Row.Values values = Row.Values.of(quantity, benchmark.armA(), benchmark.armB(), estimate, text);
         table.row(
-                percentile.toString(),
-                latency(benchmark.armA(), percentile),
-                latency(benchmark.armB(), percentile),
-                Words.effect(ratio, false),
-                Words.interval(ratio, false));
-    }
-
-    private String latency(final List<ForkRecord> forks, final Percentile percentile) {
-        final double ns = (double) Benchmark.latencies(forks).getValueAtPercentile(percentile.percent());
-        return benchmark.score().text(benchmark.score().unit().fromNs(ns));
+                quantity.toString(),
+                values.before(),
+                values.after(),
+                Words.effect(estimate, false),
+                Words.interval(estimate, false));
     }
 
     private void appendPlots(final StringBuilder html) {
-        final ForkPlots plots = new ForkPlots(benchmark, armA, armB);
+        final ForkPlots plots = new ForkPlots(benchmark);
         html.append("<div class=\"charts pair\">\n").append(plots.strips()).append(plots.pairs());
         html.append("</div>\n<div class=\"charts trio\">\n");
         place(html, "order");
@@ -198,7 +206,7 @@ final class BenchmarkSection {
     }
 
     private String warmUps() {
-        return armA + ": " + warmUps(benchmark.armA()) + "; " + armB + ": " + warmUps(benchmark.armB());
+        return Role.OLD + ": " + warmUps(benchmark.armA()) + "; " + Role.NEW + ": " + warmUps(benchmark.armB());
     }
 
     private static String warmUps(final List<ForkRecord> forks) {

@@ -1,11 +1,10 @@
 package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.comparison.ComparisonRecord;
-import io.balsa.compare.environment.Environment;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
 import io.balsa.compare.verdict.Outcome;
-import io.balsa.compare.verdict.Verdict;
 import java.util.List;
 import java.util.Locale;
 
@@ -24,14 +23,10 @@ public final class ComparisonConsole {
                 text.append(TextTables.render(table)).append('\n');
             }
         }
-        for (final Verdict verdict : record.verdicts()) {
-            if (verdict.outcome() != Outcome.EQUIVALENT) {
-                text.append(verdict.outcome())
-                        .append(": ")
-                        .append(comparison.brief(verdict.key()))
-                        .append('\n');
-                verdict.reasons()
-                        .forEach(reason -> text.append("  ").append(reason).append('\n'));
+        for (final Row row : comparison.rows().toList()) {
+            if (row.verdict().outcome() != Outcome.EQUIVALENT) {
+                text.append(row.verdict().outcome() + ": " + comparison.brief(row.name()) + "\n");
+                row.verdict().reasons().forEach(reason -> text.append("  " + reason + "\n"));
             }
         }
         for (final String problem : record.problems()) {
@@ -39,9 +34,8 @@ public final class ComparisonConsole {
         }
         record.remarks()
                 .forEach(remark -> text.append("REMARK: ").append(remark).append('\n'));
-        if (!record.armB().environment().commit().equals(Environment.UNKNOWN)) {
-            text.append(arm(record.armB()) + " against " + arm(record.armA()) + "\n");
-        }
+        text.append(Role.OLD + ": " + Words.build(record.armA()) + "; " + Role.NEW + ": " + Words.build(record.armB())
+                + "\n");
         final Summary summary = Summary.of(comparison);
         text.append('\n').append(summary.standing()).append(": ");
         if (summary.standing() != Standing.CANNOT_TELL) { // For CANNOT_TELL, the answer adds nothing.
@@ -52,11 +46,8 @@ public final class ComparisonConsole {
             text.append("; ").append(summary.worst());
         }
         text.append('\n');
+        summary.scope().forEach(line -> text.append("  ").append(line).append('\n'));
         summary.next().forEach(line -> text.append("  next: ").append(line).append('\n'));
         return text.toString();
-    }
-
-    private static String arm(final ComparisonRecord.ArmRecord arm) {
-        return arm.name() + ": " + arm.label() + " (" + arm.environment().commit7() + ")";
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Writes a comparison for a build server, with one test case per verdict.
  *
  * <p>A regression of time or allocation is a failure. An undecided verdict, or a benchmark of only one build, is a skipped test, with the reason. Each problem of the
- * comparison is an error.
+ * comparison is an error. One more case says what the verdicts cover, so a pass without forks has a test, too.
  */
 public final class ComparisonJUnit {
     private ComparisonJUnit() {}
@@ -44,14 +44,18 @@ public final class ComparisonJUnit {
         for (final Benchmark benchmark : comparison.benchmarks()) {
             final double seconds =
                     benchmark.forks().stream().mapToDouble(ForkRecord::seconds).sum();
-            for (final Verdict verdict : benchmark.verdicts()) {
-                final boolean own = verdict.equals(benchmark.verdict());
+            for (final Row row : benchmark.rows()) {
+                final boolean own = row.verdict().equals(benchmark.verdict());
                 cases.add(caseOf(
-                        verdict,
+                        row,
                         own ? benchmark.allocation() : null,
                         AllocationChange.fails(comparison.record().settings()),
                         own ? seconds : 0));
             }
+        }
+        final List<String> scope = Summary.of(comparison).scope();
+        if (!scope.isEmpty()) {
+            cases.add(new Case("comparison", "scope", 0, Result.PASSED, "", String.join("\n", scope)));
         }
         for (final String problem : comparison.record().problems()) {
             cases.add(new Case("comparison", Words.gist(problem), 0, Result.ERROR, problem, ""));
@@ -63,12 +67,15 @@ public final class ComparisonJUnit {
     }
 
     private static Case caseOf(
-            final Verdict verdict,
+            final Row row,
             final @Nullable AllocationChange allocation,
             final boolean allocationFails,
             final double seconds) {
+        final Verdict verdict = row.verdict();
         final List<String> reasons = new ArrayList<>(verdict.reasons());
         Outcome outcome = verdict.outcome();
+        // The figures explain a slowdown. An open verdict begins with its reason.
+        reasons.add(outcome.passes() || outcome == Outcome.REGRESSED ? 0 : reasons.size(), row.figures());
         if (allocation != null && allocation.outcome() != Outcome.EQUIVALENT) {
             final String reason = "allocation " + allocation.outcome() + ": " + Words.bytes(allocation);
             final boolean decides =
@@ -82,11 +89,11 @@ public final class ComparisonJUnit {
                     case INCONCLUSIVE, UNSTABLE -> Result.SKIPPED;
                     case IMPROVED, EQUIVALENT -> Result.PASSED;
                 };
-        final String decisive = reasons.isEmpty() ? "no reason was recorded" : reasons.get(0);
-        final int dot = verdict.key().indexOf('.');
+        final String decisive = reasons.get(0);
+        final int dot = row.name().indexOf('.');
         return new Case(
-                dot < 0 ? verdict.key() : verdict.key().substring(0, dot),
-                verdict.key().substring(dot + 1),
+                dot < 0 ? row.name() : row.name().substring(0, dot),
+                row.name().substring(dot + 1),
                 seconds,
                 result,
                 result == Result.SKIPPED ? outcome + ": " + decisive : decisive,

@@ -3,9 +3,7 @@ package io.balsa.compare.report.comparison;
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.report.Format;
-import io.balsa.compare.report.Table;
 import io.balsa.compare.verdict.Outcome;
-import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -47,10 +44,11 @@ public final class ComparisonMarkdown {
         if (!summary.worst().isEmpty()) {
             text.append(' ').append(sentence(plain(summary.worst())));
         }
-        text.append("\n\nCompared ")
-                .append(arm(record.armB()))
-                .append(" against ")
-                .append(arm(record.armA()))
+        summary.scope().forEach(line -> text.append("\n\n").append(sentence(plain(line))));
+        text.append("\n\nOld: ")
+                .append(plain(Words.build(record.armA())))
+                .append("; new: ")
+                .append(plain(Words.build(record.armB())))
                 .append(String.format(
                         Locale.ROOT, "; %s, %s s.\n\n", comparison.trials(), Format.count(record.elapsedSeconds())));
         record.problems()
@@ -79,15 +77,12 @@ public final class ComparisonMarkdown {
                     .forEach(row -> text.append("- Counter " + code(benchmark.key() + " " + row.get(0)) + ": "
                             + row.get(1) + " to " + row.get(2) + "\n\n"));
         }
-        appendDifferences(text, new ComparisonTables(comparison).differences());
-        text.append("**Next**\n\n");
+        Environments.warnings(comparison)
+                .forEach(fact -> text.append("- The environments differ: " + plain(fact.name()) + ": "
+                        + code(fact.before()) + " and " + code(fact.after()) + "\n\n"));
+        text.append(summary.next().isEmpty() ? "" : "**Next**\n\n");
         summary.next().forEach(line -> text.append("- ").append(plain(line)).append('\n'));
         return text.toString();
-    }
-
-    private static String arm(final ComparisonRecord.ArmRecord arm) {
-        return plain(arm.label()) + " (" + code(arm.environment().commit7())
-                + (arm.environment().dirty() ? " with local changes)" : ")");
     }
 
     /** Appends the number of verdicts with these outcomes, as a line that opens their table. */
@@ -111,34 +106,36 @@ public final class ComparisonMarkdown {
 
     /** Returns a table of the verdicts with these outcomes, the largest slowdown first; empty if there are none. */
     private static String table(final SavedComparison comparison, final Predicate<Outcome> isShown) {
-        final String rows = comparison.benchmarks().stream()
-                .flatMap(benchmark -> benchmark.verdicts().stream().map(verdict -> Map.entry(verdict, benchmark)))
-                .filter(one -> isShown.test(one.getKey().outcome()))
-                .sorted(Comparator.comparingDouble(one -> -Summary.effect(one.getKey())))
-                .map(one -> row(one.getKey(), one.getValue()))
+        final String rows = comparison
+                .rows()
+                .filter(row -> isShown.test(row.verdict().outcome()))
+                .sorted(Comparator.comparingDouble(row -> -Summary.effect(row.verdict())))
+                .map(ComparisonMarkdown::row)
                 .collect(Collectors.joining());
         final String before = "old: " + plain(comparison.record().armA().label());
         final String after = "new: " + plain(comparison.record().armB().label());
         return rows.isEmpty()
                 ? ""
-                : row("benchmark", before, after, "effect", "interval", "margin", "verdict")
-                        + "|:--|--:|--:|--:|:--|--:|:--|\n" + rows + "\n";
+                : row("benchmark", before, after, "effect", "interval", "margin", "verdict", "judged by")
+                        + "|:--|--:|--:|--:|:--|--:|:--|:--|\n" + rows + "\n";
     }
 
-    private static String row(final Verdict verdict, final Benchmark benchmark) {
+    private static String row(final Row row) {
+        final Outcome outcome = row.verdict().outcome();
         return row(
-                code(verdict.key()),
-                ComparisonTables.level(benchmark, verdict, benchmark.armA()),
-                ComparisonTables.level(benchmark, verdict, benchmark.armB()),
-                Words.effect(verdict.estimate(), benchmark.isRate()),
-                Words.interval(verdict.estimate(), benchmark.isRate()),
-                Percent.unsigned(verdict.band().change()),
-                Words.sign(verdict.outcome()) + " " + verdict.outcome());
+                code(row.name()),
+                row.values().before(),
+                row.values().after(),
+                row.effect(),
+                row.interval(),
+                row.margin(),
+                Words.sign(outcome) + " " + outcome,
+                row.verdict().metric().toString());
     }
 
     private static void appendAllocations(final StringBuilder text, final ComparisonRecord record) {
         final List<AllocationChange> changes = record.allocations().stream()
-                .filter(change -> change.outcome() != Outcome.EQUIVALENT)
+                .filter(change -> change.outcome().isChange())
                 .toList();
         for (final AllocationChange change : changes) {
             text.append("- Allocation ")
@@ -150,21 +147,6 @@ public final class ComparisonMarkdown {
                     .append('\n');
         }
         text.append(changes.isEmpty() ? "" : "\n");
-    }
-
-    private static void appendDifferences(final StringBuilder text, final Table differences) {
-        for (final Table.Row row : differences.rows()) {
-            final String fact = row.cells().get(0);
-            if (!fact.equals("commit") && !fact.equals("load average before")) {
-                text.append("- The environments differ: ")
-                        .append(plain(fact))
-                        .append(": ")
-                        .append(code(row.cells().get(1)))
-                        .append(" and ")
-                        .append(code(row.cells().get(2)))
-                        .append("\n\n");
-            }
-        }
     }
 
     private static String row(final String... cells) {
@@ -186,6 +168,6 @@ public final class ComparisonMarkdown {
         return text.replaceAll("\\s+", " ")
                 .replace("&", "&amp;")
                 .replace("<", "&lt;")
-                .replaceAll("([\\\\`*_\\[\\]|#@~])", "\\\\$1");
+                .replaceAll("([\\\\`*_\\[\\]|#@~$])", "\\\\$1");
     }
 }

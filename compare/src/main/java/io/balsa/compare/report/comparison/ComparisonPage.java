@@ -1,6 +1,7 @@
 package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.report.Chart;
 import io.balsa.compare.report.FlameLinks;
 import io.balsa.compare.report.Format;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Writes a comparison as an HTML page that needs no network. */
 public final class ComparisonPage {
@@ -41,17 +43,11 @@ public final class ComparisonPage {
         for (final Benchmark benchmark : comparison.benchmarks()) {
             final String anchor = "b" + number++;
             if (comparison.hasClusters()) {
-                sections.append(new LoadSection(benchmark, anchor, record).render(charts));
+                sections.append(new LoadSection(benchmark, anchor).render(charts));
                 continue;
             }
             sections.append(new BenchmarkSection(benchmark, anchor, comparison).render());
-            charts.addAll(new ForkCharts(
-                            benchmark,
-                            anchor,
-                            comparison.forks(),
-                            record.armA().name(),
-                            record.armB().name())
-                    .all());
+            charts.addAll(new ForkCharts(benchmark, anchor, comparison.forks()).all());
         }
         final Summary summary = Summary.of(comparison);
         final Map<String, String> parts = Map.of(
@@ -63,7 +59,7 @@ public final class ComparisonPage {
                 "forest", new ForestPlot(comparison).render(),
                 "benchmarks", sections.toString(),
                 "allocations", allocations(new ComparisonTables(comparison).allocations()),
-                "environments", environments(new ComparisonTables(comparison)),
+                "environments", environments(comparison),
                 "flames", flames(comparison));
         return Page.render(Page.resource(ComparisonPage.class, "comparison.html"), parts, charts);
     }
@@ -72,13 +68,8 @@ public final class ComparisonPage {
         final ComparisonRecord record = comparison.record();
         final String kind =
                 switch (record.kind()) {
-                    case BRANCHES ->
-                        comparison.hasClusters()
-                                ? "two clusters that took turns"
-                                : "two commits, whose forks took turns";
-                    case SELF ->
-                        "a build compared with itself; the " + (comparison.hasClusters() ? "clusters" : "forks")
-                                + " took turns";
+                    case BRANCHES -> comparison.hasClusters() ? "two clusters" : "two builds";
+                    case SELF -> "a build compared with itself";
                     case BASELINE -> "compared with saved forks of an earlier session";
                 };
         return Words.html(record.id() + " · " + kind + " · " + record.startedAt() + " · "
@@ -99,9 +90,11 @@ public final class ComparisonPage {
                 .append(Words.html(summary.answer()))
                 .append("</p>\n<div><p><b>")
                 .append(Words.html(summary.counts()))
-                .append("</b></p>\n<p>")
-                .append(Words.html(summary.worst()))
-                .append("</p>\n<ul>");
+                .append("</b></p>\n");
+        Stream.concat(Stream.of(summary.worst()), summary.scope().stream())
+                .filter(line -> !line.isEmpty())
+                .forEach(line -> html.append("<p>").append(Words.html(line)).append("</p>\n"));
+        html.append("<ul>");
         summary.next()
                 .forEach(line -> html.append("<li>").append(Words.html(line)).append("</li>"));
         html.append("</ul></div>\n</section>\n");
@@ -115,47 +108,35 @@ public final class ComparisonPage {
     }
 
     private static String arms(final ComparisonRecord record) {
-        return arm("b", record.armB()) + " <span>against</span> " + arm("a", record.armA());
+        return arm("a", Role.OLD, record.armA()) + " <span>·</span> " + arm("b", Role.NEW, record.armB());
     }
 
-    private static String arm(final String look, final ComparisonRecord.ArmRecord arm) {
+    private static String arm(final String look, final String role, final ComparisonRecord.ArmRecord arm) {
         return "<svg class=\"sample\" width=\"12\" height=\"12\"><use href=\"#s-" + look + "\" class=\"" + look
-                + "\" x=\"6\" y=\"6\"/></svg><b class=\"arm " + look + "\">" + Words.html(arm.name()) + "</b> "
-                + Words.html(arm.label() + " (" + arm.environment().commit7() + ")");
+                + "\" x=\"6\" y=\"6\"/></svg><b class=\"arm " + look + "\">" + role + ":</b> "
+                + Words.html(Words.build(arm));
     }
 
     private static String allocations(final Table table) {
         return table.rows().isEmpty() ? "<p class=\"empty\">Not recorded.</p>" : HtmlTables.render(table);
     }
 
-    /**
-     * Renders a table of both environments. A fact that is equal in both arms appears once. A fact that differs is marked with a sign and a
-     * colour.
-     */
-    private static String environments(final ComparisonTables tables) {
-        final Map<String, String> factsB = tables.factsB();
-        final Table head = tables.differences();
-        final StringBuilder html = new StringBuilder(
-                        "<table class=\"facts\">\n<thead><tr><th class=\"left\">fact</th><th class=\"left\">")
-                .append(Words.html(head.columnName(1)))
-                .append("</th><th class=\"left\">")
-                .append(Words.html(head.columnName(2)))
-                .append("</th></tr></thead>\n<tbody>\n");
-        tables.factsA().forEach((fact, valueA) -> {
-            final String valueB = factsB.getOrDefault(fact, "");
-            if (valueA.equals(valueB)) {
-                html.append("<tr>")
-                        .append(cell(1, fact))
-                        .append(cell(2, valueA))
-                        .append("</tr>\n");
-            } else {
-                html.append("<tr class=\"differs\">")
-                        .append(cell(1, "≠ " + fact))
-                        .append(cell(1, valueA))
-                        .append(cell(1, valueB))
-                        .append("</tr>\n");
-            }
-        });
+    /** Renders a table of both environments. An equal fact appears once. An unexpected difference is marked with a sign and a colour. */
+    private static String environments(final SavedComparison comparison) {
+        final StringBuilder html = new StringBuilder("<table class=\"facts\">\n<thead><tr>");
+        for (final String column : List.of("fact", Role.OLD, Role.NEW)) {
+            html.append("<th class=\"left\">").append(column).append("</th>");
+        }
+        html.append("</tr></thead>\n<tbody>\n");
+        for (final Environments.Fact fact : Environments.facts(comparison)) {
+            html.append(fact.isWarning() ? "<tr class=\"differs\">" : "<tr>")
+                    .append(cell(1, (fact.isWarning() ? "≠ " : "") + fact.name()))
+                    .append(
+                            fact.before().equals(fact.after())
+                                    ? cell(2, fact.before())
+                                    : cell(1, fact.before()) + cell(1, fact.after()))
+                    .append("</tr>\n");
+        }
         return html.append("</tbody></table>\n").toString();
     }
 

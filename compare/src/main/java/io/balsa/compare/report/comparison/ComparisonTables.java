@@ -2,97 +2,75 @@ package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.fork.ForkRecord;
-import io.balsa.compare.report.EnvironmentFacts;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Question;
-import io.balsa.compare.verdict.Starts;
 import io.balsa.compare.verdict.StoppingRule;
 import io.balsa.compare.verdict.Verdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** Creates the tables of a comparison. */
 final class ComparisonTables {
     private final SavedComparison comparison;
-    private final String armA;
-    private final String armB;
 
     ComparisonTables(final SavedComparison comparison) {
         this.comparison = comparison;
-        armA = comparison.record().armA().name();
-        armB = comparison.record().armB().name();
     }
 
     /** Returns a table with one row per verdict. */
     Table verdicts() {
         final Table table = new Table(
-                ("Verdicts: change of the " + (comparison.hasClusters() ? "time per operation, " : "score, ") + armB
-                                + " against " + armA + " " + comparison.setup())
-                        .strip(),
+                ("Verdicts: new against old " + comparison.setup()).strip(),
                 "<benchmark",
                 "<verdict",
-                armA,
-                armB,
+                Role.OLD,
+                Role.NEW,
                 "effect",
                 "<" + Words.confidence(confidence()),
                 "margin",
                 "p",
                 "n",
                 "<judged by");
-        for (final Benchmark benchmark : comparison.benchmarks()) {
-            for (final Verdict verdict : benchmark.verdicts()) {
-                addVerdict(table, benchmark, verdict);
-            }
-        }
+        comparison.rows().forEach(row -> add(table, row));
         return table;
     }
 
-    private void addVerdict(final Table table, final Benchmark benchmark, final Verdict verdict) {
+    private void add(final Table table, final Row row) {
+        final Verdict verdict = row.verdict();
         if (verdict.estimate() == null) {
             table.remarkRow(
                     verdict.reasons().stream().findFirst().orElse(""),
-                    comparison.brief(verdict.key()),
+                    comparison.brief(row.name()),
                     verdict.outcome().toString(),
-                    level(benchmark, verdict, benchmark.armA()),
-                    level(benchmark, verdict, benchmark.armB()));
+                    row.values().before(),
+                    row.values().after());
             return;
         }
         table.row(
-                comparison.brief(verdict.key()),
+                comparison.brief(row.name()),
                 verdict.outcome().toString(),
-                level(benchmark, verdict, benchmark.armA()),
-                level(benchmark, verdict, benchmark.armB()),
-                Words.effect(verdict.estimate(), benchmark.isRate()),
-                Words.interval(verdict.estimate(), benchmark.isRate()),
-                Percent.unsigned(verdict.band().change()),
+                row.values().before(),
+                row.values().after(),
+                row.effect(),
+                row.interval(),
+                row.margin(),
                 Words.p(verdict.estimate().p()),
                 Integer.toString(verdict.estimate().n()),
                 verdict.metric().toString());
     }
 
-    /** Returns the value that was measured for one arm (one side of the comparison), as text with a unit. */
-    static String level(final Benchmark benchmark, final Verdict verdict, final List<ForkRecord> arm) {
-        if (Starts.areIn(arm)) {
-            return LoadSection.level(verdict, arm);
-        }
-        final OptionalDouble level = benchmark.level(verdict, arm);
-        if (level.isEmpty() || !Double.isFinite(level.getAsDouble())) {
-            return Words.NONE;
-        }
-        return benchmark.score().text(level.getAsDouble());
-    }
-
     /** Returns a table of the benchmarks' own counters. They get no verdict, because only their author knows whether more is better. */
     Table counters() {
-        final Table table = new Table("Counters: median, not judged", "<benchmark", "<counter", armA, armB, "change");
+        final Table table =
+                new Table("Counters: median, not judged", "<benchmark", "<counter", Role.OLD, Role.NEW, "change");
         for (final Benchmark benchmark : comparison.benchmarks()) {
             benchmark
                     .counters()
@@ -109,11 +87,11 @@ final class ComparisonTables {
                 "<benchmark",
                 "change",
                 "<verdict",
-                armA,
-                armB,
+                Role.OLD,
+                Role.NEW,
                 "margin",
-                "collections " + armA,
-                "collections " + armB);
+                "collections " + Role.OLD,
+                "collections " + Role.NEW);
         for (final AllocationChange change : comparison.record().allocations()) {
             table.row(
                     change.key(),
@@ -150,25 +128,9 @@ final class ComparisonTables {
 
     /** Returns a table with the differences between the environments of the arms. */
     Table differences() {
-        final Table table = new Table("Environments differ", "<fact", "<" + armA, "<" + armB);
-        final Map<String, String> factsB = factsB();
-        factsA().forEach((fact, valueA) -> {
-            final String valueB = factsB.getOrDefault(fact, "");
-            if (!valueA.equals(valueB)) {
-                table.row(fact, valueA, valueB);
-            }
-        });
+        final Table table = new Table("Environments differ", "<fact", "<" + Role.OLD, "<" + Role.NEW);
+        Environments.warnings(comparison).forEach(fact -> table.row(fact.name(), fact.before(), fact.after()));
         return table;
-    }
-
-    /** Returns the environment of arm A, the reference. */
-    Map<String, String> factsA() {
-        return EnvironmentFacts.of(comparison.record().armA().environment());
-    }
-
-    /** Returns the environment of arm B, which is compared with the reference. */
-    Map<String, String> factsB() {
-        return EnvironmentFacts.of(comparison.record().armB().environment());
     }
 
     /** Returns the highest planned confidence that all intervals have. Those of ranks have a little more than was planned. */

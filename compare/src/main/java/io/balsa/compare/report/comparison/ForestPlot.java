@@ -58,37 +58,38 @@ final class ForestPlot {
                 .append("</th><th class=\"left\">verdict</th><th class=\"draw\">")
                 .append(axis())
                 .append("</th><th>effect</th><th class=\"left\">interval</th><th>margin</th>")
-                .append("<th>old</th><th>new</th></tr></thead>\n<tbody>\n");
+                .append("<th>old</th><th>new</th><th class=\"left\">judged by</th></tr></thead>\n<tbody>\n");
         int number = 0;
         for (final Benchmark benchmark : comparison.benchmarks()) {
-            for (final Verdict verdict : benchmark.verdicts()) {
-                appendRow(html, benchmark, verdict, number);
+            for (final Row row : benchmark.rows()) {
+                appendRow(html, row, number);
             }
             number++;
         }
         return html.append("</tbody></table>\n").toString();
     }
 
-    private void appendRow(
-            final StringBuilder html, final Benchmark benchmark, final Verdict verdict, final int number) {
+    private void appendRow(final StringBuilder html, final Row row, final int number) {
         html.append("<tr><td class=\"left name\"><a href=\"#b")
                 .append(number)
                 .append("\">")
-                .append(Words.html(verdict.key()).replaceAll("([.{,])", "$1<wbr>"))
+                .append(Words.html(row.name()))
                 .append("</a></td><td class=\"left\">")
-                .append(Words.label(verdict.outcome()))
+                .append(Words.label(row.verdict().outcome()))
                 .append("</td><td class=\"draw\">")
-                .append(row(verdict, benchmark.isRate()))
+                .append(drawing(row))
                 .append("</td><td>")
-                .append(Words.effect(verdict.estimate(), benchmark.isRate()))
+                .append(row.effect())
                 .append("</td><td class=\"left\">")
-                .append(Words.interval(verdict.estimate(), benchmark.isRate()))
+                .append(row.interval())
                 .append("</td><td>")
-                .append(Words.html(Percent.unsigned(verdict.band().change())))
+                .append(Words.html(row.margin()))
                 .append("</td><td>")
-                .append(Words.html(ComparisonTables.level(benchmark, verdict, benchmark.armA())))
+                .append(Words.html(row.values().before()))
                 .append("</td><td>")
-                .append(Words.html(ComparisonTables.level(benchmark, verdict, benchmark.armB())))
+                .append(Words.html(row.values().after()))
+                .append("</td><td class=\"left\">")
+                .append(row.verdict().metric())
                 .append("</td></tr>\n");
     }
 
@@ -102,10 +103,10 @@ final class ForestPlot {
         return svg;
     }
 
-    private Svg row(final Verdict verdict, final boolean isRate) {
+    private Svg drawing(final Row row) {
+        final Verdict verdict = row.verdict();
         final Estimate estimate = verdict.estimate();
-        final Svg svg = new Svg(
-                ROW, verdict.key() + ": " + Words.effect(estimate, isRate) + ", " + Words.interval(estimate, isRate));
+        final Svg svg = new Svg(ROW, row.change());
         final double band = verdict.band().change();
         svg.area("band", scale.at(-band), scale.at(band), 0, ROW);
         for (final double tick : scale.ticks()) {
@@ -124,7 +125,7 @@ final class ForestPlot {
                 look,
                 scale.at(estimate.effect()),
                 middle,
-                verdict.outcome() + ": " + Words.full(estimate, isRate));
+                verdict.outcome() + ": " + Words.full(estimate, row.isRate()));
     }
 
     private void end(final Svg svg, final String look, final double logRatio, final double middle, final String side) {

@@ -2,6 +2,7 @@ package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRecord.Iteration;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.report.Chart;
 import io.balsa.compare.report.PercentileCurve;
 import io.balsa.compare.verdict.ForkPairs;
@@ -30,8 +31,6 @@ final class ForkCharts {
     private final List<ForkRecord> measured;
     private final String group;
     private final int forks;
-    private final String armA;
-    private final String armB;
 
     /**
      * Creates the charts.
@@ -39,12 +38,10 @@ final class ForkCharts {
      * @param group prefix for the names of the page elements that show the charts
      * @param forks number of forks in the whole comparison
      */
-    ForkCharts(final Benchmark benchmark, final String group, final int forks, final String armA, final String armB) {
+    ForkCharts(final Benchmark benchmark, final String group, final int forks) {
         this.benchmark = benchmark;
         this.group = group;
         this.forks = forks;
-        this.armA = armA;
-        this.armB = armB;
         measured = benchmark.forks().stream().filter(ForkPairs::measured).toList();
     }
 
@@ -56,7 +53,7 @@ final class ForkCharts {
         }
         charts.add(order());
         charts.add(pressure());
-        charts.add(warmUp());
+        charts.add(warmUp(fork -> Role.of(fork.arm())));
         if (Benchmark.hasLatencies(benchmark.armA()) && Benchmark.hasLatencies(benchmark.armB())) {
             charts.add(latency());
         }
@@ -65,9 +62,10 @@ final class ForkCharts {
 
     /** Returns the charts of a run in which only arm A took part. */
     List<Chart> alone(final String label) {
+        final Chart warmUp = warmUp(fork -> "fork");
         return Benchmark.hasLatencies(measured)
-                ? List.of(warmUp(), latency(curve(label, measured, COLOR_A)))
-                : List.of(warmUp());
+                ? List.of(warmUp, latency(curve(label, measured, COLOR_A)))
+                : List.of(warmUp);
     }
 
     private Chart order() {
@@ -81,8 +79,8 @@ final class ForkCharts {
                 "Run order: " + metric + ", " + unit.name(),
                 x,
                 List.of(
-                        new Chart.Series(armA, inOrder(x, benchmark.armA(), time), COLOR_A),
-                        new Chart.Series(armB, inOrder(x, benchmark.armB(), time), COLOR_B)),
+                        new Chart.Series(Role.OLD, inOrder(x, benchmark.armA(), time), COLOR_A),
+                        new Chart.Series(Role.NEW, inOrder(x, benchmark.armB(), time), COLOR_B)),
                 null,
                 List.of());
     }
@@ -138,7 +136,7 @@ final class ForkCharts {
         return y;
     }
 
-    private Chart warmUp() {
+    private Chart warmUp(final Function<ForkRecord, String> name) {
         final TimeUnit unit = benchmark.unit();
         final List<Chart.Series> series = new ArrayList<>();
         final int unmeasured =
@@ -153,7 +151,7 @@ final class ForkCharts {
             fork.iterations().forEach(iteration -> y.add(unit.of(iteration.time())));
             y.addAll(Collections.nCopies(longest - y.size(), null));
             series.add(new Chart.Series(
-                    fork.arm() + " #" + fork.block(), y, fork.arm().equals(armA) ? COLOR_A : COLOR_B));
+                    name.apply(fork) + " #" + fork.block(), y, benchmark.armA().contains(fork) ? COLOR_A : COLOR_B));
         }
         return new Chart(
                 group + "-warmup",
@@ -166,7 +164,7 @@ final class ForkCharts {
     }
 
     Chart latency() {
-        return latency(curve(armA, benchmark.armA(), COLOR_A), curve(armB, benchmark.armB(), COLOR_B));
+        return latency(curve(Role.OLD, benchmark.armA(), COLOR_A), curve(Role.NEW, benchmark.armB(), COLOR_B));
     }
 
     private Chart latency(final Chart.Series... curves) {

@@ -1,6 +1,7 @@
 package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Metric;
@@ -32,14 +33,10 @@ final class ForkPlots {
 
     private final Benchmark benchmark;
     private final TimeUnit unit;
-    private final String armA;
-    private final String armB;
     private final List<ForkRecord> forks;
 
-    ForkPlots(final Benchmark benchmark, final String armA, final String armB) {
+    ForkPlots(final Benchmark benchmark) {
         this.benchmark = benchmark;
-        this.armA = armA;
-        this.armB = armB;
         unit = benchmark.unit();
         forks = Stream.concat(benchmark.armA().stream(), benchmark.armB().stream())
                 .toList();
@@ -51,8 +48,8 @@ final class ForkPlots {
         final Scale x = Scale.of(times(forks, benchmark.metric()));
         final Svg svg =
                 new Svg(HEIGHT + AXIS, title).columns(x, x.ticks(TICKS), HEIGHT).line("frame", 0, LANE, 1, LANE);
-        lane(svg, x, benchmark.armA(), armA, 0);
-        lane(svg, x, benchmark.armB(), armB, LANE);
+        lane(svg, x, benchmark.armA(), Role.OLD, 0);
+        lane(svg, x, benchmark.armB(), Role.NEW, LANE);
         return svg.figure(title + ". Less is better. Lines show medians, and hollow marks show outliers.");
     }
 
@@ -92,7 +89,7 @@ final class ForkPlots {
                 Scale.of(pairs.armA().stream().mapToDouble(ForkRecord::block).toArray());
         final EffectAxis axis = new EffectAxis(reach(ratios, band));
         final DoubleUnaryOperator y = effect -> HEIGHT * (1 - axis.at(effect));
-        final String title = "Pairs: " + armB + " against " + armA + " in each block";
+        final String title = "Pairs: new against old";
         final Svg svg = new Svg(HEIGHT + AXIS, title)
                 .area("band", 0, 1, y.applyAsDouble(band), y.applyAsDouble(-band) - y.applyAsDouble(band))
                 .columns(
@@ -108,7 +105,7 @@ final class ForkPlots {
         final List<Double> labelled = new ArrayList<>();
         for (int i = 0; i < ratios.length; i++) {
             final int block = pairs.armA().get(i).block();
-            final String words = "block " + block + ": " + Percent.signed(ratios[i]);
+            final String words = "pair " + block + ": " + Percent.signed(ratios[i]);
             final boolean isUp = ratios[i] > 0;
             if (axis.holds(ratios[i])) {
                 svg.line("stem", x.at(block), HEIGHT / 2.0, x.at(block), y.applyAsDouble(ratios[i]));
@@ -170,7 +167,7 @@ final class ForkPlots {
             final double x,
             final double y,
             final String time) {
-        final String words = fork.arm() + ", block " + fork.block() + ": " + time + " " + unit.name();
+        final String words = Role.of(fork.arm()) + ", pair " + fork.block() + ": " + time + " " + unit.name();
         svg.mark("s-" + look(fork.arm()), kind + look(fork.arm()), x, y, words);
     }
 
@@ -181,8 +178,8 @@ final class ForkPlots {
         }
     }
 
-    private String look(final String arm) {
-        return arm.equals(armA) ? "a" : "b";
+    private static String look(final String arm) {
+        return Role.of(arm).equals(Role.OLD) ? "a" : "b";
     }
 
     private double[] times(final List<ForkRecord> own, final Metric metric) {

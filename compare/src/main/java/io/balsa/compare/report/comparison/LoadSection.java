@@ -1,7 +1,7 @@
 package io.balsa.compare.report.comparison;
 
-import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.report.Chart;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.HtmlTables;
@@ -9,7 +9,6 @@ import io.balsa.compare.report.Table;
 import io.balsa.compare.verdict.LoadFigure;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Starts;
-import io.balsa.compare.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,16 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The section of the page about one load on two clusters: their latency curves, the stages of a command, and each start. */
-record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
-    /** Returns one arm's value for a verdict. */
-    static String level(final Verdict verdict, final List<ForkRecord> starts) {
-        return Arrays.stream(LoadFigure.values())
-                .filter(figure -> figure.keyIn(starts.get(0).key()).equals(verdict.key()))
-                .map(figure -> text(figure, starts))
-                .findFirst()
-                .orElse(Words.NONE);
-    }
-
+record LoadSection(Benchmark load, String anchor) {
     private static String text(final LoadFigure figure, final List<ForkRecord> starts) {
         final double ns = Math.exp(figure.level(starts));
         return figure == LoadFigure.RATE ? Format.count(1e9 / ns) + "/s" : time(ns);
@@ -70,12 +60,10 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
 
     /** Returns the section, and adds its chart to the list. */
     String render(final List<Chart> charts) {
-        final String armA = record.armA().name();
-        final String armB = record.armB().name();
         if (Benchmark.hasLatencies(load.armA()) && Benchmark.hasLatencies(load.armB())) {
-            charts.add(new ForkCharts(load, anchor, 0, armA, armB).latency());
+            charts.add(new ForkCharts(load, anchor, 0).latency());
         }
-        final Table stages = new Table("", "<stage", armA, armB, "change");
+        final Table stages = new Table("", "<stage", Role.OLD, Role.NEW, "change");
         for (final Stage stage : stages(load)) {
             stages.row(
                     stage.name(),
@@ -115,7 +103,7 @@ record LoadSection(Benchmark load, String anchor, ComparisonRecord record) {
                 "full speed after",
                 "compiler");
         for (final ForkRecord start : load.forks()) {
-            final List<String> cells = new ArrayList<>(List.of(start.arm() + " #" + (start.block() + 1)));
+            final List<String> cells = new ArrayList<>(List.of(Role.of(start.arm()) + " #" + (start.block() + 1)));
             Arrays.stream(LoadFigure.values()).forEach(figure -> cells.add(text(figure, List.of(start))));
             cells.add(
                     2, Starts.detail(start, Starts.REJECTED).map(Format::share).orElse(Words.NONE));

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A comparison as it was saved, with its forks grouped by benchmark. All reports use it.
@@ -38,13 +39,18 @@ public record SavedComparison(
         final String armA = record.armA().name();
         final String armB = record.armB().name();
         if (armA.equals(armB)) {
-            throw new IOException("both arms have the same name: comparison=" + directory + ", name=" + armA);
+            throw new IOException("both builds have the same name: comparison=" + directory + ", name=" + armA);
         }
         final List<ForkRecord> forks = files.readForks().stream()
                 .filter(fork -> fork.arm().equals(armA) || fork.arm().equals(armB))
                 .toList();
         return new SavedComparison(
                 directory, record, benchmarksOf(record, record.counted(forks)), forks.size(), FlameLinks.in(directory));
+    }
+
+    /** Returns the rows of all benchmarks. */
+    Stream<Row> rows() {
+        return benchmarks.stream().flatMap(benchmark -> benchmark.rows().stream());
     }
 
     /** Returns whether the arms are clusters, see {@link Starts}. */

@@ -122,12 +122,7 @@ public final class SoloReport {
             addRows(key + " " + method, ForkPairs.method(forks, method), "");
         }
         final String group = "b" + charts.size();
-        charts.addAll(new ForkCharts(
-                        new Benchmark(key, List.of(), null, forks, forks, List.of(), null),
-                        group,
-                        0,
-                        forks.get(0).arm(),
-                        "")
+        charts.addAll(new ForkCharts(new Benchmark(key, List.of(), null, forks, forks, List.of(), null), group, 0)
                 .alone(label));
         sections.append("<section class=\"benchmark\">\n<h2>" + Words.html(key)
                         + "</h2>\n<div class=\"charts pair\">\n")

@@ -45,7 +45,8 @@ public enum Standing {
         if (record.lacksCommonBenchmarks()) {
             return CANNOT_TELL;
         }
-        if (record.verdicts().isEmpty() || !record.problems().isEmpty()) {
+        if ((record.verdicts().isEmpty() && !record.needsNoFork())
+                || !record.problems().isEmpty()) {
             return INVALID;
         }
         return outcomes.contains(Outcome.INCONCLUSIVE) || outcomes.contains(Outcome.UNSTABLE) ? CANNOT_TELL : PASS;

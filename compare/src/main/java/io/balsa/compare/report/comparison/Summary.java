@@ -4,6 +4,7 @@ import io.balsa.compare.build.BenchmarkCode;
 import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.reach.Scope;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Percent;
@@ -20,13 +21,18 @@ import java.util.stream.Stream;
  * Summarises a comparison in a few lines.
  *
  * @param standing the overall result
- * @param answer the answer to the question "Is arm B slower than arm A?", worded as the start of a sentence
+ * @param answer the answer to the question "Is the new build slower?", worded as the start of a sentence
  * @param counts number of verdicts by outcome, in words
- * @param worst a description of the benchmark with the worst verdict; for an invalid comparison, its first problem. May be empty
- * @param next what the user should do, one step per line; never empty
+ * @param worst a description of the benchmark with the worst verdict, or of those that got faster; for an invalid comparison, its first
+ *     problem. May be empty
+ * @param scope what the verdict covers and what it does not, one sentence per line; empty if that was not recorded
+ * @param next what the user should do, one step per line; empty if nothing is left to do
  */
-public record Summary(Standing standing, String answer, String counts, String worst, List<String> next) {
+public record Summary(
+        Standing standing, String answer, String counts, String worst, List<String> scope, List<String> next) {
     private static final double SECONDS_PER_MINUTE = 60;
+    private static final int NAMED_GAINS = 3;
+    private static final Comparator<Row> BY_EFFECT = Comparator.comparingDouble(row -> effect(row.verdict()));
 
     /** Creates the summary. */
     public static Summary of(final SavedComparison comparison) {
@@ -37,7 +43,16 @@ public record Summary(Standing standing, String answer, String counts, String wo
                 answer(record, standing),
                 counts(record) + edits(record),
                 comparison.brief(worst(comparison, standing)),
-                next(comparison, standing));
+                scope(comparison),
+                next(comparison));
+    }
+
+    private static List<String> scope(final SavedComparison comparison) {
+        final Scope scope = comparison.record().scope();
+        final long ran = comparison.benchmarks().stream()
+                .filter(benchmark -> !benchmark.forks().isEmpty())
+                .count();
+        return scope == null ? List.of() : scope.lines((int) ran);
     }
 
     private static String answer(final ComparisonRecord record, final Standing standing) {
@@ -47,15 +62,18 @@ public record Summary(Standing standing, String answer, String counts, String wo
             case REGRESSED -> isSlower ? "Slower" : "Allocates more";
             case INVALID -> record.cutShort() ? "Interrupted" : "Not comparable";
             case CANNOT_TELL -> record.lacksCommonBenchmarks() ? "No benchmark runs in both builds" : "Cannot tell yet";
-            case PASS ->
-                isFaster
-                        ? "Faster"
-                        : record.remarks().contains(SameBytes.UNAFFECTED)
-                                ? "The same classes and resources"
-                                : "Not slower by more than "
-                                        + Percent.unsigned(
-                                                record.verdicts().get(0).band().change());
+            case PASS -> isFaster ? "Faster" : notSlower(record);
         };
+    }
+
+    private static String notSlower(final ComparisonRecord record) {
+        if (record.verdicts().isEmpty()) {
+            return "No benchmark is affected";
+        }
+        return record.remarks().contains(SameBytes.UNAFFECTED)
+                ? "The same classes and resources"
+                : "Not slower by more than "
+                        + Percent.unsigned(record.verdicts().get(0).band().change());
     }
 
     private static String counts(final ComparisonRecord record) {
@@ -67,7 +85,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
             }
         }
         final String times = words.isEmpty()
-                ? "nothing was compared"
+                ? (record.needsNoFork() ? "no fork was needed" : "nothing was compared")
                 : String.join(", ", words) + " of " + record.verdicts().size()
                         + (record.notCompared().isEmpty() ? "" : "; other benchmarks were not compared");
         final long more = allocations(record, Outcome.REGRESSED).count();
@@ -88,36 +106,45 @@ public record Summary(Standing standing, String answer, String counts, String wo
         final ComparisonRecord record = comparison.record();
         return switch (standing) {
             case REGRESSED ->
-                having(record, Outcome.REGRESSED)
-                        .max(Comparator.comparingDouble(Summary::effect))
-                        .map(verdict -> "worst: " + name(comparison, verdict))
+                rows(comparison, Outcome.REGRESSED)
+                        .max(BY_EFFECT)
+                        .map(row -> "worst: " + row.change())
                         .or(() -> mostAllocating(record)
                                 .map(change -> "worst: " + change.key() + " allocates more: " + Words.bytes(change)))
                         .orElse("");
             case INVALID ->
                 record.problems().stream().findFirst().map(Words::gist).orElse("");
             case CANNOT_TELL ->
-                Stream.concat(having(record, Outcome.UNSTABLE), having(record, Outcome.INCONCLUSIVE))
-                        .max(Comparator.comparingDouble(Summary::upTo))
-                        .map(verdict -> "least certain: " + name(comparison, verdict) + ", " + verdict.outcome())
+                Stream.concat(rows(comparison, Outcome.UNSTABLE), rows(comparison, Outcome.INCONCLUSIVE))
+                        .max(Comparator.comparingDouble(row -> upTo(row.verdict())))
+                        .map(row -> "least certain: " + row.change() + ", "
+                                + row.verdict().outcome())
                         .orElse("");
             case PASS ->
-                record.verdicts().stream()
-                        .max(Comparator.comparingDouble(Summary::effect))
-                        .map(verdict -> "slowest: " + name(comparison, verdict))
+                gains(comparison)
+                        .or(() -> comparison.rows().max(BY_EFFECT).map(row -> "slowest: " + row.change()))
                         .orElse("");
         };
     }
 
-    private static String name(final SavedComparison comparison, final Verdict verdict) {
-        final boolean isRate =
-                comparison.benchmarks().stream().anyMatch(one -> one.verdicts().contains(verdict) && one.isRate());
-        return verdict.estimate() == null
-                ? verdict.key()
-                : verdict.key() + ": " + Words.full(verdict.estimate(), isRate);
+    /** Names what got faster, the largest gain first. */
+    private static Optional<String> gains(final SavedComparison comparison) {
+        final List<String> gains = rows(comparison, Outcome.IMPROVED)
+                .sorted(BY_EFFECT)
+                .map(Row::change)
+                .toList();
+        return gains.stream()
+                .limit(NAMED_GAINS)
+                .reduce((first, second) -> first + "; " + second)
+                .map(named -> "faster: " + named
+                        + (gains.size() > NAMED_GAINS ? "; and " + (gains.size() - NAMED_GAINS) + " more" : ""));
     }
 
-    private static List<String> next(final SavedComparison comparison, final Standing standing) {
+    private static Stream<Row> rows(final SavedComparison comparison, final Outcome outcome) {
+        return comparison.rows().filter(row -> row.verdict().outcome() == outcome);
+    }
+
+    private static List<String> next(final SavedComparison comparison) {
         final ComparisonRecord record = comparison.record();
         final List<String> next = new ArrayList<>();
         if (record.problems().size() > (record.cutShort() ? 1 : 0)) {
@@ -129,8 +156,9 @@ public record Summary(Standing standing, String answer, String counts, String wo
                     .ifPresent(next::add));
         }
         if (having(record, Outcome.REGRESSED).findAny().isPresent()) {
-            next.add("Find the cause of the slowdown: compare flame graphs of both arms, or bisect the commits between"
-                    + " them.");
+            next.add(
+                    "Find the cause of the slowdown: compare flame graphs of both builds, or bisect the commits between"
+                            + " them.");
         }
         if (allocations(record, Outcome.REGRESSED).findAny().isPresent()) {
             next.add("Find the code that allocates: look at an allocation profile of the new build.");
@@ -165,15 +193,12 @@ public record Summary(Standing standing, String answer, String counts, String wo
         firstUnstable(record)
                 .ifPresent(verdict -> next.add("Find out why this benchmark is unstable: " + verdict.key() + ": "
                         + verdict.reasons().stream().findFirst().orElse("no reason was recorded") + "."));
-        if (record.verdicts().isEmpty() && !record.cutShort()) {
+        if (record.verdicts().isEmpty() && !record.cutShort() && !record.needsNoFork()) {
             next.add(
                     record.lacksCommonBenchmarks()
                             ? "Accept the change without a verdict, or run the new benchmarks against the old library with "
                                     + (byMaven ? "-Dversus.newBenchmarks." : "--new-benchmarks.")
                             : "There is no verdict. Compare at least one benchmark.");
-        }
-        if (standing == Standing.PASS && next.isEmpty()) {
-            next.add("Nothing.");
         }
         return List.copyOf(next);
     }

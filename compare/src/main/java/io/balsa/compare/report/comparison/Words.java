@@ -1,6 +1,8 @@
 package io.balsa.compare.report.comparison;
 
 import io.balsa.compare.comparison.AllocationChange;
+import io.balsa.compare.comparison.ComparisonRecord.ArmRecord;
+import io.balsa.compare.environment.Environment;
 import io.balsa.compare.report.Format;
 import io.balsa.compare.report.HtmlTables;
 import io.balsa.compare.verdict.Estimate;
@@ -67,6 +69,16 @@ public final class Words {
     /** Returns the allocated bytes per operation before and after a change. */
     static String bytes(final AllocationChange change) {
         return bytes(change.bytesA()) + " to " + bytes(change.bytesB());
+    }
+
+    /** Returns the name of a build with its commit, such as {@code main (119d588)}. A jar has no commit. */
+    static String build(final ArmRecord arm) {
+        final Environment environment = arm.environment();
+        final boolean saysAll = environment.commit().equals(Environment.UNKNOWN)
+                || (!environment.dirty() && arm.label().equals(environment.commit7()));
+        return saysAll
+                ? arm.label()
+                : arm.label() + " (" + environment.commit7() + (environment.dirty() ? " with local changes)" : ")");
     }
 
     /** Returns the text of a problem without its details. */

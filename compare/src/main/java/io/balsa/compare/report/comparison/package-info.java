@@ -11,7 +11,7 @@
  *     -&gt;  standard output      {@link io.balsa.compare.report.comparison.ComparisonConsole}
  * </pre>
  *
- * <p>All forms use the texts of {@link io.balsa.compare.report.comparison.Summary}, so they agree. This package judges nothing; it shows
+ * <p>All forms use the texts of {@link io.balsa.compare.report.comparison.Summary} and the figures of {@code Row}, so they agree. This package judges nothing; it shows
  * the saved verdicts.
  *
  * <p>{@link io.balsa.compare.report.comparison.SoloReport} shows a run of one build, with the same drawings and no verdict.

@@ -127,8 +127,8 @@ class ComparisonPageTest {
         final String facts = page.substring(page.indexOf("class=\"facts\""));
 
         assertThat(facts)
-                .contains("≠ bench flags", "≠ commit", "-XX:+UseSerialGC -Xlog:gc")
-                .doesNotContain("≠ CPU", "≠ JVM");
+                .contains("≠ JVM flags", "-XX:+UseSerialGC -Xlog:gc", "119d58833e", "0b51e55000")
+                .containsOnlyOnce("≠");
     }
 
     @Test
@@ -195,7 +195,7 @@ class ComparisonPageTest {
 
         Files.writeString(record, good.replace("\"name\" : \"B\"", "\"name\" : \"A\""));
         assertThatThrownBy(() -> ComparisonPage.write(SavedComparison.read(other)))
-                .hasMessage("both arms have the same name: comparison=" + other + ", name=A");
+                .hasMessage("both builds have the same name: comparison=" + other + ", name=A");
 
         Files.writeString(record, good.substring(0, good.length() / 2));
         assertThatThrownBy(() -> ComparisonPage.write(SavedComparison.read(other)))

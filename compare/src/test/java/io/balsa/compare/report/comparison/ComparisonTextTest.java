@@ -47,7 +47,7 @@ class ComparisonTextTest {
         assertThat(markdown.lines().findFirst()).contains("### Benchmarks: REGRESSED");
         assertThat(markdown)
                 .contains("**Slower**: 1 regressed, 1 improved, ")
-                .contains("shorter &lt;path> (`0b51e55`) against main (`119d588`)")
+                .contains("Old: main (119d588); new: shorter &lt;path> (0b51e55)")
                 .contains("- Allocation REGRESSED: `" + SampleComparison.ALLOCATES + "`, 0.000 B/op to 24.00 B/op")
                 .contains("> **Remark:** the &lt;benchmark> differs too\n")
                 .contains("**Next**");
@@ -118,15 +118,15 @@ class ComparisonTextTest {
                 markdown.lines().filter(line -> line.startsWith("| `")).toList();
 
         assertThat(rows).hasSize(9).allSatisfy(row -> assertThat(row.split("\\|"))
-                .hasSize(8));
+                .hasSize(9));
         assertThat(rows)
                 .anySatisfy(row -> assertThat(row)
                         .matches("\\| `\\Q" + SampleComparison.REGRESSED
                                 + "\\E` \\| [\\d.]+ ns/op \\| [\\d.]+ ns/op \\| \\+\\d+\\.\\d% "
-                                + "\\| \\+\\d+\\.\\d% to \\+\\d+\\.\\d% \\| 5% \\| ▲ REGRESSED \\|"))
+                                + "\\| \\+\\d+\\.\\d% to \\+\\d+\\.\\d% \\| 5% \\| ▲ REGRESSED \\| processor time \\|"))
                 .anySatisfy(row -> assertThat(row)
                         .startsWith("| `" + SampleComparison.SAMPLED + " p99` | ")
-                        .contains("120,319 ns/op"));
+                        .contains("120,059 ns/op | 120,740 ns/op | +0.6%"));
     }
 
     @Test
@@ -141,12 +141,13 @@ class ComparisonTextTest {
                 .containsExactlyInAnyOrder("append{payloadLength=256}", "put{snapshot=<none> & \"all\"}");
         assertThat(elements("failure"))
                 .extracting(failure -> failure.getAttribute("message"))
-                .anyMatch(message -> message.startsWith("processor time of B against A: +"))
+                .anyMatch(message ->
+                        message.matches("old [\\d.]+ ns/op, new [\\d.]+ ns/op: \\+.*; judged by processor time"))
                 .anyMatch(message -> message.equals("allocation REGRESSED: 0.000 B/op to 24.00 B/op"));
         assertThat(elements("skipped"))
                 .hasSize(Integer.parseInt(suite.getAttribute("skipped")))
                 .extracting(skipped -> skipped.getAttribute("message"))
-                .anyMatch(message -> message.matches("UNSTABLE: the difference between B and A changed by .*"
+                .anyMatch(message -> message.matches("UNSTABLE: the difference between .* changed by .*"
                         + " during the measurement; warm up longer"))
                 .anyMatch(message -> message.startsWith("INCONCLUSIVE: "));
         assertThat(elements("error"))
@@ -177,7 +178,7 @@ class ComparisonTextTest {
         final String text = ComparisonConsole.render(SavedComparison.read(directory));
 
         assertThat(text)
-                .contains("Verdicts: change of the score, B against A\n")
+                .contains("Verdicts: new against old\n")
                 .contains("PROBLEM: " + SampleComparison.PROBLEM)
                 .contains("REMARK: " + SampleComparison.REMARK)
                 .contains("UNSTABLE: " + SampleComparison.UNSTABLE);

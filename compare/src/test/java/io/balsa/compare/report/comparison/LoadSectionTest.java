@@ -67,17 +67,18 @@ class LoadSectionTest {
 
     @Test
     void shouldShowTheRateInCommandsPerSecond() {
-        assertThat(LoadSection.level(verdict(Outcome.REGRESSED), List.of(SLOW))).isEqualTo("50,000/s");
+        assertThat(load(Outcome.REGRESSED, FAST, SLOW).rows().get(0).values())
+                .isEqualTo(new Row.Values("100,000/s", "50,000/s"));
     }
 
     @Test
-    void shouldPrintTheSetupOnceAndOneNextStep() {
+    void shouldPrintTheSetupOnceAndNoNextStepWhenALoadGotFaster() {
         final Benchmark load = load(Outcome.IMPROVED, SLOW, FAST);
         final ComparisonRecord found = comparison(load.verdicts());
 
         assertThat(ComparisonConsole.render(new SavedComparison(Path.of(""), found, List.of(load), 2, List.of())))
                 .containsOnlyOnce("5 nodes")
-                .containsOnlyOnce("next: ");
+                .doesNotContain("next: ");
     }
 
     @ParameterizedTest

@@ -155,7 +155,18 @@ class SummaryTest {
         assertThat(summary.standing()).isEqualTo(Standing.PASS);
         assertThat(summary.counts()).isEqualTo("1 improved, 1 equivalent of 2; 1 allocates less");
         assertThat(summary.answer()).isEqualTo("Faster");
-        assertThat(summary.next()).containsExactly("Nothing.");
+        assertThat(summary.worst()).isEqualTo("faster: One.b: -9.5%, interval -10.4% to -8.6%");
+        assertThat(summary.next()).isEmpty();
+    }
+
+    @Test
+    void shouldNameTheLargestGainsFirstAndCountTheOthers() {
+        final List<Verdict> gains = Stream.of(1, 2, 3, 4, 5)
+                .map(size -> verdict("One.by" + size, Outcome.IMPROVED, -0.1 * size))
+                .toList();
+
+        assertThat(summary(gains, List.of()).worst())
+                .containsSubsequence("faster: One.by5: ", "; One.by4: ", "; One.by3: ", "; and 2 more");
     }
 
     @Test
