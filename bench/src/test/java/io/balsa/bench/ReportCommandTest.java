@@ -11,13 +11,22 @@ import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.comparison.SampleForks;
 import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.reach.Scope;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramLogWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +79,44 @@ class ReportCommandTest {
         assertThat(directory.read().verdicts()).isEmpty();
         assertThat(directory.read().problems()).anyMatch(problem -> problem.startsWith("cut short: "));
         assertThat(directory.path().resolve("report").resolve("index.html")).isRegularFile();
+    }
+
+    @Test
+    void shouldPassAgainWhenTheChangeNeededNoFork() throws IOException {
+        final ComparisonDirectory directory = killed(List.of());
+        directory.write(
+                directory.read().covering(new Scope(48, Map.of(), "no code has changed", List.of(), List.of(), true)));
+
+        assertThat(Main.commandLine().execute("report", directory.path().toString()))
+                .isZero();
+    }
+
+    @Test
+    void shouldShowTheLogOfAnotherProgram() throws IOException {
+        final Histogram interval = new Histogram(3);
+        interval.recordValue(250);
+        final Path log = results.resolve("other.hlog");
+        try (PrintStream out = new PrintStream(log.toFile(), StandardCharsets.UTF_8)) {
+            new HistogramLogWriter(out).outputIntervalHistogram(0, 1, interval);
+            new HistogramLogWriter(out).outputIntervalHistogram(1, 2, interval);
+        }
+        final StringWriter said = new StringWriter();
+        final Properties before = (Properties) System.getProperties().clone();
+        System.setProperty("balsa.home", results.toString());
+        try {
+            assertThat(Main.commandLine()
+                            .setOut(new PrintWriter(said, true))
+                            .execute("report", "--unit", "us", log.toString()))
+                    .isZero();
+        } finally {
+            System.setProperties(before);
+        }
+
+        assertThat(said.toString()).containsPattern("other.hlog +2 +0.2501 ");
+        assertThat(Path.of(said.toString().split("report: ", 2)[1].strip()))
+                .startsWith(results)
+                .content()
+                .contains("other.hlog, from the first interval");
     }
 
     @Thorough

@@ -1,25 +1,16 @@
 package io.balsa.compare;
 
 import io.balsa.compare.build.Workplace;
-import io.balsa.compare.result.StampedDirectory;
-import io.balsa.compare.scores.ResultFile;
-import io.balsa.compare.scores.ScoreComparison;
-import io.balsa.compare.scores.ScorePage;
+import io.balsa.compare.scores.FileReport;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The command {@code versus report}. */
 @Command(
@@ -32,23 +23,14 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class ReportVerb implements Callable<Integer> {
-    private static final long LARGE_BYTES = 10 << 20;
-
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
             description = "The result files, plain or gzip. A folder counts as one file.")
     private List<Path> files = new ArrayList<>();
 
-    @Option(
-            names = "--unit",
-            paramLabel = "UNIT",
-            description =
-                    "Unit of the values in HdrHistogram's files: ns, us, ms or s. Default: ns in logs, ms in percentile tables.")
-    private @Nullable String unit;
+    @Mixin
+    private FileReport report;
 
     @Option(
             names = "--output",
@@ -59,23 +41,7 @@ final class ReportVerb implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (unit != null && !unit.matches("[num]?s")) {
-            throw new ParameterException(spec.commandLine(), "--unit: found=" + unit + ", expected=ns, us, ms or s");
-        }
-        final PrintWriter out = spec.commandLine().getOut();
-        final List<ResultFile> read = new ArrayList<>();
-        for (final Path file : files) {
-            if (file.toFile().length() > LARGE_BYTES) {
-                out.println("reading " + file + ", " + (Files.size(file) >> 20) + " MB");
-            }
-            read.add(ResultFile.read(file, unit));
-        }
-        final ScoreComparison comparison = ScoreComparison.of(read);
-        out.println(comparison.render());
-        final Path directory =
-                StampedDirectory.create(Workplace.at(output).folder().resolve("reports"), Instant.now(), "files");
-        out.println("report: "
-                + ScorePage.write(comparison, directory).toAbsolutePath().normalize());
+        report.writePage(report.print(files), Workplace.at(output).folder().resolve("reports"));
         return 0;
     }
 }

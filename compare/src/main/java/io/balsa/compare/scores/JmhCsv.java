@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what JMH writes with {@code -rf csv} or {@code scsv}, also after a spreadsheet has saved it. */
+/** Reads what JMH writes with {@code -rf csv} or {@code scsv}. Quotes are optional, because a spreadsheet drops them. */
 final class JmhCsv {
-    private static final Pattern HEAD = Pattern.compile("(?i)(?:^|[,;\t])[\" ]*Threads[\" ]*([,;\t])");
+    private static final Pattern HEAD = Pattern.compile("\"?Benchmark\"?([,;])\"?Mode\"?\\1");
     private static final String PARAMETER = "param: ";
 
     private final List<Score> scores;
@@ -29,7 +29,7 @@ final class JmhCsv {
      */
     boolean accept(final String line) {
         final Matcher start = HEAD.matcher(line);
-        if (start.find() && line.toLowerCase(Locale.ROOT).contains("benchmark")) {
+        if (start.lookingAt()) {
             separator = start.group(1).charAt(0);
             head = cells(line);
             return true;

@@ -8,19 +8,20 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a result file. Its format and encoding are recognised by content. */
+/** The content of a result file. The file is UTF-8, and its format is recognised by content. */
 public final class ResultFile {
     private static final int HEAD_CHARS = 4096;
     private static final Pattern JSON = Pattern.compile("\\s*(\\[\\s*[{\\]]|\\{)");
@@ -51,9 +52,13 @@ public final class ResultFile {
         final ResultFile file = new ResultFile(path);
         try (BufferedReader text = open(path)) {
             final String head = peek(text);
+            if (head.indexOf(0) >= 0) {
+                throw new IOException("not UTF-8 text: file=" + path
+                        + "; it has zero bytes, as UTF-16 and binary files do; save it as UTF-8");
+            }
             if (JSON.matcher(head).lookingAt()) {
                 file.scores.addAll(JmhJson.read(text));
-            } else if (head.indexOf(0) < 0) {
+            } else {
                 file.readLines(text, unit);
             }
         } catch (final ZipException | EOFException e) {
@@ -61,11 +66,12 @@ public final class ResultFile {
         } catch (final JacksonException e) {
             throw new IOException("not JSON: file=" + path + ", problem=" + e.getOriginalMessage(), e);
         }
+        file.checkNames();
         if (file.scores.isEmpty() && file.distributions.isEmpty()) {
             throw new IOException(
                     file.notes.isEmpty()
                             ? "no results: file=" + path
-                                    + "; it is not JSON or CSV with scores, a log with JMH's final table, or a file of HdrHistogram; write scores with -rf json -rff FILE"
+                                    + "; it is not JSON with scores, JMH's CSV with commas or semicolons, a log with JMH's final table, or a file of HdrHistogram; write scores with -rf json -rff FILE"
                             : file.notes.get(0));
         }
         return file;
@@ -83,7 +89,10 @@ public final class ResultFile {
                     all.scores.addAll(file.scores);
                     all.notes.addAll(file.notes);
                     file.distributions.forEach(one -> all.distributions.add(new Distribution(
-                            (name.replaceFirst("\\.gz$", "") + " " + one.tag()).strip(), one.count(), one.msAt())));
+                            (name.replaceFirst("\\.gz$", "") + " " + one.tag()).strip(),
+                            one.count(),
+                            one.msAt(),
+                            one.timeline())));
                 } catch (final IOException e) {
                     skipped.add(name);
                 }
@@ -99,41 +108,48 @@ public final class ResultFile {
         return all;
     }
 
-    /** Returns whether a file contains text, unlike a jar. */
-    public static boolean isText(final Path path) throws IOException {
-        try (BufferedReader text = open(path)) {
-            return peek(text).indexOf(0) < 0;
+    /** Different names could become equal where bytes are not UTF-8. Elsewhere, as in the other lines of a log, such bytes do no harm. */
+    private void checkNames() throws IOException {
+        final Optional<String> damaged = Stream.concat(
+                        scores.stream()
+                                .map(score ->
+                                        score.run().benchmark() + score.run().parameters() + " " + score.unit()),
+                        distributions.stream().map(Distribution::tag))
+                .filter(name -> name.indexOf('\uFFFD') >= 0)
+                .findFirst();
+        if (damaged.isPresent()) {
+            throw new IOException("not UTF-8 text: file=" + path + ", found=" + damaged.get() + "; save it as UTF-8");
         }
     }
 
-    /** Opens a file or a pipe. Some shells and editors write UTF-16 or a byte order mark. */
+    /** Returns whether a file can contain results, unlike a jar. */
+    public static boolean isText(final Path path) throws IOException {
+        try {
+            new ZipFile(path.toFile()).close();
+            return false;
+        } catch (final ZipException e) {
+            return true;
+        }
+    }
+
+    /** Opens a file or a pipe, behind its byte order mark. */
     private static BufferedReader open(final Path path) throws IOException {
         final InputStream file = new BufferedInputStream(new FileInputStream(path.toFile()));
         try {
             file.mark(2);
             final boolean isGzip = (file.read() | (file.read() << Byte.SIZE)) == GZIPInputStream.GZIP_MAGIC;
             file.reset();
-            return decode(isGzip ? new BufferedInputStream(new GZIPInputStream(file)) : file);
+            final BufferedReader text = new BufferedReader(
+                    new InputStreamReader(isGzip ? new GZIPInputStream(file) : file, StandardCharsets.UTF_8));
+            text.mark(1);
+            if (text.read() != '\uFEFF') {
+                text.reset();
+            }
+            return text;
         } catch (final IOException e) {
             file.close();
             throw e;
         }
-    }
-
-    private static BufferedReader decode(final InputStream bytes) throws IOException {
-        bytes.mark(2);
-        final int first = bytes.read();
-        final int second = bytes.read();
-        bytes.reset();
-        final Charset encoding = first == 0xFE || first == 0
-                ? StandardCharsets.UTF_16BE
-                : first == 0xFF || second == 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
-        final BufferedReader text = new BufferedReader(new InputStreamReader(bytes, encoding));
-        text.mark(1);
-        if (text.read() != '\uFEFF') {
-            text.reset();
-        }
-        return text;
     }
 
     private static String peek(final BufferedReader text) throws IOException {
@@ -171,7 +187,7 @@ public final class ResultFile {
         }
         if (unit == null && !distributions.isEmpty()) {
             notes.add(
-                    "HdrHistogram's files name no unit. Logs were read as ns, and percentile tables as ms. For another unit, use versus report --unit.");
+                    "HdrHistogram's files name no unit. Logs were read as ns, and percentile tables as ms. For another unit, give --unit to the command report.");
         }
     }
 }

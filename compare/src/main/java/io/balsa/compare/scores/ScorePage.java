@@ -57,6 +57,7 @@ public final class ScorePage {
                 .values()
                 .forEach(page::addParameters);
         page.plots.forEach(page::draw);
+        page.addTimelines();
         final List<String> notes = new ArrayList<>(comparison.notes());
         if (page.charts.size() > MOST_CHARTS) {
             notes.add("Only " + MOST_CHARTS + " of " + page.charts.size()
@@ -110,6 +111,23 @@ public final class ScorePage {
                                 one.msAt().applyAsDouble(100 - 100 / oneIn));
                     }
                 }
+            }
+        }
+    }
+
+    /** The tags of a file share their origin, so that an event has the same place in all their charts. */
+    private void addTimelines() {
+        for (int file = 0; file < comparison.files.size(); file++) {
+            final List<Distribution> logs = comparison.files.get(file).distributions.stream()
+                    .filter(one -> one.count() > 0 && one.timeline().isKnown())
+                    .toList();
+            final long originMs = logs.stream()
+                    .mapToLong(one -> one.timeline().startMs())
+                    .min()
+                    .orElse(0);
+            for (final Distribution one : logs) {
+                final String name = (comparison.labels.get(file) + " " + one.tag()).strip();
+                charts.add(one.timeline().chart(name + ", from the first interval of the file", originMs));
             }
         }
     }

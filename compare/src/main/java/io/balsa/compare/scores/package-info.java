@@ -5,7 +5,8 @@
  *   ResultFile        recognises the format; JmhJson, JmhCsv, JmhText and HdrText read it
  *   ScoreRow          matches the scores of several files
  *   ScoreComparison   tables and warnings
- *   ScorePage         charts
+ *   ScorePage         charts; Timeline draws a log over time
+ *   FileReport        all of this, for a command line
  * </pre>
  */
 @NullMarked

@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.HdrHistogram.DoubleHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
@@ -72,19 +74,49 @@ class ResultFileTest {
                 [info] Map.get:·gc     N/A    1, 2  sample    5  ≈ 10⁻⁴           B/op
                 [success] Total time: 5 s
                 """})
-    void shouldReadTheSameScoresInEveryFormatAndEncoding(final String text) throws IOException {
-        for (final Charset encoding :
-                List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            for (final String saved : List.of(text, "\uFEFF" + text.replace("\n", "\r\n"))) {
-                assertThat(ScoreRow.of(List.of(read(saved, encoding))))
-                        .map(row -> row.name() + " " + row.first().value() + " "
-                                + row.first().error())
-                        .containsExactly(
-                                "Map.get{size=1, 2} sample, 8 threads 12.5 0.5",
-                                "Map.get{size=1, 2} sample, 8 threads: p99 30.0 NaN",
-                                "Map.get{size=1, 2} sample, 8 threads: gc 1.0E-4 NaN");
+    void shouldReadTheSameScoresInEveryFormatAndRefuseOtherEncodings(final String text) throws IOException {
+        for (final String saved : List.of(text, "\uFEFF" + text.replace("\n", "\r\n"))) {
+            assertThat(ScoreRow.of(List.of(read(saved))))
+                    .map(row -> row.name() + " " + row.first().value() + " "
+                            + row.first().error())
+                    .containsExactly(
+                            "Map.get{size=1, 2} sample, 8 threads 12.5 0.5",
+                            "Map.get{size=1, 2} sample, 8 threads: p99 30.0 NaN",
+                            "Map.get{size=1, 2} sample, 8 threads: gc 1.0E-4 NaN");
+            for (final Charset other : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+                assertThatThrownBy(() -> read(saved, other)).hasMessageContainingAll("UTF-16", "save it as UTF-8");
             }
         }
+        final String latin = text.replace("1, 2", "1, é").replaceAll("[^\\x00-\\xFF]", "?");
+        assertThatThrownBy(() -> read(latin, StandardCharsets.ISO_8859_1))
+                .hasMessageContainingAll("not UTF-8", "size=1, ");
+    }
+
+    @Test
+    void shouldReadALogWhoseOtherBytesAreNotUtf8() throws IOException {
+        final String log =
+                "Tests für Map\nBenchmark  Mode  Cnt   Score   Error  Units\nMap.get    avgt    5  12,500 ± 0,500  us/op";
+
+        assertThat(read(log, StandardCharsets.ISO_8859_1).scores)
+                .map(Score::value)
+                .containsExactly(12.5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\t", "|", " "})
+    void shouldRefuseSeparatorsThatJmhDoesNotWrite(final String separator) {
+        assertThatThrownBy(() -> read((HEAD + "M.a,avgt,1,5,10,1,ns/op,8").replace(",", separator)))
+                .hasMessageContaining("commas or semicolons");
+    }
+
+    @Test
+    void shouldTellAJarFromTextInAnyEncoding() throws IOException {
+        final Path jar = folder.resolve("benchmarks");
+        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+
+        assertThat(ResultFile.isText(jar)).isFalse();
+        assertThat(ResultFile.isText(Files.writeString(folder.resolve("csv"), HEAD, StandardCharsets.UTF_16)))
+                .isTrue();
     }
 
     @ParameterizedTest

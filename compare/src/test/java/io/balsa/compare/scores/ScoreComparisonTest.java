@@ -1,6 +1,5 @@
 package io.balsa.compare.scores;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,10 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
@@ -132,11 +129,9 @@ class ScoreComparisonTest {
     void shouldReadFilesWithAByteOrderMark() throws IOException {
         final Path then = scores("then.json", 100, 5);
         final String text = "\uFEFF" + Files.readString(then);
+        final Path now = Files.writeString(folder.resolve("now.json"), text);
 
-        for (final Charset encoding : List.of(UTF_8, UTF_16LE)) {
-            final Path now = Files.writeString(folder.resolve("now.json"), text, encoding);
-            assertThat(ScoreComparison.read(then, now).render()).contains("overlap");
-        }
+        assertThat(ScoreComparison.read(then, now).render()).contains("overlap");
     }
 
     @Test
