@@ -57,13 +57,9 @@ record RunPlan(
         return spec.outstanding() == 1;
     }
 
-    /** Profiles of earlier releases list the default rates without marks. Those suit puts, and must not fail a heavier workload. */
+    /** Returns whether a load may miss its rate. */
     boolean isOptional(final LoadSpec spec) {
-        final BenchSetting rates = BenchSetting.OPEN_RATES;
-        final boolean areDefaults =
-                settings.text(rates).equals(rates.defaultValue().replace("?", ""));
-        return settings.isOptional(rates, spec.ratePerSecond())
-                || (areDefaults && spec.arrivals() != null && !settings.isDefault(BenchSetting.WORKLOAD));
+        return settings.isOptional(BenchSetting.OPEN_RATES, spec.ratePerSecond());
     }
 
     /** Returns the duration of a load. An optional rate may be tried twice. */

@@ -20,11 +20,11 @@ class RunPlanTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ycsb-e, '1000,5000,10000,25000,50000', true",
-        "ycsb-e, 50000, false",
-        "puts, '1000,5000,10000,25000,50000', false"
+        "ycsb-e, '1000,5000,10000,25000,50000', false",
+        "ycsb-e, '1000?,50000?', true",
+        "puts, 50000, false"
     })
-    void shouldNotDemandTheFormerDefaultRatesOfAHeavierWorkload(
+    void shouldDemandEachRateThatIsNotMarkedAsOptional(
             final String workload, final String rates, final boolean isOptional) throws ProfileException {
         final BenchSettings settings =
                 BenchSettings.of(Map.of("workload", workload, "open.rates", rates, "jmh.include", ""));
