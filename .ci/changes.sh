@@ -96,6 +96,7 @@ inputs_of() {
       for module in $(printf '%s\n' "${@:2}" | modules_of); do
         code_of "$module" bench/fixtures && echo "^$module/(src/|action)"
       done
+      echo ^bench/fixtures/samples/
       # What the tests and their helpers read outside their module.
       dirname "${@:2}" | sort -u | xargs -I % find % -maxdepth 1 -type f -exec grep -ohE '"\.\./[.a-z][a-z][A-Za-z/.-]*|[A-Za-z-]+\.(md|args|txt)"' {} + |
         sed 's,^"\.\./,^,; s,"$,$,' | sort -u || true

@@ -11,7 +11,6 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +42,7 @@ class SampleVersionsTest {
         final List<File> samples =
                 List.of(Samples.FOLDER.toFile().listFiles((folder, name) -> name.endsWith(".tar.xz")));
 
-        assertThat(Files.readString(Path.of("../samples/README.md")))
+        assertThat(Files.readString(Samples.FOLDER.resolve("README.md")))
                 .contains(samples.stream()
                         .map(file -> file.getName().replace(".tar.xz", ""))
                         .toList());
