@@ -5,7 +5,7 @@ import io.balsa.kv.KvClient;
 
 /**
  * Writes one new key after the other, until its process is ended. Prints each acknowledged key to standard output, and each failure to
- * standard error. Also works with the jar of the first release.
+ * standard error. Also works with the jar of the last release.
  *
  * <p>Arguments: the client addresses of the nodes, and the prefix of the keys.
  */

@@ -13,7 +13,6 @@ import io.balsa.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -32,32 +31,26 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class ReleasedApiTest {
     private static final Path ROOT = Path.of("..");
-    private static final Path RECORDS = ROOT.resolve(".ci/released-records.txt");
     private static final Path CLASSES = ROOT.resolve(".ci/released-api.txt");
-    private static final Pattern DOCUMENTED = Pattern.compile("<include>(io/balsa/.+\\.java)</include>");
     private static final Pattern PROMISED_PACKAGE = Pattern.compile("the package `([\\w.]+)`");
 
-    /** The POMs of these modules list the classes of their Javadoc. */
-    private static final List<String> LISTING_MODULES = List.of("consensus", "core", "simulator", "bench");
-
-    /** The API of the other libraries, as {@code docs/reference/versions.md} names it. */
-    private static final List<String> OTHER_SOURCES = List.of(
-            "{codecs,etcd,micrometer,protobuf,rocksdb,testkit}/src/main/java/**",
-            "ranges/src/main/java/io/balsa/ranges/*");
-
     @Test
-    void shouldKeepTheComponentsOfEachPublicRecord() throws IOException {
-        final List<String> pinned = Files.readAllLines(RECORDS).stream()
-                .filter(line -> !line.startsWith("#"))
+    void shouldKeepTheComponentsOfEachReleasedRecord() throws IOException {
+        final List<String> classes = Files.readAllLines(CLASSES).stream()
+                .filter(line -> line.startsWith("io.") && !line.contains("#"))
                 .toList();
+        final List<String> names = classes.stream().map(ReleasedApiTest::nameIn).toList();
 
-        assertThat(publicRecordsIn(sourcesOfTheApi()))
-                .as("a released record keeps its components; add the line of a new record to %s", RECORDS)
-                .containsExactlyInAnyOrderElementsOf(pinned);
+        assertThat(publicRecordsIn(sourcesOf(names)))
+                .filteredOn(record -> names.contains(nameIn(record)))
+                .as("a released record keeps its components")
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(
+                        classes.stream().filter(line -> line.contains("(")).toList());
     }
 
     @Test
-    void shouldCompareEachPromisedPackageWithTheReleases() throws IOException {
+    void shouldCompareEachPromisedPackageWithTheRelease() throws IOException {
         final List<String> compared = Files.readAllLines(CLASSES);
 
         assertThat(PROMISED_PACKAGE
@@ -90,37 +83,20 @@ class ReleasedApiTest {
 
         assertThat(publicRecordsIn(List.of(source)))
                 .containsExactly(
-                        "sample.Outer(List<String> names, byte[] bytes)", "sample.Outer.Face.Implicit(int number)");
+                        "sample.Outer(List<String> names, byte[] bytes)", "sample.Outer$Face$Implicit(int number)");
     }
 
-    /** Returns the files that are documented today, and those that an earlier release has offered. */
-    private static List<Path> sourcesOfTheApi() throws IOException {
-        final List<String> globs = new ArrayList<>(OTHER_SOURCES);
-        for (final String module : LISTING_MODULES) {
-            DOCUMENTED
-                    .matcher(Files.readString(ROOT.resolve(module + "/pom.xml")))
-                    .results()
-                    .forEach(include -> globs.add(module + "/src/main/java/" + include.group(1)));
-        }
-        Files.readAllLines(CLASSES).stream()
-                .filter(line -> line.matches("io[\\w.]+"))
-                .forEach(name -> globs.add("*/src/main/java/" + name.replace('.', '/') + ".java"));
-        final List<PathMatcher> matchers = globs.stream()
-                .map(glob -> ROOT.getFileSystem().getPathMatcher("glob:../" + glob))
-                .toList();
-        final List<Path> sources = new ArrayList<>();
+    private static String nameIn(final String line) {
+        return line.split("\\(", 2)[0];
+    }
+
+    private static List<Path> sourcesOf(final List<String> names) throws IOException {
         try (Stream<Path> modules = Files.list(ROOT)) {
-            for (final Path main : modules.map(module -> module.resolve("src/main/java"))
-                    .filter(Files::isDirectory)
-                    .toList()) {
-                try (Stream<Path> files = Files.walk(main)) {
-                    files.filter(file -> file.toString().endsWith(".java"))
-                            .filter(file -> matchers.stream().anyMatch(glob -> glob.matches(file)))
-                            .forEach(sources::add);
-                }
-            }
+            return modules.flatMap(module -> names.stream()
+                            .map(name -> module.resolve("src/main/java/" + name.replace('.', '/') + ".java")))
+                    .filter(Files::exists)
+                    .toList();
         }
-        return sources;
     }
 
     private static List<String> publicRecordsIn(final List<Path> sources) throws IOException {
@@ -130,25 +106,25 @@ class ReleasedApiTest {
             final JavacTask task = (JavacTask)
                     compiler.getTask(null, files, null, null, null, files.getJavaFileObjectsFromPaths(sources));
             for (final CompilationUnitTree file : task.parse()) {
-                addRecords(file.getPackageName().toString(), file.getTypeDecls(), false, records);
+                addRecords(file.getPackageName() + ".", file.getTypeDecls(), false, records);
             }
         }
         return records;
     }
 
     private static void addRecords(
-            final String owner,
+            final String prefix,
             final List<? extends Tree> members,
             final boolean isInterface,
             final List<String> records) {
         for (final Tree member : members) {
             if (member instanceof ClassTree type
                     && (isInterface || has(type, Modifier.PUBLIC) || has(type, Modifier.PROTECTED))) {
-                final String name = owner + "." + type.getSimpleName();
+                final String name = prefix + type.getSimpleName();
                 if (type.getKind() == Tree.Kind.RECORD) {
                     records.add(name + componentsOf(type));
                 }
-                addRecords(name, type.getMembers(), type.getKind() == Tree.Kind.INTERFACE, records);
+                addRecords(name + "$", type.getMembers(), type.getKind() == Tree.Kind.INTERFACE, records);
             }
         }
     }

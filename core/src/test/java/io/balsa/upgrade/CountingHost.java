@@ -21,7 +21,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The program of a host in {@link MixedHosts}. It uses only the API of the first release with hosts, so it runs with each jar. Its arguments
+ * The program of a host in {@link MixedHosts}. It uses only the API of the last release, so it runs with each jar. Its arguments
  * are settings. It takes one order from each line of its input, and stops when the input ends.
  */
 public final class CountingHost {

@@ -29,7 +29,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Adds what the client of {@code c8d1c88} can do to a {@link PlainLoad}: users, tokens, leases, watches, sorted and paged reads. */
+/** Adds users, tokens, leases, watches, sorted and paged reads to a {@link PlainLoad}. */
 public final class FeatureLoad implements Runnable, AutoCloseable, KvWatcher {
     private static final KvRange ITEMS = KvRange.prefix("app/items/");
     private static final int ITEM_COUNT = 40;

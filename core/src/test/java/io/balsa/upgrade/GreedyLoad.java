@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
-/** Sends numbered commands in bursts, and expects each reply to begin with that number. Uses only the API of the first release. */
+/** Sends numbered commands in bursts, and expects each reply to begin with that number. Uses only the API of the last release. */
 public final class GreedyLoad implements Runnable, AutoCloseable {
     private static final int BURST = 64;
 

@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.agrona.IoUtil;
@@ -30,8 +29,8 @@ final class MixedCluster implements AutoCloseable {
     private final int tailEntries;
     private final List<Node> nodes = List.of(new Node(1), new Node(2), new Node(3));
 
-    /** A jar, and the command version that its nodes use. The first release has no settings for versions, metrics and comparisons. */
-    record Build(Path jar, int commandVersion, boolean isFirstRelease) {}
+    /** A jar, and the command version that its nodes use. */
+    record Build(Path jar, int commandVersion) {}
 
     MixedCluster(final Path folder, final int tailEntries) throws IOException {
         this.tailEntries = tailEntries;
@@ -73,9 +72,7 @@ final class MixedCluster implements AutoCloseable {
     /** Waits until the nodes have compared their states again, which needs a load. No node may ever have found a difference. */
     void assertEqualStates() {
         final long index = commitIndex();
-        final List<Node> comparing =
-                nodes.stream().filter(node -> !node.build.isFirstRelease()).toList();
-        for (final Node node : comparing) {
+        for (final Node node : nodes) {
             // Builds with different command versions may have different hashes, so they do not compare them.
             if (nodes.stream()
                     .anyMatch(other -> other != node && other.build.jar().equals(node.build.jar()))) {
@@ -115,19 +112,17 @@ final class MixedCluster implements AutoCloseable {
         void start(final Build next) throws IOException {
             System.out.println(this + " starts: " + next);
             build = next;
-            final List<String> arguments = new ArrayList<>(List.of(
+            final List<String> arguments = List.of(
                     "--cluster-id=" + CLUSTER_ID,
                     "--node-id=" + id,
                     "--members=" + nodes.stream().map(Node::member).collect(joining(",")),
                     "--data-dir=" + folder.resolve("node-" + id),
                     "--set=segment.bytes=262144",
                     "--set=snapshot.entries=300",
-                    "--set=log.tail.entries=" + tailEntries));
-            if (!build.isFirstRelease()) {
-                arguments.add("--set=max.command.version=" + build.commandVersion());
-                arguments.add("--set=state.compare.entries=50");
-                arguments.add("--set=monitoring.port=" + monitoringPort);
-            }
+                    "--set=log.tail.entries=" + tailEntries,
+                    "--set=max.command.version=" + build.commandVersion(),
+                    "--set=state.compare.entries=50",
+                    "--set=monitoring.port=" + monitoringPort);
             process = Child.start(
                     JavaProgram.of(KvServer.class, arguments)
                             .withClassPath(List.of(build.jar()))

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes and reads keys with the API of the first release. Each run is one step. Closing checks all acknowledged writes. */
+/** Writes and reads keys with the API of the last release. Each run is one step. Closing checks all acknowledged writes. */
 public final class PlainLoad implements Runnable, AutoCloseable {
     private final KvClient client;
     private final Map<String, String> acknowledged = new TreeMap<>();

@@ -3,7 +3,6 @@ package io.balsa.ranges.upgrade;
 import static io.balsa.ranges.Texts.bytes;
 import static io.balsa.ranges.Texts.texts;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
@@ -30,13 +29,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Upgrades a store of an earlier release host by host, under clients of both releases. {@code .ci/full upgrade} builds the jars. */
+/** Upgrades a store of the last release host by host, and takes it back, under clients of both releases. {@code .ci/full upgrade} builds the jars. */
 @Tag("releases")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class OldStoreTest {
@@ -110,12 +108,10 @@ class OldStoreTest {
         }
     }
 
-    /** @param canAdd whether the old release has the command {@code add} */
-    @ParameterizedTest
-    @CsvSource({"6353196, false", "b8cd5d4, true", "066fc65, true"})
-    void shouldUpgradeHostByHostUnderLoad(final String commit, final boolean canAdd) throws Exception {
-        final List<Path> old = List.of(Path.of(System.getProperty("balsa.releases"), commit + "-ranges.jar"));
-        final List<Child> hosts = List.of(host(old, 1), host(old, 2), host(old, 3));
+    @Test
+    void shouldUpgradeAndGoBackHostByHostUnderLoad() throws Exception {
+        final List<Path> old = List.of(Path.of(System.getProperty("balsa.releases"), "1f54746-ranges.jar"));
+        final List<Child> hosts = new ArrayList<>(List.of(host(old, 1), host(old, 2), host(old, 3)));
         awaitHealthUnderLoad();
         for (final List<Path> path : List.of(old, TODAY)) {
             clients.add(java(path, Transfers.class, addresses));
@@ -128,21 +124,19 @@ class OldStoreTest {
         try (RangeStore store = RangeStore.open(addresses);
                 Snapshot before = store.snapshot()) {
             final List<String> content = texts(before.scan(new byte[0], null, Integer.MAX_VALUE));
-            for (int id = 1; id <= 3; id++) {
-                if (canAdd) {
+            for (final List<Path> path : List.of(TODAY, old, TODAY)) {
+                for (int id = 1; id <= 3; id++) {
                     addOne(store);
-                } else {
-                    assertThatThrownBy(() -> addOne(store)).hasMessageContaining("upgrade the hosts");
+                    hosts.get(id - 1).terminate().awaitSuccess(PATIENCE);
+                    hosts.set(id - 1, host(path, id));
+                    awaitHealthUnderLoad();
                 }
-                hosts.get(id - 1).terminate().awaitSuccess(PATIENCE);
-                host(TODAY, id);
-                awaitHealthUnderLoad();
             }
 
             addOne(store);
             awaitHealthUnderLoad();
 
-            assertThat(Transaction.numberOf(store.get(bytes("count")))).isEqualTo(canAdd ? 4 : 1);
+            assertThat(Transaction.numberOf(store.get(bytes("count")))).isEqualTo(10);
             assertThat(texts(before.scan(new byte[0], null, Integer.MAX_VALUE))).isEqualTo(content);
             assertThat(store.ranges()).hasSizeGreaterThan(1);
         }

@@ -8,7 +8,7 @@ import io.balsa.ranges.RangeStore;
 import io.balsa.ranges.Snapshot;
 import java.util.Random;
 
-/** A client that uses only the API of the first release of the store. It ends at the first failure, and prints a line for each round. */
+/** A client that uses only the API of the last release. It ends at the first failure, and prints a line for each round. */
 public final class Transfers {
     private static final int ACCOUNTS = 200;
 
