@@ -4,7 +4,7 @@
 
 MIN_JDK=17
 MIN_MAVEN=3.8
-GET_JDK="install one: apt-get install openjdk-17-jdk-headless, sdk install java 25-tem, or https://adoptium.net, and set JAVA_HOME"
+GET_JDK="install one that has javac: apt-get install openjdk-17-jdk-headless, sdk install java 25-tem, or https://adoptium.net, and set JAVA_HOME"
 GET_JRE="install it: apt-get install openjdk-17-jre-headless, or https://adoptium.net, and set JAVA_HOME"
 GET_MAVEN="install it: apt-get install maven, sdk install maven, or https://maven.apache.org/download.cgi"
 
@@ -79,26 +79,15 @@ home_of_path_java() {
   (cd "${tool%/*}/.." && pwd)
 }
 
-# find_jdk: sets JAVA_HOME and JDK_MAJOR to the first suitable JDK. Searches JAVA_HOME, the PATH, then the usual folders.
+# find_jdk: sets JAVA_HOME and JDK_MAJOR. Without JAVA_HOME, takes the JDK on the PATH.
 find_jdk() {
-  local home major seen=
-  for home in "${JAVA_HOME:-}" PATH /usr/lib/jvm/* "${HOME:-}"/.sdkman/candidates/java/* \
-    /Library/Java/JavaVirtualMachines/*/Contents/Home; do
-    [ "$home" != PATH ] || home=$(home_of_path_java) || continue
-    [ -n "$home" ] && major=$(jdk_major "$home") || continue
-    if [ "$major" -ge "$MIN_JDK" ]; then
-      if [ -n "${JAVA_HOME:-}" ] && [ "$home" != "$JAVA_HOME" ]; then
-        printf '%s: JAVA_HOME=%s is not a JDK %s or later; using %s\n' "$(basename "$0")" "$JAVA_HOME" "$MIN_JDK" "$home" >&2
-      fi
-      export JAVA_HOME=$home
-      JDK_MAJOR=$major
-      [ "$major" -ge 24 ] || RECENT_FLAGS=
-      return 0
-    fi
-    [ -n "$seen" ] || seen="JDK $major in $home is too old, Balsa needs JDK $MIN_JDK or later"
-  done
-  ! is_package || die "${seen:-no Java found, Balsa needs Java $MIN_JDK or later}; $GET_JRE"
-  die "${seen:-no JDK found, Balsa needs JDK $MIN_JDK or later (a JRE without javac is not enough)}; $GET_JDK"
+  local kind=JDK advice=$GET_JDK
+  if is_package; then kind=Java advice=$GET_JRE; fi
+  [ -n "${JAVA_HOME:-}" ] || JAVA_HOME=$(home_of_path_java) || die "no $kind found, Balsa needs $kind $MIN_JDK or later; $advice"
+  JDK_MAJOR=$(jdk_major "$JAVA_HOME") || die "no $kind in $JAVA_HOME, Balsa needs $kind $MIN_JDK or later; $advice"
+  [ "$JDK_MAJOR" -ge "$MIN_JDK" ] || die "$kind $JDK_MAJOR in $JAVA_HOME is too old, Balsa needs $kind $MIN_JDK or later; $advice"
+  [ "$JDK_MAJOR" -ge 24 ] || RECENT_FLAGS=
+  export JAVA_HOME
 }
 
 # find_maven: sets MAVEN to a suitable mvn. Call find_jdk first.

@@ -118,6 +118,19 @@ class ScriptsTest {
                 .doesNotContain("work,", "old", "old/core");
     }
 
+    @Test
+    void shouldUseNoOtherJdkWhenThatOfJavaHomeDoesNotFit() throws IOException, InterruptedException {
+        final Path home = checkout("home");
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"11.0.1\"\n");
+        final Outcome tooOld = run(home, "cluster");
+        Files.delete(java.resolve("bin/javac"));
+        final Outcome noJdk = run(home, "cluster");
+
+        assertThat(List.of(tooOld.exitCode(), noJdk.exitCode())).containsOnly(2);
+        assertThat(tooOld.output()).contains("JDK 11 in " + java + " is too old");
+        assertThat(noJdk.output()).contains("no JDK in " + java, "javac");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "counters, simulator/src/test",

@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import io.balsa.log.SyncPolicy;
 import io.balsa.network.Announcement;
+import io.balsa.network.ProtocolVersions;
 import io.balsa.node.replica.members.WitnessRule;
 import io.balsa.node.settings.MemberSettings;
 import io.balsa.tls.TlsConfig;
@@ -294,6 +295,12 @@ public final class NodeConfig {
             throw new IllegalArgumentException("heartbeat.ticks must be below election.ticks: heartbeat.ticks="
                     + get(NodeSetting.HEARTBEAT_TICKS) + ", election.ticks=" + get(NodeSetting.ELECTION_TICKS));
         }
+        final int peerVersion = getInt(NodeSetting.PEER_VERSION);
+        if (peerVersion != ProtocolVersions.NONE && !ProtocolVersions.SPOKEN.contain(peerVersion)) {
+            throw new IllegalArgumentException("this release lacks that peer protocol: peer.version=" + peerVersion
+                    + ", oldest=" + ProtocolVersions.SPOKEN.oldest()
+                    + "; remove the setting and restart all members with release 1f54746, then upgrade");
+        }
         if (archiveDirectory != null) {
             checkArchive(archiveDirectory);
         }
@@ -457,12 +464,9 @@ public final class NodeConfig {
          * @throws IllegalArgumentException if a key or a value is invalid
          */
         public Builder properties(final Properties properties) {
-            for (final String loaded : new TreeSet<>(properties.stringPropertyNames())) {
-                final String key = SettingsFile.withoutByteOrderMark(loaded);
-                final String value = properties.getProperty(loaded).trim();
-                if (key.equals(loaded) || !key.matches("|[#!].*")) {
-                    property(key, key.endsWith(".dir") ? value : SettingText.unquoted(value));
-                }
+            for (final String key : new TreeSet<>(properties.stringPropertyNames())) {
+                final String value = properties.getProperty(key).trim();
+                property(key, key.endsWith(".dir") ? value : SettingText.unquoted(value));
             }
             return this;
         }
@@ -497,6 +501,9 @@ public final class NodeConfig {
                 case "threading.mode" -> threadingMode = SettingText.oneOf(ThreadingMode.class, key, value);
                 case "tls.mode", "tls.certificate", "tls.key", "tls.authorities" ->
                     tlsProperties.setProperty(key, value);
+                case "sync.threads" -> {
+                    // The cluster folders of the first release have this key, and must open.
+                }
                 default -> {
                     final NodeSetting setting = settingOf(key);
                     numbers.put(setting, setting.parse(value));
@@ -509,6 +516,10 @@ public final class NodeConfig {
                 if (setting.key().equals(key)) {
                     return setting;
                 }
+            }
+            if (key.startsWith("\uFEFF") || key.startsWith("\u00EF")) {
+                throw new IllegalArgumentException(
+                        "a key begins with a byte order mark: key=" + key + "; read the file with SettingsFile.read");
             }
             final String hint = key.startsWith("etcd.")
                     ? "; it belongs to a gateway, so pass the settings to KvGateways.of first"

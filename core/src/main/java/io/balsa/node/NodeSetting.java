@@ -6,6 +6,7 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.statemachine.StateMachine;
 import java.util.Locale;
 import java.util.Properties;
+import org.agrona.SystemUtil;
 
 /** The numeric settings of a node. Each has a key for properties files, a default, a range (inclusive) and a description. */
 public enum NodeSetting {
@@ -71,8 +72,6 @@ public enum NodeSetting {
      * is at least the length of a tick, the duty cycle never sleeps.
      */
     IDLE_SPIN_US("idle.spin.us", 0, 0, 1_000_000, "microseconds without work before a thread sleeps"),
-    /** Has no effect: a node always syncs its log with one thread. The setting is accepted so that existing configurations stay valid. */
-    SYNC_THREADS("sync.threads", 1, 1, 2, "has no effect: one thread always syncs the log"),
     /** Maximum number of client connections. */
     MAX_CONNECTIONS("connection.max", 256, 1, 65_000, "maximum number of client connections"),
     /** Size of one buffer of a client connection. Answers that the client has not read yet can fill several buffers. */
@@ -170,9 +169,8 @@ public enum NodeSetting {
     /** Maximum number of log segments that are mapped into memory. This limits the virtual memory that the log uses. */
     MAPPED_SEGMENTS("log.mapped.segments", 64, 4, 1 << 16, "log segments mapped at a time"),
     /**
-     * Newest version of the peer protocol that the node uses. If this is set to an older version, the node behaves like an older release
-     * toward the other members. During an upgrade, new features then stay off until the operator removes this setting. 0: the newest
-     * version.
+     * Newest version of the peer protocol that the node uses: 0 for no limit, or at least 11. During an upgrade, new features then stay off
+     * until the operator removes this setting.
      */
     PEER_VERSION(
             "peer.version",
@@ -311,14 +309,6 @@ public enum NodeSetting {
         return value;
     }
 
-    /**
-     * Returns whether a user could mean minutes by the suffix {@code m} in this setting. In Balsa, this suffix multiplies the number by
-     * {@code 1024 * 1024}.
-     */
-    private boolean isAmbiguous(final int shift) {
-        return shift == 20 && (key.endsWith(".ms") || key.endsWith(".us"));
-    }
-
     private boolean isSwitch() {
         return min == 0 && max == 1;
     }
@@ -331,23 +321,13 @@ public enum NodeSetting {
         if (isSwitch() && ("true".equals(trimmed) || "false".equals(trimmed))) {
             return "true".equals(trimmed) ? 1 : 0;
         }
-        int shift = 0;
-        if (!trimmed.isEmpty()) {
-            shift = switch (trimmed.charAt(trimmed.length() - 1)) {
-                case 'k' -> 10;
-                case 'm' -> 20;
-                case 'g' -> 30;
-                default -> 0;
-            };
-        }
-        if (isAmbiguous(shift)) {
+        if (trimmed.endsWith("m") && (key.endsWith(".ms") || key.endsWith(".us"))) {
             throw new IllegalArgumentException("m does not mean minutes here: " + key + "=" + text + " (" + meaning
                     + "); write " + min + " to " + max + " in digits");
         }
-        final String digits = shift == 0 ? trimmed : trimmed.substring(0, trimmed.length() - 1);
         try {
-            return check(Math.multiplyExact(Long.parseLong(digits), 1L << shift));
-        } catch (final NumberFormatException | ArithmeticException e) {
+            return check(SystemUtil.parseSize(key, trimmed));
+        } catch (final NumberFormatException e) {
             throw new IllegalArgumentException("setting is not a number: " + key + "=" + text + " (" + meaning
                     + "); write "
                     + (isSwitch() ? "1 or 0" : min + " to " + max + " in digits, with k, m or g for powers of 1024")

@@ -64,7 +64,7 @@ final class SettingText {
                     + "; write the full path. Do not use quotes, '~', 'file:',"
                     + " variables, invisible characters or a trailing comment."
                     + (Platform.CURRENT.hasBackslashesInPaths()
-                            ? " Properties.load drops single backslashes, so read the file with SettingsFile.read."
+                            ? " In a properties file, write each backslash twice, or use /."
                             : " Only Windows has drive letters.")
                     + " If an earlier start already created a folder with exactly this name, write "
                     + asItStands(value));

@@ -5,6 +5,7 @@ import io.balsa.disk.FileDisk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -50,6 +51,10 @@ record PemFiles(Path certificate, Path key, Path authorities) {
         try (DiskFile opened = new FileDisk().openToRead(file)) {
             final ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(opened.size(), MOST_BYTES));
             opened.read(0, bytes);
+            if (new String(bytes.array(), StandardCharsets.ISO_8859_1).contains("-\0B\0E\0G\0I\0N")) {
+                throw new IllegalArgumentException(
+                        "the file is in UTF-16: " + setting + "=" + file + "; save it as UTF-8");
+            }
             return bytes.array();
         } catch (final IOException e) {
             throw new IllegalArgumentException(

@@ -22,8 +22,7 @@ final class PemText {
      * @throws IllegalArgumentException if a part is not valid Base64
      */
     static List<byte[]> parts(final byte[] file, final String label) {
-        // Remove zero bytes, so that a file in UTF-16 can be read like a file in ASCII.
-        final String text = new String(file, ISO_8859_1).replace("\0", "");
+        final String text = new String(file, ISO_8859_1);
         return Pattern.compile("-----BEGIN " + label + "-----([^-]*)-----END " + label + "-----")
                 .matcher(text)
                 .results()

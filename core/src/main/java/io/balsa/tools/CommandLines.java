@@ -90,7 +90,8 @@ public final class CommandLines {
         try {
             PathText.checkWorkingDirectory();
             ClusterTls.useEnvironment();
-            exitCode = commandLine.execute(TypedArguments.of(arguments));
+            checkDecoded(arguments);
+            exitCode = commandLine.execute(arguments);
         } catch (final IllegalArgumentException e) {
             commandLine.getErr().println(program + ": " + e.getMessage());
             return CommandLine.ExitCode.USAGE;
@@ -114,6 +115,17 @@ public final class CommandLines {
         if (value != null && value.longValue() < least) {
             throw new IllegalArgumentException(
                     "out of range: " + option + "=" + value + "; use " + least + " or more, or omit the option");
+        }
+    }
+
+    /** Java replaces the bytes that its locale cannot decode. Two different keys could then become equal. */
+    private static void checkDecoded(final String... arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            if (arguments[i].contains("\uFFFD")) {
+                throw new IllegalArgumentException(
+                        "an argument cannot be read as text: number=" + (i + 1) + ", encoding="
+                                + System.getProperty("native.encoding") + "; set LC_ALL=C.UTF-8, and type it in UTF-8");
+            }
         }
     }
 

@@ -71,7 +71,7 @@ class NodeConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tick.ms,1", "tick.ms,10000", "election.ticks,100000", "session.window,65536", "peer.version,7"})
+    @CsvSource({"tick.ms,1", "tick.ms,10000", "election.ticks,100000", "session.window,65536", "peer.version,11"})
     void shouldAcceptValuesAtTheLimits(final String key, final String value) {
         final Properties properties = identity();
         properties.setProperty("heartbeat.ticks", "1");
@@ -94,6 +94,13 @@ class NodeConfigTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(key + "=" + value)
                 .hasMessageContaining("; use ");
+    }
+
+    @Test
+    void shouldIgnoreTheSyncThreadsOfAnOldClusterFolder() {
+        assertThat(with("sync.threads", "2").toProperties())
+                .isEqualTo(NodeConfig.fromProperties(identity()).toProperties());
+        assertThat(NodeConfig.keys()).doesNotContain("sync.threads");
     }
 
     @Test
@@ -248,7 +255,7 @@ class NodeConfigTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"12q", "", "m", "1.5", "9223372036854775807k"})
+    @ValueSource(strings = {"12q", "", "m", "1.5", "9223372036854775807k", "-1", "-9007199254740991g"})
     void shouldSayWhatToWriteWhenAValueIsNotANumber(final String value) {
         assertThatThrownBy(() -> with("segment.bytes", value))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -1,8 +1,5 @@
 package io.balsa.node;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,7 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests files as editors and shells of different systems save them. */
@@ -42,37 +38,34 @@ class SettingsFileTest {
         return Files.write(folder.resolve("node.properties"), text.getBytes(charset));
     }
 
-    @Test
-    void shouldReadTheSameSettingsWhenTheEncodingDiffers() throws IOException {
-        assertThat(SettingsFile.read(file(TEXT, UTF_8))).isEqualTo(SETTINGS);
-        assertThat(SettingsFile.read(file("\uFEFF" + TEXT, UTF_8))).isEqualTo(SETTINGS);
-        assertThat(SettingsFile.read(file(TEXT, UTF_16))).isEqualTo(SETTINGS);
-        assertThat(SettingsFile.read(file("\uFEFF" + TEXT, UTF_16LE))).isEqualTo(SETTINGS);
-        assertThat(SettingsFile.read(file(TEXT, ISO_8859_1))).isEqualTo(SETTINGS);
-        assertThat(SettingsFile.read(file(TEXT.replace("\n", "\r\n"), UTF_8))).isEqualTo(SETTINGS);
-        assertThat(SettingsFile.read(file(TEXT.replace("\n", "\r"), UTF_8))).isEqualTo(SETTINGS);
-        assertThat(SettingsFile.read(file(TEXT.replace(" = ", "\u00A0=\u00A0"), UTF_8)))
-                .isEqualTo(SETTINGS);
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r", " \t\n"})
+    void shouldReadUtf8WithOrWithoutAByteOrderMark(final String lineEnd) throws IOException {
+        final String text = TEXT.replace("\n", lineEnd);
+
+        assertThat(SettingsFile.read(file(text, UTF_8))).isEqualTo(SETTINGS);
+        assertThat(SettingsFile.read(file("\uFEFF" + text, UTF_8))).isEqualTo(SETTINGS);
+        assertThat(SettingsFile.read(file("\uFEFFa=1", UTF_8))).isEqualTo(Map.of("a", "1"));
     }
 
-    @Test
-    void shouldIgnoreTheInvisibleCharactersOfAWebPage() throws IOException {
-        assertThat(SettingsFile.read(file(TEXT.replace("\n", "\u200B\n\u00A0\n\u00A0# note\n\u00A0"), UTF_8)))
-                .isEqualTo(SETTINGS);
-    }
+    @ParameterizedTest
+    @CsvSource({"UTF-16, 1", "UTF-16LE, 1", "UTF-16BE, 1", "x-UTF-16LE-BOM, 1", "ISO-8859-1, 2"})
+    void shouldAskForUtf8WhenTheEncodingDiffers(final Charset charset, final int line) throws IOException {
+        final Path file = file("tick.ms=20\ndata.dir=/srv/müller\n", charset);
 
-    @Test
-    void shouldAskForUtf8WhenAValueIsInAnotherEncoding() throws IOException {
-        final Path umlaut = file("data.dir=/srv/müller\n", ISO_8859_1);
-        assertThatThrownBy(() -> SettingsFile.read(umlaut))
+        assertThatThrownBy(() -> SettingsFile.read(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("not saved as UTF-8: file=" + umlaut);
+                .hasMessageContainingAll("not saved as UTF-8: file=" + file + ", line=" + line, "UTF-16");
+    }
 
-        final Path wide = file(TEXT, UTF_16LE);
-        assertThatThrownBy(() -> SettingsFile.read(wide)).hasMessageContaining("not saved as UTF-8: file=" + wide);
-        final Path withComments = file("# one\n# two\n# three\n" + TEXT, UTF_16LE);
-        assertThatThrownBy(() -> SettingsFile.read(withComments)).hasMessageContaining("not saved as UTF-8");
-        assertThat(log.linesWith("occurs twice")).isEmpty();
+    @ParameterizedTest
+    @ValueSource(strings = {"\u00A0a=1", "a\u00A0=1", "a=\u00A01", "data.dir=/srv\u00A0 ", "a=1\n\u00A0\n"})
+    void shouldNameAnInvisibleCharacterBesideAKeyOrValue(final String text) throws IOException {
+        for (final String character : List.of("00A0", "200B")) {
+            final Path file = file(text.replace('\u00A0', (char) Integer.parseInt(character, 16)), UTF_8);
+
+            assertThatThrownBy(() -> SettingsFile.read(file)).hasMessageContainingAll("file=" + file, "U+" + character);
+        }
     }
 
     @Test
@@ -86,14 +79,14 @@ class SettingsFileTest {
                 .contains("tick.ms=30, before=20", "node.properties");
     }
 
-    @Test
-    void shouldNameTheFileWhenABackslashMakesItInvalid() throws IOException {
-        final Path windows = file("data.dir=/srv\\users\\balsa\n", UTF_8);
+    @ParameterizedTest
+    @ValueSource(strings = {"C:\\data", "data\\store", ".\\data", "\\\\server\\share", "/srv\\users", "a\\\\\\b"})
+    void shouldRefuseABackslashThatWouldBeLost(final String path) throws IOException {
+        final Path file = file("node.id=1\ndata.dir=" + path + "\n", UTF_8);
 
-        assertThatThrownBy(() -> SettingsFile.read(windows, Platform.POSIX))
+        assertThatThrownBy(() -> SettingsFile.read(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("file=" + windows)
-                .hasMessageContaining("backslash");
+                .hasMessageContainingAll("file=" + file, "backslash");
     }
 
     @ParameterizedTest
@@ -102,35 +95,22 @@ class SettingsFileTest {
                 "C:\\data",
                 "c:\\users\\new\\temp\\",
                 "D:\\My Data\\u0041",
-                "data\\node1",
-                "data\\",
-                "data\\-1",
-                "\\\\?\\C:\\data",
-                ".\\data",
-                "\\\\server\\share\\a"
+                "\\\\server\\share",
+                "#a=b!\tc\u00A0d"
             })
-    void shouldReadAPathOfWindowsWithSingleOrEscapedBackslashes(final String path) throws IOException {
+    void shouldReadWhatPropertiesHasStored(final String path) throws IOException {
         final Properties meant = new Properties();
         meant.putAll(Map.of("data.dir", path, "node.id", "1"));
         final StringWriter escaped = new StringWriter();
         meant.store(escaped, null);
 
-        for (final String text : List.of(
-                "\uFEFFdata.dir = " + path + "\r\nnode.id=1\r\n",
-                "data.dir " + path + "\nnode.id 1",
-                "data.dir=" + path.replace("\\", "\\\\") + "\nnode.id=1",
-                escaped.toString())) {
-            assertThat(SettingsFile.read(file(text, UTF_8), Platform.WINDOWS))
-                    .as(text)
-                    .isEqualTo(meant);
-        }
+        assertThat(SettingsFile.read(file(escaped.toString(), UTF_8))).isEqualTo(meant);
     }
 
-    @ParameterizedTest
-    @EnumSource(Platform.class)
-    void shouldKeepEscapesAndContinuedLines(final Platform platform) throws IOException {
-        assertThat(SettingsFile.read(file("a=f\\u00FCr\nb=1,\\\n  2\nc=x\\ y\nd=C:\\data", UTF_8), platform))
-                .isEqualTo(Map.of("a", "für", "b", "1,2", "c", "x y", "d", "C:\\data"));
+    @Test
+    void shouldKeepEscapesAndContinuedLines() throws IOException {
+        assertThat(SettingsFile.read(file(" # not C:\\data\na=f\\u00FCr\nb=1,\\\r\n  2\nc=x\\ y", UTF_8)))
+                .isEqualTo(Map.of("a", "für", "b", "1,2", "c", "x y"));
     }
 
     @ParameterizedTest
@@ -149,22 +129,20 @@ class SettingsFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "# a comment\r\n", "#\r\n", "\r\n"})
-    void shouldIgnoreAByteOrderMarkThatPropertiesHasLoaded(final String firstLine) throws IOException {
+    void shouldNameAByteOrderMarkThatPropertiesHasLoaded(final String firstLine) throws IOException {
         final String text = "\uFEFF" + firstLine + "cluster.id=7\r\nnode.id=1\r\ndata.dir=d\r\nmembers=1=a:1:2\r\n";
         final Properties fromReader = new Properties();
         fromReader.load(new StringReader(text));
         final Properties fromStream = new Properties();
         fromStream.load(new ByteArrayInputStream(text.getBytes(UTF_8)));
 
-        assertThat(NodeConfig.fromProperties(fromReader).clusterId()).isEqualTo(7);
-        assertThat(NodeConfig.fromProperties(fromStream).clusterId()).isEqualTo(7);
+        assertThatThrownBy(() -> NodeConfig.fromProperties(fromReader)).hasMessageContaining("byte order mark");
+        assertThatThrownBy(() -> NodeConfig.fromProperties(fromStream)).hasMessageContaining("byte order mark");
     }
 
     @Test
     void shouldOmitCommentsWhenLinesAreRead() throws IOException {
-        assertThat(SettingsFile.lines(file("# für alle\r\n-Xmx1g\r\n\r\n  -Xms1g\r\n", ISO_8859_1)))
-                .containsExactly("-Xmx1g", "-Xms1g");
-        assertThat(SettingsFile.lines(file("\uFEFF# für alle\n-Xmx1g\n\n  -Xms1g\u00A0\n", UTF_8)))
+        assertThat(SettingsFile.lines(file("\uFEFF# für alle\r\n-Xmx1g\r\n\r\n  -Xms1g \r\n", UTF_8)))
                 .containsExactly("-Xmx1g", "-Xms1g");
     }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.fuzz.Fuzz;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ final class PemFuzzTest {
                         .append(new String(pem("CERTIFICATE", part), ISO_8859_1)
                                 .replace("\r\n", fuzz.pick(List.of("\n", "\r", "\n\t ", ""))));
             }
-            final byte[] file = text.toString().getBytes(fuzz.pick(List.of(UTF_8, StandardCharsets.UTF_16)));
+            final byte[] file = text.toString().getBytes(UTF_8);
 
             assertThat(PemText.parts(file, "CERTIFICATE").toArray()).isEqualTo(parts.toArray());
         });

@@ -11,6 +11,7 @@ import io.balsa.tools.TestAuthority;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,6 @@ class TlsConfigTest {
         final Map<String, byte[]> variants = Map.of(
                 "both parts in one file", both.getBytes(UTF_8),
                 "byte order mark", ("\uFEFF" + both).getBytes(UTF_8),
-                "UTF-16", both.getBytes(UTF_16),
                 "Windows", both.replace("\n", "\r\n").getBytes(UTF_8),
                 "indentation", both.replace("\n", "\n    ").getBytes(UTF_8));
 
@@ -86,6 +86,14 @@ class TlsConfigTest {
                             TlsMode.REQUIRED, Files.write(file, bytes), file, authorities)
                     .over(SelectorProvider.provider()));
         });
+        final Path wide = Files.writeString(folder.resolve("wide"), both, UTF_16);
+        for (final TlsConfig config : List.of(
+                TlsConfig.ofFiles(TlsMode.REQUIRED, wide, key, authorities),
+                TlsConfig.ofFiles(TlsMode.REQUIRED, certificate, wide, authorities),
+                TlsConfig.ofFiles(TlsMode.REQUIRED, certificate, key, wide))) {
+            assertThatThrownBy(() -> config.over(SelectorProvider.provider()))
+                    .hasMessageContainingAll(wide.toString(), "is in UTF-16");
+        }
     }
 
     private Properties properties(final String mode) {

@@ -8,13 +8,11 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.agrona.SystemUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +79,6 @@ record EtcdSettings(
 
     private static final int MAX_PORT = 65_535;
     private static final String HOST = "([\\w.-]+|\\[[\\w:.%]+])";
-    private static final Pattern BYTES = Pattern.compile("(\\d{1,18})|(\\d{1,9})([kmg])");
     /** An empty store already uses some pages, and a compaction frees only whole pages. */
     private static final long LEAST_QUOTA_BYTES = 1 << 20;
 
@@ -171,17 +168,17 @@ record EtcdSettings(
     }
 
     private static long quotaBytes(final String text) {
-        final Matcher parts = BYTES.matcher(text.strip().toLowerCase(Locale.ROOT));
-        if (parts.matches()) {
-            final long bytes = parts.group(1) != null
-                    ? Long.parseLong(parts.group(1))
-                    : Long.parseLong(parts.group(2)) << (10 * " kmg".indexOf(parts.group(3)));
-            if (bytes == 0 || bytes >= LEAST_QUOTA_BYTES) {
-                return bytes;
+        final String complaint =
+                "bad setting: " + QUOTA + "=" + text + "; use at least 1m, such as 2g, or 0 for no quota";
+        try {
+            final long bytes = SystemUtil.parseSize(QUOTA, text.strip());
+            if (bytes != 0 && bytes < LEAST_QUOTA_BYTES) {
+                throw new IllegalArgumentException(complaint);
             }
+            return bytes;
+        } catch (final NumberFormatException e) {
+            throw new IllegalArgumentException(complaint, e);
         }
-        throw new IllegalArgumentException(
-                "bad setting: " + QUOTA + "=" + text + "; use at least 1m, such as 2g, or 0 for no quota");
     }
 
     /** Returns the address at which clients reach the gateway of a member, null if it is not known. */

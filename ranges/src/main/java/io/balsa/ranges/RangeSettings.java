@@ -4,6 +4,7 @@ import io.balsa.statemachine.StateMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import org.agrona.SystemUtil;
 
 /**
  * The settings of a {@link RangeServer} beyond those of its host.
@@ -57,16 +58,14 @@ public record RangeSettings(long memoryBytes, long splitBytes, long splitRate, l
     /** As in the settings of a host, k, m and g stand for powers of 1024. A time takes none, because m could mean minutes. */
     private static long parse(final String key, final String text) {
         final boolean isTime = key.endsWith(".ms");
-        if (text.matches("\\d{1,18}")) {
-            return Long.parseLong(text);
+        try {
+            return isTime ? Long.parseLong(text) : SystemUtil.parseSize(key, text);
+        } catch (final NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "not a number: " + key + "=" + text + "; write digits"
+                            + (isTime ? ", without a unit" : ", with k, m or g for powers of 1024"),
+                    e);
         }
-        if (isTime || !text.matches("\\d{1,9}[kmgKMG]")) {
-            throw new IllegalArgumentException("not a number: " + key + "=" + text + "; write digits"
-                    + (isTime ? ", without a unit" : ", with k, m or g for powers of 1024"));
-        }
-        final int last = text.length() - 1;
-        return Long.parseLong(text.substring(0, last))
-                << (10 * (1 + "kmg".indexOf(Character.toLowerCase(text.charAt(last)))));
     }
 
     /** Returns the settings in the form that {@link #takeFrom} reads. */

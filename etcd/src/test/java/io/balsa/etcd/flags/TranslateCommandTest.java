@@ -8,6 +8,7 @@ import io.balsa.tools.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -354,6 +355,30 @@ final class TranslateCommandTest {
     void shouldRejectVariablesThatGrowWithoutBound() throws IOException {
         assertThat(translate(Map.of(), file("A=a\n" + "A=$A$A\n".repeat(40)))).isEmpty();
         assertThat(errors.toString()).contains("too long");
+    }
+
+    @Test
+    void shouldReadAByteOrderMarkAndTheLineEndsOfWindows() throws IOException {
+        final String text = "[Service]\nExecStart=/usr/bin/etcd '" + String.join("' \\\n  '", FLAGS) + "'\n";
+        final Properties plain = translate(Map.of(), file(text));
+
+        assertThat(translate(Map.of(), file("\uFEFF" + text.replace("\n", "\r\n"))))
+                .isNotEmpty()
+                .isEqualTo(plain);
+    }
+
+    @Test
+    void shouldNameTheCauseWhenTheTextIsDamaged() throws IOException {
+        final String text = "#\u00A0\netcd " + String.join(" ", FLAGS);
+
+        assertThat(translate(Map.of(), file(text + "\u00A0--debug"))).isEmpty();
+        assertThat(translate(
+                        Map.of(),
+                        Files.writeString(folder.resolve("wide"), text, StandardCharsets.UTF_16)
+                                .toString()))
+                .isEmpty();
+
+        assertThat(errors.toString()).contains("no-break space: line=2", "not as UTF-16");
     }
 
     private String file(final String text) throws IOException {

@@ -20,6 +20,10 @@ import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 /** The command-line program of the simulator. */
 public final class SimulateCommand {
@@ -29,25 +33,53 @@ public final class SimulateCommand {
 
     private final PrintStream out;
     private final long beganNs = System.nanoTime();
-    private final List<FaultPlan> plans = new ArrayList<>(FaultPlan.all());
-    private long firstSeed = 1;
-    private long seedCount = Long.MAX_VALUE;
-    /** 0 if not given. */
-    private double minutes;
-
-    private double intensity = 1;
-    private int nodes;
-    private final List<Integer> hostCounts = new ArrayList<>();
-    private @Nullable List<Integer> faults;
-    private Path pages = Path.of(System.getProperty("balsa.home", "."), "target", "simulations");
-    private boolean traced;
-    private @Nullable ShowCases show;
     private final Map<String, Violated> violated = new LinkedHashMap<>();
     private final Watchdog watchdog = Watchdog.start(SimulateCommand::giveUp);
+
+    @Option(names = "--seed")
+    private long firstSeed = 1;
+
+    @Option(names = "--seeds")
+    private long seedCount = Long.MAX_VALUE;
+    /** 0 if not given. */
+    @Option(names = "--minutes")
+    private double minutes;
+
+    @Option(names = "--plan")
+    private @Nullable FaultPlan onlyPlan;
+
+    @Option(names = "--intensity")
+    private double intensity = 1;
+
+    @Option(names = "--nodes")
+    private int nodes;
+
+    @Option(names = "--hosts", split = ",")
+    private List<Integer> hostCounts = new ArrayList<>();
+
+    @Option(names = "--pages")
+    private Path pages = Path.of(System.getProperty("balsa.home", "."), "target", "simulations");
+
+    @Option(names = "--show")
+    private @Nullable ShowCases show;
+
+    @Option(names = "--go-on")
     private boolean goesOn;
+
+    @Option(names = "--afresh")
     private boolean afresh;
+
+    @Option(names = "--mutations")
     private boolean mutations;
+
+    @Option(names = "--mutation")
     private @Nullable String mutation;
+
+    @Option(names = "--faults")
+    private @Nullable String faultList;
+
+    private List<FaultPlan> plans = List.of();
+    private boolean traced;
     private boolean oneSeed;
     private long seeds;
     private long runs;
@@ -74,9 +106,19 @@ public final class SimulateCommand {
     /** Returns the exit code. */
     static int run(final String[] arguments, final PrintStream out) throws IOException, ReflectiveOperationException {
         final SimulateCommand command = new SimulateCommand(out);
-        final String wrong = command.parse(arguments);
-        if (!wrong.isEmpty()) {
-            return refuse(wrong);
+        try {
+            command.check(new CommandLine(command)
+                    .setExpandAtFiles(false)
+                    .setOverwrittenOptionsAllowed(true)
+                    .registerConverter(FaultPlan.class, FaultPlan::of)
+                    .registerConverter(ShowCases.class, ShowCases::of)
+                    .parseArgs(arguments));
+        } catch (final ParameterException e) {
+            return refuse(e.getCause() instanceof IllegalArgumentException bad ? bad.getMessage() : e.getMessage());
+        } catch (final NumberFormatException e) {
+            return refuse("not a list of numbers: faults=" + command.faultList);
+        } catch (final IllegalArgumentException e) {
+            return refuse(e.getMessage());
         }
         NODE_EVENTS.setLevel(Level.OFF);
         if (!command.hostCounts.isEmpty()) {
@@ -88,10 +130,6 @@ public final class SimulateCommand {
             out.println(command.show.write(command.pages));
             return 0;
         }
-        final String unknown = command.unknownFault();
-        if (!unknown.isEmpty()) {
-            return refuse(unknown);
-        }
         return command.mutations ? command.huntMutants() : command.simulate();
     }
 
@@ -100,113 +138,40 @@ public final class SimulateCommand {
         return 2;
     }
 
-    private String parse(final String[] arguments) {
-        for (int i = 0; i < arguments.length; i++) {
-            final String option = arguments[i];
-            if (takeFlag(option)) {
-                continue;
-            }
-            if (++i == arguments.length) {
-                return "an option needs a value: option=" + option;
-            }
-            try {
-                if (!take(option, arguments[i])) {
-                    return "no such option: option=" + option;
-                }
-            } catch (final NumberFormatException e) {
-                return "not a number: option=" + option + ", value=" + arguments[i];
-            } catch (final IllegalArgumentException e) {
-                return String.valueOf(e.getMessage());
-            }
+    private void check(final ParseResult given) {
+        oneSeed = given.hasMatchedOption("--seed");
+        traced = given.hasMatchedOption("--pages");
+        mutations |= mutation != null;
+        plans = (onlyPlan == null ? FaultPlan.all() : List.of(onlyPlan))
+                .stream().map(plan -> plan.withIntensity(intensity)).toList();
+        require(seedCount >= 1, "seeds out of range: seeds=" + seedCount + ", min=1");
+        require(
+                minutes > 0 || !given.hasMatchedOption("--minutes"),
+                "minutes out of range: minutes=" + minutes + ", above=0");
+        require(
+                (nodes >= 1 && nodes <= RunSpec.MOST_NODES) || !given.hasMatchedOption("--nodes"),
+                "nodes out of range: nodes=" + nodes + ", min=1, max=" + RunSpec.MOST_NODES);
+        hostCounts.forEach(hosts -> require(
+                hosts >= ScaleRun.LEAST_HOSTS && hosts <= ScaleRun.MOST_HOSTS,
+                "hosts out of range: hosts=" + hosts + ", min=" + ScaleRun.LEAST_HOSTS + ", max="
+                        + ScaleRun.MOST_HOSTS));
+        require(
+                !mutations || intensity == 1,
+                "planted bugs are looked for in the plans as they are: --mutations takes no --intensity");
+        require(!mutations || !oneSeed, "planted bugs are looked for from seed 1 on: --mutations takes no --seed");
+        if (faultList != null) {
+            require(
+                    oneSeed && onlyPlan != null,
+                    "which faults there are follows from seed and plan: --faults needs --seed and --plan");
+            // This fails for a fault that the run does not have.
+            spec(firstSeed, plans.get(0)).faults();
         }
-        try {
-            plans.replaceAll(plan -> plan.withIntensity(intensity));
-        } catch (final IllegalArgumentException e) {
-            return String.valueOf(e.getMessage());
-        }
-        if (mutations && intensity != 1) {
-            return "planted bugs are looked for in the plans as they are: --mutations takes no --intensity";
-        }
-        if (mutations && oneSeed) {
-            return "planted bugs are looked for from seed 1 on: --mutations takes no --seed";
-        }
-        if (faults != null && (!oneSeed || plans.size() != 1)) {
-            return "which faults there are follows from seed and plan: --faults needs --seed and --plan";
-        }
-        return "";
     }
 
-    private boolean takeFlag(final String option) {
-        switch (option) {
-            case "--mutations" -> mutations = true;
-            case "--go-on" -> goesOn = true;
-            case "--afresh" -> afresh = true;
-            default -> {
-                return false;
-            }
+    private static void require(final boolean condition, final String complaint) {
+        if (!condition) {
+            throw new IllegalArgumentException(complaint);
         }
-        return true;
-    }
-
-    private static long atLeastOne(final String option, final long value) {
-        if (value < 1) {
-            throw new IllegalArgumentException("out of range: option=" + option + ", value=" + value + ", min=1");
-        }
-        return value;
-    }
-
-    private boolean take(final String option, final String value) {
-        switch (option) {
-            case "--seed" -> {
-                firstSeed = Long.parseLong(value);
-                oneSeed = true;
-            }
-            case "--seeds" -> {
-                seedCount = atLeastOne(option, Long.parseLong(value));
-            }
-            case "--minutes" -> {
-                minutes = Double.parseDouble(value);
-                if (!(minutes > 0)) {
-                    throw new IllegalArgumentException("minutes out of range: minutes=" + value + ", above=0");
-                }
-            }
-            case "--plan" -> {
-                plans.clear();
-                plans.add(FaultPlan.of(value));
-            }
-            case "--intensity" -> intensity = Double.parseDouble(value);
-            case "--nodes" -> {
-                nodes = Integer.parseInt(value);
-                if (nodes < 1 || nodes > RunSpec.MOST_NODES) {
-                    throw new IllegalArgumentException(
-                            "nodes out of range: nodes=" + nodes + ", min=1, max=" + RunSpec.MOST_NODES);
-                }
-            }
-            case "--hosts" -> {
-                for (final String text : value.split(",", -1)) {
-                    final int hosts = Integer.parseInt(text);
-                    if (hosts < ScaleRun.LEAST_HOSTS || hosts > ScaleRun.MOST_HOSTS) {
-                        throw new IllegalArgumentException("hosts out of range: hosts=" + hosts + ", min="
-                                + ScaleRun.LEAST_HOSTS + ", max=" + ScaleRun.MOST_HOSTS);
-                    }
-                    hostCounts.add(hosts);
-                }
-            }
-            case "--show" -> show = ShowCases.of(value);
-            case "--pages" -> {
-                pages = Path.of(value);
-                traced = true;
-            }
-            case "--faults" -> faults = RunSpec.parseFaults(value);
-            case "--mutation" -> {
-                mutation = value;
-                mutations = true;
-            }
-            default -> {
-                return false;
-            }
-        }
-        return true;
     }
 
     private int simulate() throws IOException {
@@ -272,20 +237,9 @@ public final class SimulateCommand {
         Runtime.getRuntime().halt(1);
     }
 
-    private String unknownFault() {
-        if (faults != null) {
-            try {
-                spec(firstSeed, plans.get(0)).faults();
-            } catch (final IllegalArgumentException e) {
-                return String.valueOf(e.getMessage());
-            }
-        }
-        return "";
-    }
-
     private RunSpec spec(final long seed, final FaultPlan plan) {
         final RunSpec whole = RunSpec.of(seed, plan, nodes > 0 ? nodes : plan.nodesOf(seed));
-        return faults == null ? whole : whole.with(faults);
+        return faultList == null ? whole : whole.with(RunSpec.parseFaults(faultList));
     }
 
     private boolean holds(final RunSpec spec) throws IOException {

@@ -10,6 +10,7 @@ import io.balsa.tools.RecordLine;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.agrona.SystemUtil;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -119,8 +120,6 @@ public final class HistoryCommand implements Callable<Integer> {
         if (!text.matches("[1-9][0-9]{0,8}[KMGkmg]?")) {
             throw new IllegalArgumentException("not a number of bytes: --keep=" + text + "; write 64M, all or none");
         }
-        final int shift = "KMG".indexOf(Character.toUpperCase(text.charAt(text.length() - 1))) + 1;
-        final String digits = shift > 0 ? text.substring(0, text.length() - 1) : text;
-        return Long.parseLong(digits) << (10 * shift);
+        return SystemUtil.parseSize("--keep", text);
     }
 }
