@@ -101,18 +101,19 @@ final class BaselineRun {
      * measure for minutes.
      *
      * @param dataPlace an existing directory
+     * @param options how the comparison judges allocation
      * @return the task to execute at the end of the run; the task returns an exit code
      */
-    Callable<Integer> prepare(final Path dataPlace) throws IOException, InterruptedException {
+    Callable<Integer> prepare(final Path dataPlace, final SharedOptions options)
+            throws IOException, InterruptedException {
         if (!isWanted()) {
             return () -> 0;
         }
+        options.resumes = resumes;
         if (!Workloads.isBuiltIn(settings)) {
-            return new ServiceBaseline(home, profile, dataPlace).prepare(save, baseline, resumes);
+            return new ServiceComparison(home, profile, dataPlace, options).ofBaselines(save, baseline);
         }
         final Suite suite = Suite.find(home, dataPlace);
-        final SharedOptions options = new SharedOptions();
-        options.resumes = resumes;
         final Comparisons comparisons = new Comparisons(
                 suite,
                 new Profile(profile.name(), settings, profile.nodes()),

@@ -67,6 +67,7 @@ record Comparisons(Suite suite, Profile profile, Path folder, SharedOptions opti
     LoadComparison ofClusters() {
         return new LoadComparison(
                 profile,
+                options.recorded(),
                 suite.environment(),
                 folder,
                 Path.of(suite.environment().dataDisk().directory()));

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 final class LoadOptions {
     static final String DESCRIPTION =
             "Compare clusters instead of benchmarks. Two warm clusters take short turns under the same load."
-                    + " The verdicts cover rate, p50, p99 and processor time. The default margin is the profile's turns.margin, normally 10.";
+                    + " The verdicts cover rate, p50, p99, processor time and allocation. The default margin is the profile's turns.margin, normally 10.";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -49,8 +49,6 @@ final class LoadOptions {
                         "--warmup-iterations",
                         "--iterations",
                         "--iteration-ms",
-                        "--allocation",
-                        "--allocation-margin",
                         "--allow-identical",
                         "--old-jvm-arg",
                         "--new-jvm-arg")

@@ -22,7 +22,6 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = {
             RunCommand.class,
-            CompareCommand.class,
             AaCommand.class,
             AllocCommand.class,
             BisectCommand.class,
@@ -125,7 +124,13 @@ public final class Main {
     }
 
     static CommandLine commandLine() {
+        return commandLine(new CommandLine(CompareCommand.class));
+    }
+
+    /** Returns the command line with the given command {@code compare}, which differs between Balsa and a user's project. */
+    static CommandLine commandLine(final CommandLine compare) {
         final CommandLine command = new CommandLine(new Main())
+                .addSubcommand(compare)
                 .setUsageHelpWidth(USAGE_WIDTH)
                 .setExpandAtFiles(false)
                 .setExecutionStrategy(Main::execute)

@@ -19,6 +19,8 @@ import io.balsa.bench.result.FailoverRecord;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.run.BenchRun;
+import io.balsa.compare.SharedOptions;
+import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
 import io.balsa.compare.history.HistoryRecorder;
@@ -107,6 +109,21 @@ final class RunCommand implements Callable<Integer> {
     private @Nullable Double minutes;
 
     @Option(
+            names = "--allocation-margin",
+            paramLabel = "PERCENT",
+            defaultValue = AllocationChange.DEFAULT_MARGIN,
+            description =
+                    "With --baseline: the increase of allocated bytes that you accept. Default: ${DEFAULT-VALUE}.")
+    private double allocationMargin;
+
+    @Option(
+            names = "--allocation",
+            paramLabel = "fail|report",
+            defaultValue = "fail",
+            description = "With --baseline: what a larger increase does. Default: ${DEFAULT-VALUE}.")
+    private String allocation;
+
+    @Option(
             names = "--resume",
             description = "Continue the latest comparison of this build with the baseline. Measure nothing else.")
     private boolean resumes;
@@ -151,9 +168,10 @@ final class RunCommand implements Callable<Integer> {
                 save,
                 baseline,
                 resumes);
+        final SharedOptions options = allocationOptions();
         makeWritable("--output", runs);
         makeWritable("--data-dir", data);
-        final Callable<Integer> baselineRun = baselines.prepare(data);
+        final Callable<Integer> baselineRun = baselines.prepare(data, options);
         if (resumes) {
             return baselineRun.call();
         }
@@ -284,6 +302,18 @@ final class RunCommand implements Callable<Integer> {
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--minutes: " + e.getMessage(), e);
         }
+    }
+
+    private SharedOptions allocationOptions() {
+        final SharedOptions options = new SharedOptions();
+        options.allocationMargin = allocationMargin;
+        options.allocation = allocation;
+        try {
+            options.check();
+        } catch (final IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
+        return options;
     }
 
     private void makeWritable(final String option, final Path directory) {

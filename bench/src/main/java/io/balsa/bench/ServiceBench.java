@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -18,7 +19,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * of the workload, and then a command of the suite. Profiles and results are in the folder {@code measurements}.
  */
 public final class ServiceBench {
-    private static final Set<String> COMMANDS = Set.of("run", "flame", "tune", "report", "history");
+    private static final Set<String> COMMANDS = Set.of("run", "compare", "flame", "tune", "report", "history");
     private static final String PROFILE = "default";
 
     private ServiceBench() {}
@@ -28,7 +29,7 @@ public final class ServiceBench {
         Locale.setDefault(Locale.ROOT);
         if (arguments.length < 2 || arguments[0].startsWith("-") || arguments[1].startsWith("-")) {
             System.err.println(
-                    "usage: ServiceBench STATE_MACHINE_CLASS WORKLOAD_CLASS [run|flame|tune|report|history] [--help|OPTION...]");
+                    "usage: ServiceBench STATE_MACHINE_CLASS WORKLOAD_CLASS [run|compare|flame|tune|report|history] [--help|OPTION...]");
             System.exit(List.of(arguments).contains("--help") ? 0 : Main.EXIT_USAGE);
         }
         final Path home =
@@ -40,20 +41,32 @@ public final class ServiceBench {
             System.err.println("cannot create the first profile: folder=" + home + ", cause=" + Main.reason(e));
             System.exit(Main.EXIT_INVALID);
         }
-        final CommandLine command = Main.commandLine();
+        System.exit(Main.run(
+                commandLine(arguments[0], arguments[1]),
+                withDefaultCommand(Arrays.copyOfRange(arguments, 2, arguments.length))));
+    }
+
+    static CommandLine commandLine(final String service, final String workload) {
+        final CommandLine command = Main.commandLine(ServiceCompareCommand.commandLine());
         for (final String name : command.getSubcommands().keySet()) {
             if (!COMMANDS.contains(name)) {
                 command.getCommandSpec().removeSubcommand(name);
             }
         }
-        final Map<String, String> defaults =
-                Map.of("--service", arguments[0], "--workload", arguments[1], "--profile", PROFILE);
-        for (final String name : List.of("run", "flame", "tune")) {
+        final Map<String, String> defaults = Map.of("--service", service, "--workload", workload, "--profile", PROFILE);
+        for (final String name : List.of("run", "compare", "flame", "tune")) {
             Objects.requireNonNull(command.getSubcommands().get(name))
                     .setDefaultValueProvider(argument ->
                             argument instanceof OptionSpec option ? defaults.get(option.longestName()) : null);
         }
-        System.exit(Main.run(command, Main.withDefaultCommand(Arrays.copyOfRange(arguments, 2, arguments.length))));
+        return command;
+    }
+
+    /** Without a command, {@code --base} asks for a comparison, as {@code -Dbase} does in Balsa. */
+    static String[] withDefaultCommand(final String... arguments) {
+        return Stream.of(arguments).anyMatch(word -> word.matches("--base(=.*)?")) && arguments[0].startsWith("-")
+                ? Stream.concat(Stream.of("compare"), Stream.of(arguments)).toArray(String[]::new)
+                : Main.withDefaultCommand(arguments);
     }
 
     private static void createProfile(final Path home) throws IOException {

@@ -14,7 +14,6 @@ import io.balsa.compare.scores.ResultFile;
 import io.balsa.compare.scores.ScoreComparison;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,12 +206,7 @@ public final class CompareVerb implements Callable<Integer> {
         if (options.build != null) {
             return Recipe.ofJar(OperatingSystem.CURRENT.shell(options.build), String.valueOf(options.builtJar));
         }
-        if (Stream.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
-                .map(root::resolve)
-                .anyMatch(Files::exists)) {
-            return Recipe.ofGradle(options.buildArguments);
-        }
-        return Files.exists(root.resolve("pom.xml")) ? Recipe.ofOwnMaven(options.buildArguments, Main.version()) : null;
+        return Recipe.ofProject(root, options.buildArguments, Main.version()).orElse(null);
     }
 
     /** Returns the words that name builds, the new build last. The other words name benchmarks. */

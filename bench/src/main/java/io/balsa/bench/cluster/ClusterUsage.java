@@ -4,6 +4,7 @@ import io.balsa.client.StatusReport;
 import io.balsa.tools.ClusterException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
@@ -11,11 +12,13 @@ import java.util.TreeMap;
  *
  * @param leaderId the leader at the time of the reading
  * @param cpuNs CPU time of all node processes
- * @param allocatedBytes heap bytes allocated by the agent threads of each node, by node id
+ * @param allocatedBytes heap bytes allocated by the agent threads of each node, by node id; negative if the node does not count them
  * @param syncs syncs of the log on all nodes
  * @param collections garbage collections on all nodes
  */
 public record ClusterUsage(int leaderId, long cpuNs, Map<Integer, Long> allocatedBytes, long syncs, long collections) {
+    private static final long UNKNOWN = -1;
+
     /**
      * Adds up the reports of all nodes.
      *
@@ -35,7 +38,8 @@ public record ClusterUsage(int leaderId, long cpuNs, Map<Integer, Long> allocate
             if (report.leaderId() == report.nodeId()) {
                 leaderId = report.nodeId();
             }
-            allocatedBytes.put(report.nodeId(), report.allocatedBytes());
+            // Every node allocates while it starts. It reports 0 only if its JVM does not count.
+            allocatedBytes.put(report.nodeId(), report.allocatedBytes() > 0 ? report.allocatedBytes() : UNKNOWN);
         }
         if (leaderId == 0) {
             throw new ClusterException("there is no leader");
@@ -45,7 +49,14 @@ public record ClusterUsage(int leaderId, long cpuNs, Map<Integer, Long> allocate
 
     /** Returns the heap allocated by the agent threads of the leader. */
     public long leaderAllocatedBytes() {
-        return allocatedBytes.getOrDefault(leaderId, 0L);
+        return Math.max(0, allocatedBytes.getOrDefault(leaderId, 0L));
+    }
+
+    /** Returns the mean of the bytes that the nodes have allocated; empty unless every node has counted them. */
+    public OptionalDouble meanAllocatedBytes() {
+        return allocatedBytes.values().stream().anyMatch(bytes -> bytes < 0)
+                ? OptionalDouble.empty()
+                : allocatedBytes.values().stream().mapToLong(Long::longValue).average();
     }
 
     /**
@@ -54,7 +65,8 @@ public record ClusterUsage(int leaderId, long cpuNs, Map<Integer, Long> allocate
      */
     public ClusterUsage since(final ClusterUsage earlier) {
         final Map<Integer, Long> allocatedMeanwhile = new TreeMap<>(allocatedBytes);
-        earlier.allocatedBytes.forEach((nodeId, bytes) -> allocatedMeanwhile.merge(nodeId, -bytes, Long::sum));
+        earlier.allocatedBytes.forEach((nodeId, bytes) ->
+                allocatedMeanwhile.merge(nodeId, bytes, (now, then) -> now < 0 || then < 0 ? UNKNOWN : now - then));
         return new ClusterUsage(
                 leaderId,
                 cpuNs - earlier.cpuNs,

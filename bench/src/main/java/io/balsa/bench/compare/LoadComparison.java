@@ -12,6 +12,7 @@ import io.balsa.bench.turns.ClusterArm;
 import io.balsa.bench.turns.ClusterTurns;
 import io.balsa.bench.turns.StartedArm;
 import io.balsa.compare.SideBySide;
+import io.balsa.compare.comparison.AllocationChange;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Judgement;
@@ -19,12 +20,15 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkFile;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.platform.Interruption;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
 import io.balsa.compare.report.comparison.ComparisonReport;
+import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.NoiseHistory;
+import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.Starts;
 import io.balsa.kv.tools.NodeProfile;
@@ -33,12 +37,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares two clusters under load. Both start again and again, because only new starts show how much two starts of one build differ. The
@@ -56,6 +62,9 @@ public final class LoadComparison {
     private final String setup;
 
     private final BenchSettings settings;
+    /** The settings that are saved with the result: those of the profile, and how allocation is judged. */
+    private final Map<String, String> recorded;
+
     private final Environment environment;
     private final Path comparisons;
     private final Path dataPlace;
@@ -65,12 +74,19 @@ public final class LoadComparison {
      * Creates a comparison.
      *
      * @param profile the workload, the loads, the margin and the duration
+     * @param options the options for allocation, as {@link io.balsa.compare.SharedOptions#recorded} returns them
      * @param comparisons parent directory of all comparisons
      * @param dataPlace directory for the nodes' data
      */
     public LoadComparison(
-            final Profile profile, final Environment environment, final Path comparisons, final Path dataPlace) {
+            final Profile profile,
+            final Map<String, String> options,
+            final Environment environment,
+            final Path comparisons,
+            final Path dataPlace) {
         settings = profile.settings();
+        recorded = new LinkedHashMap<>(settings.values());
+        recorded.putAll(options);
         final Topology topology = Topology.of(settings);
         setup = profile.name()
                 + Workloads.suffix(settings.values())
@@ -103,7 +119,7 @@ public final class LoadComparison {
 
         final String builds = armA.identity() + armB.identity();
         final Optional<ComparisonDirectory> earlier =
-                resumes ? ComparisonDirectory.latest(comparisons, builds, settings.values()) : Optional.empty();
+                resumes ? ComparisonDirectory.latest(comparisons, builds, recorded) : Optional.empty();
         final Instant startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         final ComparisonDirectory directory = earlier.isPresent()
                 ? earlier.get()
@@ -146,8 +162,7 @@ public final class LoadComparison {
                         System.out, Terminal.isStandardOutput(), System::nanoTime, Double.POSITIVE_INFINITY)
                 .endingBy(PairPlan.secondsAtMost(seconds));
         try (ClusterTurns turns = new ClusterTurns(settings, dataPlace, progress)) {
-            final FirstTurns early =
-                    new FirstTurns(armA.build().name(), armB.build().name(), progress::result);
+            final FirstTurns early = new FirstTurns(Role.OLD, Role.NEW, progress::result);
             turns.watch((arm, turn) -> early.add(
                     arm,
                     turn.load().name(),
@@ -156,7 +171,8 @@ public final class LoadComparison {
             boolean hasNext = true;
             for (int pair = first; hasNext; pair++) {
                 final double fromSeconds = progress.elapsedSeconds();
-                turns.start(List.of(cluster(armA, directory, pair), cluster(armB, directory, pair)));
+                turns.start(
+                        List.of(cluster(Role.OLD, armA, directory, pair), cluster(Role.NEW, armB, directory, pair)));
                 final Map<String, Environment.Jvm> jvms = turns.round(StartedArm::jvm);
                 directory.write(new ComparisonRecord(
                         ComparisonRecord.SCHEMA_VERSION,
@@ -166,9 +182,9 @@ public final class LoadComparison {
                         question,
                         0,
                         Starts.FEWEST_PAIRS,
-                        settings.values(),
-                        describe(armA, jvms),
-                        describe(armB, jvms),
+                        recorded,
+                        describe(armA, jvms.get(Role.OLD)),
+                        describe(armB, jvms.get(Role.NEW)),
                         List.of(),
                         List.of(),
                         List.of(),
@@ -184,7 +200,9 @@ public final class LoadComparison {
                 save(starts, directory, pair, progress.elapsedSeconds() - fromSeconds);
                 turns.watch((arm, turn) -> {});
                 Starts.progress(pairs(directory), question).forEach(progress::result);
-                hasNext = rest.pairs() > 0 && !isDecided(directory);
+                final ComparisonRecord soFar = Judgement.of(directory.read(), directory.readForks(), NoiseHistory.NONE);
+                soFar.allocations().forEach(change -> progress.result(describe(change)));
+                hasNext = rest.pairs() > 0 && !isDecided(soFar, pairs(directory));
             }
             return judge(directory, turns);
         } catch (final IllegalStateException e) {
@@ -207,9 +225,18 @@ public final class LoadComparison {
     }
 
     /** A comparison of a build with itself records noise, so it uses all its time. */
-    private static boolean isDecided(final ComparisonDirectory directory) throws IOException {
-        final ComparisonRecord begun = directory.read();
-        return begun.kind() != ComparisonRecord.Kind.SELF && Starts.isCertain(pairs(directory), begun.question());
+    static boolean isDecided(final ComparisonRecord soFar, final List<ForkPairs> loads) {
+        final boolean failsByAllocation = AllocationChange.fails(soFar.settings())
+                && soFar.allocations().stream().anyMatch(change -> change.outcome() == Outcome.REGRESSED);
+        // The times may be certain while the allocation needs more pairs.
+        final boolean isCertain =
+                Starts.isCertain(loads, soFar.question()) && Standing.of(soFar) != Standing.CANNOT_TELL;
+        return soFar.kind() != ComparisonRecord.Kind.SELF && (failsByAllocation || isCertain);
+    }
+
+    private static String describe(final AllocationChange change) {
+        return "so far %s allocation: from %.1f to %.1f bytes per command"
+                .formatted(change.key().replaceFirst("\\{.*", ""), change.bytesA(), change.bytesB());
     }
 
     private static List<ForkPairs> pairs(final ComparisonDirectory directory) throws IOException {
@@ -226,7 +253,7 @@ public final class LoadComparison {
                         .orElse(-1);
     }
 
-    /** Gives a warm pair its turns. Returns them for each load, by the names of the arms. */
+    /** Gives a warm pair its turns. Returns them for each load, by {@link Role}. */
     private static List<Map<String, StartTurns>> measure(
             final ClusterTurns turns,
             final List<LoadSpec> loads,
@@ -261,17 +288,16 @@ public final class LoadComparison {
             final int pair,
             final double pairSeconds)
             throws IOException {
+        final ComparisonRecord begun = directory.read();
         int order = directory.readForks().size();
         for (final Map<String, StartTurns> starts : loads) {
-            final List<StartTurns> both = List.copyOf(starts.values());
-            both.get(0).pairWith(both.get(1));
-            both.get(1).pairWith(both.get(0));
-            for (final Map.Entry<String, StartTurns> start : starts.entrySet()) {
-                ForkFile.append(
-                        directory.forksFile(),
-                        start.getValue()
-                                .toRecord(start.getKey(), setup, pair, order++, pairSeconds / loads.size() / 2));
-            }
+            final StartTurns old = Objects.requireNonNull(starts.get(Role.OLD));
+            final StartTurns young = Objects.requireNonNull(starts.get(Role.NEW));
+            old.pairWith(young);
+            young.pairWith(old);
+            final double share = pairSeconds / loads.size() / 2;
+            ForkFile.append(directory.forksFile(), old.toRecord(begun.armA().name(), setup, pair, order++, share));
+            ForkFile.append(directory.forksFile(), young.toRecord(begun.armB().name(), setup, pair, order++, share));
         }
     }
 
@@ -292,8 +318,8 @@ public final class LoadComparison {
                 .toList();
     }
 
-    private ClusterArm cluster(final LoadArm arm, final ComparisonDirectory directory, final int pair) {
-        final String name = arm.build().name();
+    private ClusterArm cluster(
+            final String name, final LoadArm arm, final ComparisonDirectory directory, final int pair) {
         final NodeProfile nodes =
                 StageSettings.applyTo(arm.cluster().nodes(), settings.integer(BenchSetting.STAGES_EVERY));
         return new ClusterArm(
@@ -303,7 +329,7 @@ public final class LoadComparison {
                 directory.path().resolve("nodes").resolve(name + "-" + (pair + 1)));
     }
 
-    private ComparisonRecord.ArmRecord describe(final LoadArm arm, final Map<String, Environment.Jvm> jvms) {
+    private ComparisonRecord.ArmRecord describe(final LoadArm arm, final Environment.@Nullable Jvm jvm) {
         final Arm build = arm.build();
         return new ComparisonRecord.ArmRecord(
                 build.name(),
@@ -311,7 +337,7 @@ public final class LoadComparison {
                 environment
                         .of(build.commit(), environment.benchJvmArguments(), build.dirty())
                         .withNodes(
-                                Objects.requireNonNull(jvms.get(build.name())),
+                                Objects.requireNonNull(jvm),
                                 arm.cluster().nodes().jvmArguments()));
     }
 }

@@ -6,6 +6,7 @@ import io.balsa.bench.probe.WarmupRecord;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.turns.StartedArm;
 import io.balsa.bench.turns.Turn;
+import io.balsa.compare.comparison.StartAllocation;
 import io.balsa.compare.fork.ForkDetails;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.LatencyHistogram;
@@ -94,6 +95,9 @@ final class StartTurns {
         details.put(
                 Starts.MISSED,
                 turns.stream().filter(turn -> turn.sent().shortfall() != null).count() / (double) turns.size());
+        if (turns.stream().anyMatch(turn -> turn.nodes().meanAllocatedBytes().isEmpty())) {
+            details.put(StartAllocation.UNCOUNTED, 1.0);
+        }
         final Map<String, Double> percentiles = new LinkedHashMap<>();
         for (final Percentile percentile : Percentile.values()) {
             percentiles.put(percentile.figure(), (double) latencies.getValueAtPercentile(percentile.percent()));
@@ -123,7 +127,7 @@ final class StartTurns {
         return new ForkRecord.Iteration(
                 1e9 / Math.max(1, turn.sent().commandsPerSecond()),
                 turn.perCommand(Math.max(1, turn.cpuNs() - turn.compilerNs())),
-                turn.perCommand(turn.nodes().leaderAllocatedBytes()),
+                turn.perCommand(Math.round(turn.nodes().meanAllocatedBytes().orElse(0))),
                 (int) turn.nodes().collections(),
                 null,
                 null,

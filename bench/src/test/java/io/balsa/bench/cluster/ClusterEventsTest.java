@@ -132,5 +132,24 @@ class ClusterEventsTest {
                 false);
 
         assertThat(after.since(before).leaderAllocatedBytes()).isEqualTo(30);
+        assertThat(after.since(before).meanAllocatedBytes()).hasValue((500 + 30) / 2.0);
+    }
+
+    @Test
+    void shouldTellAMissingCounterFromANodeThatAllocatesNothing() {
+        final ClusterUsage counted = ClusterUsage.of(
+                List.of(
+                        new Reports().used(0, 900, 0).of(1),
+                        new Reports().used(0, 800, 0).of(2)),
+                false);
+        final ClusterUsage uncounted = ClusterUsage.of(
+                List.of(
+                        new Reports().used(0, 900, 0).of(1),
+                        new Reports().used(0, 0, 0).of(2)),
+                false);
+
+        assertThat(counted.since(counted).meanAllocatedBytes()).hasValue(0);
+        assertThat(List.of(uncounted.since(uncounted), uncounted.since(counted), counted.since(uncounted)))
+                .allMatch(used -> used.meanAllocatedBytes().isEmpty());
     }
 }

@@ -92,7 +92,7 @@ class PlantedSlowdownsTest {
         final Path results = Files.createDirectories(Path.of("target", "slowdowns"));
 
         final SideBySide.Found found = new LoadComparison(
-                        profile, EnvironmentReader.read(Path.of(".."), results, List.of()), results, results)
+                        profile, Map.of(), EnvironmentReader.read(Path.of(".."), results, List.of()), results, results)
                 .compare(
                         ComparisonRecord.Kind.BRANCHES,
                         name,

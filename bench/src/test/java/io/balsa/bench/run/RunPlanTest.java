@@ -19,11 +19,7 @@ class RunPlanTest {
     private static final KneeRecord FOUND = new KneeRecord(99, 10_000_000, 4_000, List.of());
 
     @ParameterizedTest
-    @CsvSource({
-        "ycsb-e, '1000,5000,10000,25000,50000', false",
-        "ycsb-e, '1000?,50000?', true",
-        "puts, 50000, false"
-    })
+    @CsvSource({"ycsb-e, '1000,5000,10000,25000,50000', false", "ycsb-e, '1000?,50000?', true", "puts, 50000, false"})
     void shouldDemandEachRateThatIsNotMarkedAsOptional(
             final String workload, final String rates, final boolean isOptional) throws ProfileException {
         final BenchSettings settings =

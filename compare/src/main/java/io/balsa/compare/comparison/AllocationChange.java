@@ -72,7 +72,7 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
         final boolean isHigher = bytesB > bytesA;
         final List<ForkRecord> less = isHigher ? armA : armB;
         final List<ForkRecord> more = isHigher ? armB : armA;
-        final double enough = Math.max(LEAST_BYTES, margin * bytesA);
+        final double enough = enough(margin, bytesA);
         if (Math.abs(bytesB - bytesA) <= enough) {
             return new AllocationChange(key, bytesA, bytesB, Outcome.EQUIVALENT);
         }
@@ -90,12 +90,17 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
 
     /** Returns whether more pairs may prove a change: the bytes differ by more than the margin, also without those of JMH. */
     static boolean looksChanged(final ForkPairs pairs, final double margin) {
-        final double enough = Math.max(LEAST_BYTES, margin * median(own(pairs.armA(), 0)));
+        final double enough = enough(margin, median(own(pairs.armA(), 0)));
         final boolean isHigher = median(own(pairs.armB(), 0)) > median(own(pairs.armA(), 0));
         final List<ForkRecord> less = isHigher ? pairs.armA() : pairs.armB();
         final List<ForkRecord> more = isHigher ? pairs.armB() : pairs.armA();
         return DoubleStream.of(0, harness(less))
                 .allMatch(bytes -> median(own(more, bytes)) - median(own(less, bytes)) > withJitter(enough, more));
+    }
+
+    /** Returns the largest change that is accepted, in bytes per operation. */
+    static double enough(final double margin, final double oldBytes) {
+        return Math.max(LEAST_BYTES, margin * oldBytes);
     }
 
     private static double withJitter(final double bytes, final List<ForkRecord> forks) {

@@ -60,8 +60,9 @@ public final class Judgement {
         if (begun.kind() != Kind.BASELINE) {
             remarks.addAll(Sleeps.remarks(ForkPairs.of(forks, armA, armB)));
         }
-        final List<AllocationChange> allocations = allocations(begun.counted(forks), armA, armB, begun, remarks);
-        return begun.remarking(remarks)
+        final List<AllocationChange> allocations =
+                Starts.areIn(forks) ? List.of() : allocations(begun.counted(forks), armA, armB, begun, remarks);
+        final ComparisonRecord found = begun.remarking(remarks)
                 .judged(
                         seconds(begun, all),
                         begun.kind() == Kind.BASELINE
@@ -70,6 +71,7 @@ public final class Judgement {
                         allocations,
                         problems,
                         false);
+        return Starts.areIn(forks) ? StartAllocation.addTo(found, forks) : found;
     }
 
     /** Judges the forks of a comparison that was killed, and reports that forks are missing. */
@@ -140,7 +142,7 @@ public final class Judgement {
         for (final String key : keys) {
             final List<ForkRecord> measuredA = measured(forks, key, armA);
             final List<ForkRecord> measuredB = measured(forks, key, armB);
-            if (!measuredA.isEmpty() && !measuredB.isEmpty() && !Starts.areIn(forks)) {
+            if (!measuredA.isEmpty() && !measuredB.isEmpty()) {
                 allocations.add(AllocationChange.of(
                         key,
                         measuredA,
