@@ -38,6 +38,9 @@ final class JmhCsv {
         if (cells.stream().filter(cell -> !cell.isEmpty()).count() < 2) {
             return false;
         }
+        if (line.chars().filter(each -> each == '"').count() % 2 != 0) {
+            throw new IllegalArgumentException("a quote is not closed");
+        }
         final Map<String, String> row = new HashMap<>();
         final Map<String, String> parameters = new TreeMap<>();
         for (int i = 0; i < Math.min(head.size(), cells.size()); i++) {

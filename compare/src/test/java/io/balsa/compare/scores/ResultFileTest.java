@@ -126,6 +126,7 @@ class ResultFileTest {
                 "M.a,avgt,1,5,\"2,953\",,ns/op",
                 "M.a,avgt,1,5,2,9,0,1,ns/op",
                 "M.a,avgt,1,5,#REF!,,ns/op",
+                "M.a,avgt,1,5,2,,\"ns/o",
                 "M.a,avgt,1"
             })
     void shouldNameARowThatIsNoClearScore(final String row) {
