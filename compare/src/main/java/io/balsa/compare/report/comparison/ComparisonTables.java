@@ -94,7 +94,7 @@ final class ComparisonTables {
                 "collections " + Role.NEW);
         for (final AllocationChange change : comparison.record().allocations()) {
             table.row(
-                    change.key(),
+                    comparison.brief(change.key()),
                     // An unproven difference may be JMH's own bytes, whose factor is that of the time.
                     change.bytesA() < 1 || change.outcome() == Outcome.INCONCLUSIVE
                             ? String.format(Locale.ROOT, "%+.1f B", change.bytesB() - change.bytesA())

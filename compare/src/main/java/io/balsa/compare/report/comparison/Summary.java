@@ -156,9 +156,12 @@ public record Summary(
                     .ifPresent(next::add));
         }
         if (having(record, Outcome.REGRESSED).findAny().isPresent()) {
-            next.add(
-                    "Find the cause of the slowdown: compare flame graphs of both builds, or bisect the commits between"
-                            + " them.");
+            final boolean areCommits = !record.armA()
+                    .environment()
+                    .commit()
+                    .equals(record.armB().environment().commit());
+            next.add("Find the cause of the slowdown: compare flame graphs of both builds"
+                    + (areCommits ? ", or bisect the commits between them." : "."));
         }
         if (allocations(record, Outcome.REGRESSED).findAny().isPresent()) {
             next.add("Find the code that allocates: look at an allocation profile of the new build.");

@@ -139,6 +139,21 @@ class ComparisonReportTest {
     }
 
     @Test
+    void shouldAdviseASearchOnlyBetweenTwoCommits() throws IOException {
+        final Environment here = compare((pair, arm) -> SampleForks.fork(pair, arm, arm.equals("A") ? 100 : 150, null))
+                .record()
+                .armA()
+                .environment();
+        final Environment jar = here.of(Environment.UNKNOWN, List.of(), true);
+
+        assertThat(ComparisonConsole.render(ranIn(here, here.of("0b51e55000", List.of(), false))))
+                .contains("flame graphs", "bisect");
+        assertThat(ComparisonConsole.render(ranIn(jar, jar)))
+                .contains("flame graphs")
+                .doesNotContain("bisect");
+    }
+
+    @Test
     void shouldWarnWhenTheJvmsDiffer() throws IOException {
         final Environment here = compare((pair, arm) -> SampleForks.fork(pair, arm, 100, null))
                 .record()
