@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,7 +35,7 @@ final class Continuation {
     /** Prepares a new comparison. */
     Continuation(final ComparisonRecord begun, final ComparisonPlan plan) {
         record = begun;
-        earlier = List.of();
+        earlier = new CopyOnWriteArrayList<>();
         this.plan = plan;
     }
 
@@ -52,7 +53,7 @@ final class Continuation {
                     + failures.get(0) + "; compare again without --resume");
         }
         record = before.asking(before.question().atLook(before.question().look() + 1));
-        this.earlier = List.copyOf(earlier);
+        this.earlier = new CopyOnWriteArrayList<>(earlier);
         this.plan = plan;
     }
 
@@ -125,6 +126,11 @@ final class Continuation {
                         found.allocations(),
                         found.problems(),
                         found.cutShort());
+    }
+
+    /** Replaces the records of earlier looks that have got a stretch in this one. */
+    void replace(final List<ForkRecord> newer) {
+        newer.forEach(fork -> earlier.replaceAll(known -> known.order() == fork.order() ? fork : known));
     }
 
     /** Returns the forks of all looks. */

@@ -4,6 +4,7 @@ import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Stretch;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkLengths;
 import io.balsa.compare.verdict.ForkPairs;
@@ -13,9 +14,14 @@ import io.balsa.compare.verdict.LateTurns;
 import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Metric;
 import io.balsa.compare.verdict.Outcome;
+import io.balsa.compare.verdict.Percent;
 import io.balsa.compare.verdict.Question;
 import io.balsa.compare.verdict.StoppingRule;
+import io.balsa.compare.verdict.Undisturbed;
+import io.balsa.compare.verdict.Undisturbed.Finding;
 import io.balsa.compare.verdict.Verdict;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,8 +34,11 @@ final class Evidence {
     /** A pass needs this many pairs, or as many iterations as they usually have. Fewer could miss rare bursts. */
     private static final int MANY_PAIRS = 12;
 
-    /** With this many late iterations after each of the fewest pairs, the first pair becomes a long one. */
+    /** Without a pair that lives on, each pair measures this many iterations until a pass has enough of them. */
     private static final int ITERATIONS_TO_PASS = 20;
+
+    /** The first pair measures this many iterations after its stretch, and again after each pair while they disagree. */
+    private static final int LATE_ITERATIONS = 16;
 
     /** A long pair that agrees goes on with this many iterations after each later pair. */
     private static final int FURTHER_LATE_ITERATIONS = 4;
@@ -54,6 +63,12 @@ final class Evidence {
     private final int changedAt;
     private final List<Verdict> verdicts;
     private final boolean runsSameBytes;
+
+    /** What the stretches say about each verdict, by its key. */
+    private final Map<String, Undisturbed> checks = new HashMap<>();
+
+    /** The least favourable check of the verdicts that decide. An open verdict gets its first stretch, but needs pairs more than a second one. */
+    private final Undisturbed check;
 
     /**
      * Judges the forks of a benchmark.
@@ -83,6 +98,14 @@ final class Evidence {
         verdicts = Gate.among(pairs, question, familySize);
         runsSameBytes = (record.remarks().contains(SameBytes.UNAFFECTED) || loadsNoChange)
                 && SettingDifferences.of(all.armA(), all.armB()).others().isEmpty();
+        verdicts.forEach(verdict -> checks.put(verdict.key(), Undisturbed.of(pairs, verdict, question)));
+        check = verdicts.stream()
+                .filter(verdict -> provesSlower()
+                        ? StoppingRule.provesSlower(verdict)
+                        : isClaim(verdict) || ForkPairs.stretches(pairs.armB()).isEmpty())
+                .map(verdict -> Objects.requireNonNull(checks.get(verdict.key())))
+                .max(Comparator.comparing(Undisturbed::finding))
+                .orElse(Undisturbed.NEEDLESS);
     }
 
     /** Returns whether the benchmark needs no more forks. */
@@ -92,10 +115,71 @@ final class Evidence {
         }
         return isHopeless()
                 || isSlower()
-                || (!needsLateTurns() && (showsOnlyNoise() || (hasFinalVerdicts() && missingIterations() == 0)));
+                || (!needsLateTurns()
+                        && (showsOnlyNoise() || (isConfirmed() && hasFinalVerdicts() && missingIterations() == 0)));
     }
 
     boolean isSlower() {
+        return provesSlower() && isConfirmed();
+    }
+
+    private boolean isConfirmed() {
+        return check.finding() == Finding.AGREES;
+    }
+
+    /** Returns whether each build must run alone next. Builds with the same bytes need that only as a part of a long pair. */
+    boolean needsStretch() {
+        if (isHopeless() || isOutgrown()) {
+            return false;
+        }
+        return check.finding() == Finding.MISSING
+                ? !showsOnlyNoise() || wantsLongPair()
+                : check.finding() == Finding.DISPUTES && !showsOnlyNoise();
+    }
+
+    /** Returns why the benchmark must be measured without turns, if it must. */
+    Optional<String> bias() {
+        if (check.finding() == Finding.CONTRADICTS && !showsOnlyNoise()) {
+            return Optional.of("measured without turns, which is less precise, because turns change the result: "
+                    + disagreement(check));
+        }
+        return all.armB().stream()
+                .filter(ForkRecord::avoidsBias)
+                .flatMap(fork -> fork.details().remarks().stream())
+                .findFirst();
+    }
+
+    private static String disagreement(final Undisturbed found) {
+        return "in turns " + Percent.signed(found.turns()) + ", alone " + Percent.signed(found.effect());
+    }
+
+    /** Returns whether the pair that lives on may run the next stretch. It must still count, and runs only the first. */
+    boolean livingPairMayRunAlone() {
+        return changedAt == 0 && ForkPairs.stretches(forks).isEmpty();
+    }
+
+    /** Returns the plan of a stretch in new forks. */
+    ForkPlan nextStretch() {
+        return warmed().measuring(Undisturbed.iterations(benchmark));
+    }
+
+    /** Returns the records of the latest pair, with the stretches that these forks have run. */
+    List<ForkRecord> holding(final List<ForkRecord> alone) {
+        return alone.stream()
+                .map(fork -> (fork.arm().equals(record.armA().name()) ? pairs.armA() : pairs.armB())
+                        .get(count - 1)
+                        .with(Stretch.of(fork)))
+                .toList();
+    }
+
+    /** Describes the next stretch. */
+    String beforeStretch() {
+        return check.finding() == Finding.MISSING
+                ? Interim.change(pairs) + "; each build now runs alone"
+                : disagreement(check) + "; each build runs alone again";
+    }
+
+    private boolean provesSlower() {
         return isDue() && verdicts.stream().anyMatch(StoppingRule::provesSlower);
     }
 
@@ -130,7 +214,10 @@ final class Evidence {
 
     private int missingIterations() {
         final int seen =
-                pairs.armB().stream().mapToInt(fork -> fork.iterations().size()).sum();
+                pairs.armB().stream().mapToInt(fork -> fork.iterations().size()).sum()
+                        + ForkPairs.stretches(pairs.armB()).stream()
+                                .mapToInt(one -> one.times().size())
+                                .sum();
         return count >= MANY_PAIRS ? 0 : Math.max(0, MANY_PAIRS * ForkEffort.USUAL_ITERATIONS - seen);
     }
 
@@ -155,8 +242,8 @@ final class Evidence {
                         - forks.get(forks.size() - 1).warmupMs() / 1e3;
         return new NextPair.Candidate(
                 benchmark,
-                (forks.size() + 1) / 2,
-                missingPairs(),
+                (forks.size() + 1) / 2 + Math.max(0, ForkPairs.stretches(forks).size() / 2 - 1),
+                Math.max(missingPairs(), needsStretch() && check.finding() == Finding.MISSING ? 1 : 0),
                 Interim.worstEffect(pairs) - question.margin(),
                 isUrgent(),
                 2 * forkSeconds);
@@ -167,19 +254,24 @@ final class Evidence {
         if (isHopeless()) {
             return 0;
         }
-        if (followedMs() < plan.fitted(benchmark, 2).warmupMs()) {
-            return ComparisonPlan.FEWEST_TO_PASS; // This look has time for more warm-up than the earlier pairs had.
+        if (isOutgrown() || (check.finding() == Finding.CONTRADICTS && !showsOnlyNoise())) {
+            return ComparisonPlan.FEWEST_TO_PASS;
         }
         final int fewest = count > 0 && AllocationChange.looksChanged(pairs, AllocationChange.margin(record.settings()))
                 ? plan.fewestForAllocation(question)
-                : isSlower() ? count : ComparisonPlan.FEWEST_TO_PASS;
+                : provesSlower() ? count : ComparisonPlan.FEWEST_TO_PASS;
         return Math.max(0, fewest - count);
+    }
+
+    /** Returns whether this look has time for more warm-up than the earlier pairs had. */
+    private boolean isOutgrown() {
+        return followedMs() < plan.fitted(benchmark, 2).warmupMs();
     }
 
     /** Returns how many more pairs are worth running, if the comparison fails anyway. */
     int pairsToVerdict() {
-        final boolean hasVerdict =
-                isKnown() || (!needsLateTurns() && verdicts.stream().allMatch(Evidence::isPlain));
+        final boolean hasVerdict = isKnown()
+                || (isConfirmed() && !needsLateTurns() && verdicts.stream().allMatch(Evidence::isPlain));
         return Math.max(missingPairs(), hasVerdict || count >= PAIRS_BESIDE_SLOWDOWN ? 0 : 1);
     }
 
@@ -205,7 +297,7 @@ final class Evidence {
 
     /** Returns whether a pair should live on. */
     boolean wantsLongPair() {
-        return benchmark.seeksSteadyState() && mayChangeLate() && changedAt == 0;
+        return benchmark.seeksSteadyState() && mayChangeLate() && changedAt == 0 && bias().isEmpty();
     }
 
     private boolean lacksLateTurns() {
@@ -216,12 +308,12 @@ final class Evidence {
         return lacksLateTurns() && !Interim.looksSlower(pairs, question);
     }
 
-    /** Returns how many iterations the pair that lives on runs after another pair. A slowdown needs none. */
+    /** Returns how many iterations the pair that lives on runs after another pair. They follow its stretch. A slowdown needs none. */
     int lateIterations() {
-        if (!wantsLongPair() || Interim.looksSlower(pairs, question)) {
+        if (!wantsLongPair() || count < StoppingRule.FORKS.fewestPairs() || Interim.looksSlower(pairs, question)) {
             return 0;
         }
-        return lacksLateTurns() ? ITERATIONS_TO_PASS : FURTHER_LATE_ITERATIONS;
+        return lacksLateTurns() ? LATE_ITERATIONS : FURTHER_LATE_ITERATIONS;
     }
 
     /** Returns how many iterations a pass still lacks, if it lacks no pair. They are cheapest in the pair that lives on. */
@@ -231,7 +323,13 @@ final class Evidence {
 
     /** Returns the plan of the next pair. If no pair lives on, one pair runs its late turns at once. */
     ForkPlan nextPair(final boolean hasLivingPair) {
-        final ForkPlan warmed = ForkLengths.warmed(plan.fitted(benchmark, 2), forks);
+        final ForkPlan warmed = warmed();
+        if (bias().isPresent()) {
+            // These forks measure what the later half of a stretch has shown.
+            final int half = Undisturbed.iterations(benchmark) / 2;
+            return warmed.warming(warmed.leastWarmups() + half, warmed.warmupMs())
+                    .measuring(Math.max(half, benchmark.iterations()));
+        }
         int iterations = benchmark.iterations();
         if (count > 0 && iterations == ForkEffort.USUAL_ITERATIONS) {
             final boolean mayPass = !hasLivingPair
@@ -244,8 +342,12 @@ final class Evidence {
             iterations =
                     Math.max(iterations, LateTurns.iterations(benchmark.iterationMs()) + ForkEffort.USUAL_ITERATIONS);
         }
-        return warmed.warming(Math.max(changedAt, warmed.leastWarmups()), warmed.warmupMs())
-                .measuring(iterations);
+        return warmed.measuring(iterations);
+    }
+
+    private ForkPlan warmed() {
+        final ForkPlan warmed = ForkLengths.warmed(plan.fitted(benchmark, 2), forks);
+        return warmed.warming(Math.max(changedAt, warmed.leastWarmups()), warmed.warmupMs());
     }
 
     /** Describes the scores, the estimate, and what the latest check has proven. */
@@ -255,6 +357,9 @@ final class Evidence {
         }
         if (isHopeless()) {
             return "not comparable";
+        }
+        if (check.finding().compareTo(Finding.DISPUTES) >= 0 && !showsOnlyNoise()) {
+            return bias().orElseGet(() -> disagreement(check) + ": nothing is certain yet");
         }
         final List<Verdict> checked = isDue()
                 ? verdicts
@@ -332,12 +437,17 @@ final class Evidence {
                 .filter(reason -> missingPairs() > 0)
                 .or(() -> Optional.of(cause + ": the late turns of a long pair have not confirmed the result")
                         .filter(reason -> lacksLateTurns()));
-        found.replaceAll((key, verdict) -> isOwn(verdict) ? completed(verdict, lack) : verdict);
+        found.replaceAll((key, verdict) -> isOwn(verdict) ? completed(verdict, cause, lack) : verdict);
     }
 
-    private Verdict completed(final Verdict verdict, final Optional<String> lack) {
+    private Verdict completed(final Verdict verdict, final String cause, final Optional<String> lack) {
         if (cut().isPresent() && mayChangeLate() && verdict.outcome() != Outcome.REGRESSED && count > 0) {
             return verdict.overruled(Outcome.UNSTABLE, cut().orElseThrow());
+        }
+        final Optional<String> doubt = doubt(verdict);
+        if (doubt.isPresent()) {
+            return verdict.overruled(Outcome.INCONCLUSIVE, cause + ": " + doubt.get())
+                    .with(missingPairs() + 1, List.of());
         }
         if (lack.isPresent()) {
             // The next look needs one more pair.
@@ -348,6 +458,19 @@ final class Evidence {
         return runsSameBytes && !verdict.outcome().passes() && isWithinMargin(verdict)
                 ? verdict.overruled(Outcome.EQUIVALENT, UNTOUCHED)
                 : verdict;
+    }
+
+    private static boolean isClaim(final Verdict verdict) {
+        return verdict.outcome().passes() || verdict.outcome() == Outcome.REGRESSED;
+    }
+
+    /** Returns why a pass or a slowdown must not be reported without further runs alone. */
+    private Optional<String> doubt(final Verdict verdict) {
+        return Optional.ofNullable(checks.get(verdict.key()))
+                .filter(found -> isClaim(verdict) && found.finding() != Finding.AGREES && !showsOnlyNoise())
+                .map(found -> found.finding() == Finding.MISSING
+                        ? "the builds have not run alone yet, which must confirm the turns"
+                        : "the builds disagree with the turns when they run alone: " + disagreement(found));
     }
 
     /** The key of a verdict on a percentile or a method consists of the benchmark's key, a space and that part. */

@@ -106,15 +106,11 @@ final class ForkSession {
                 if (next.isEmpty()) {
                     break;
                 }
-                final List<ForkRecord> own = next.get().among(forks);
-                if (!own.isEmpty()) {
+                if (!next.get().among(forks).isEmpty()) {
                     requireSuccess();
                 }
                 runner.release(key -> open.stream().noneMatch(one -> one.key().equals(key)));
-                runPair(
-                        schedule.contestOf(next.get()),
-                        own.isEmpty() ? 0 : own.get(own.size() - 1).block() + 1 - firstBlock,
-                        needs);
+                advance(schedule.contestOf(next.get()), needs);
             }
             requireSuccess();
         } finally {
@@ -123,16 +119,26 @@ final class ForkSession {
         }
     }
 
-    /** The first pair of a benchmark lives on, and gets late turns after each later pair. */
-    private void runPair(final ForkSchedule.Contest contest, final int block, final Continuation needs)
+    /** Runs a pair, a stretch or both. The first pair of a benchmark lives on, for the first stretch and for late turns. */
+    private void advance(final ForkSchedule.Contest contest, final Continuation needs)
             throws IOException, InterruptedException {
         final ForkPlan benchmark = contest.plan();
         final String key = benchmark.key();
         final boolean isFirst = benchmark.among(forks).isEmpty();
-        if (isFirst && needs.of(benchmark, forks).wantsLongPair()) {
-            runner.keepNext(key);
+        final Evidence before = needs.of(benchmark, forks);
+        final Optional<String> bias = before.bias();
+        if (bias.isPresent()) {
+            runner.avoidTurns(key, bias.get());
         }
-        run(new ForkSchedule.Contest(needs.of(benchmark, forks).nextPair(runner.isLiving(key)), contest.arms()), block);
+        if (!before.needsStretch()) {
+            if (isFirst && before.wantsLongPair()) {
+                runner.keepNext(key);
+            }
+            run(new ForkSchedule.Contest(before.nextPair(runner.isLiving(key)), contest.arms()), nextBlock(benchmark));
+        }
+        if (needs.of(benchmark, forks).needsStretch() && !runner.isTimeOver()) {
+            runStretch(contest, needs);
+        }
         if (!isFirst) {
             runLateTurns(key, needs.of(benchmark, forks).lateIterations(), needs);
             runLateTurns(key, needs.of(benchmark, forks).finishingIterations(), needs);
@@ -143,6 +149,33 @@ final class ForkSession {
         }
     }
 
+    private int nextBlock(final ForkPlan benchmark) {
+        final List<ForkRecord> own = benchmark.among(forks);
+        return own.isEmpty() ? 0 : own.get(own.size() - 1).block() + 1 - firstBlock;
+    }
+
+    /** A further stretch needs new forks, because the luck of the living ones may be what disputes the verdict. */
+    private void runStretch(final ForkSchedule.Contest contest, final Continuation needs)
+            throws IOException, InterruptedException {
+        final String key = contest.plan().key();
+        final Evidence known = needs.of(contest.plan(), forks);
+        final ForkPlan stretch = known.nextStretch();
+        progress.step(key + ": " + known.beforeStretch());
+        if (known.livingPairMayRunAlone() && runner.isLiving(key)) {
+            replace(runner.resumeAlone(key, stretch.iterations()), needs);
+            return;
+        }
+        final List<ForkRecord> alone = runner.runAlone(
+                new ForkSchedule.Contest(stretch, contest.arms()),
+                firstBlock + nextBlock(contest.plan()),
+                firstOrder + forks.size());
+        if (alone.stream().allMatch(ForkPairs::measured)) {
+            replace(known.holding(alone), needs);
+        } else {
+            save(contest, alone);
+        }
+    }
+
     private void runLateTurns(final String key, final int iterations, final Continuation needs)
             throws IOException, InterruptedException {
         if (iterations > 0 && runner.isLiving(key) && !runner.isTimeOver()) {
@@ -150,16 +183,21 @@ final class ForkSession {
         }
     }
 
-    /** Saves newer records of forks that have lived on. */
+    /** Saves newer records of known forks. */
     private void replace(final List<ForkRecord> newer, final Continuation needs) throws IOException {
         newer.forEach(fork -> forks.replaceAll(known -> known.order() == fork.order() ? fork : known));
+        needs.replace(newer);
         if (!newer.isEmpty()) {
             Json.writeLines(file, needs.all(forks));
         }
     }
 
     private void run(final ForkSchedule.Contest contest, final int block) throws IOException, InterruptedException {
-        for (final ForkRecord fork : runner.run(contest, firstBlock + block, firstOrder + forks.size())) {
+        save(contest, runner.run(contest, firstBlock + block, firstOrder + forks.size()));
+    }
+
+    private void save(final ForkSchedule.Contest contest, final List<ForkRecord> ended) throws IOException {
+        for (final ForkRecord fork : ended) {
             ForkFile.append(file, fork);
             forks.add(fork);
         }

@@ -1,5 +1,6 @@
 package io.balsa.compare.fork;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param remarks what the reader of a verdict must know about this fork
  * @param settings what the fork ran with, by name; empty in old records and for clusters. A checksum stands for each value that may be a
  *     secret
+ * @param alone what the build has measured without turns, to check this fork and its peers
  */
 public record ForkDetails(
         List<Double> operations,
@@ -22,10 +24,31 @@ public record ForkDetails(
         Fixtures fixtures,
         boolean singleShot,
         List<String> remarks,
-        Map<String, String> settings) {
+        Map<String, String> settings,
+        List<Stretch> alone) {
     /** The details of a fork that has none. */
     public static final ForkDetails NONE =
             new ForkDetails(List.of(), Map.of(), Map.of(), Fixtures.NONE, false, List.of(), Map.of());
+
+    /** Creates the details of a fork that holds no stretch. */
+    public ForkDetails(
+            final List<Double> operations,
+            final Map<String, List<Double>> methods,
+            final Map<String, Double> counters,
+            final Fixtures fixtures,
+            final boolean singleShot,
+            final List<String> remarks,
+            final Map<String, String> settings) {
+        this(operations, methods, counters, fixtures, singleShot, remarks, settings, List.of());
+    }
+
+    /** Returns a copy with one more stretch. */
+    public ForkDetails with(final Stretch stretch) {
+        final List<Stretch> all = new ArrayList<>(alone);
+        all.add(stretch);
+        return new ForkDetails(
+                operations, methods, counters, fixtures, singleShot, remarks, settings, List.copyOf(all));
+    }
 
     /** How often the most frequent setup or tear-down runs. JMH leaves fixtures out of the wall time, but a profiler counts their costs. */
     public enum Fixtures {

@@ -31,6 +31,7 @@ public final class ForkFile {
         fork.putIfAbsent("details", NO_DETAILS);
         if (fork.get("details") instanceof ObjectNode details) {
             details.putIfAbsent("settings", details.objectNode());
+            details.putIfAbsent("alone", details.arrayNode());
         }
         if (!fork.has("iterationMs")) {
             fork.put("iterationMs", 0);

@@ -33,6 +33,15 @@ public final class ForkNotes {
     /** The setting with the part of a declared warm-up that the fork has followed, in ms. */
     public static final String WARMUP_MS = "warmupMs";
 
+    /** The setting that says why the forks of a pair ran one after the other: {@link #BY_FAILURE} or {@link #BY_BIAS}. */
+    public static final String APART = "apart";
+
+    /** The forks cannot exist at the same time. */
+    public static final String BY_FAILURE = "failure";
+
+    /** Turns change the result of the benchmark. */
+    public static final String BY_BIAS = "bias";
+
     private ForkNotes() {}
 
     static Map<String, String> of(final BenchmarkParams run, final String unit) {

@@ -129,6 +129,15 @@ public record ForkRecord(
 
     /** Returns a copy with another {@code arm} and {@code order}. */
     public ForkRecord as(final String otherArm, final int otherOrder) {
+        return copy(otherArm, otherOrder, details);
+    }
+
+    /** Returns a copy that holds one more stretch of its build. */
+    public ForkRecord with(final Stretch stretch) {
+        return copy(arm, order, details.with(stretch));
+    }
+
+    private ForkRecord copy(final String otherArm, final int otherOrder, final ForkDetails otherDetails) {
         return new ForkRecord(
                 schemaVersion,
                 block,
@@ -145,7 +154,7 @@ public record ForkRecord(
                 percentiles,
                 histogram,
                 failure,
-                details);
+                otherDetails);
     }
 
     /** Returns the wall times of one method of a {@code @Group}, as if the method had a fork of its own. */
@@ -214,6 +223,25 @@ public record ForkRecord(
     /** Returns the part of a declared warm-up that this fork has followed, in ms. */
     public long warmupMs() {
         return Long.parseLong(details.settings().getOrDefault(ForkNotes.WARMUP_MS, "0"));
+    }
+
+    /** Returns whether the forks of this pair ran one after the other. */
+    public boolean ranApart() {
+        return details.settings().containsKey(ForkNotes.APART);
+    }
+
+    /** Returns whether the forks of this pair ran one after the other, because turns change their result. */
+    public boolean avoidsBias() {
+        return ForkNotes.BY_BIAS.equals(details.settings().get(ForkNotes.APART));
+    }
+
+    /** Returns the number of iterations after the warm-up, with those that this fork has run alone. */
+    public int livedIterations() {
+        return iterations.size()
+                + details.alone().stream()
+                        .filter(Stretch::isSameFork)
+                        .mapToInt(stretch -> stretch.times().size())
+                        .sum();
     }
 
     /** Returns about how many turns a measured iteration had. */

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import org.apache.commons.statistics.descriptive.Median;
@@ -21,12 +22,30 @@ final class ForkResult {
     private final List<TurnReport> measured = new ArrayList<>();
     private final Map<String, Histogram> latencies = new TreeMap<>();
     private final Map<String, String> settings = new TreeMap<>();
+    private final List<Stretch> stretches = new ArrayList<>();
 
     private TurnReport latest = NONE;
     private TurnReport begun = NONE;
     private double warmedMs;
 
+    /** Collects the reports of a stretch while it runs. */
+    private @Nullable ForkResult alone;
+
+    void beginStretch() {
+        alone = new ForkResult();
+    }
+
+    void endStretch() {
+        final ForkResult ended = Objects.requireNonNull(alone);
+        alone = null;
+        stretches.add(Stretch.of(true, ended.iterations(), ended.details(settings, List.of()), ended.percentiles()));
+    }
+
     void add(final TurnOrder order, final TurnReport turn) {
+        if (alone != null) {
+            alone.add(order, turn);
+            return;
+        }
         settings.putAll(turn.settings());
         begun = turn.after(begun);
         if (!order.endsIteration()) {
@@ -152,7 +171,8 @@ final class ForkResult {
                 latest.fixtures(),
                 ForkPlan.Mode.SINGLE_SHOT.jmhName().equals(settings.get("mode")),
                 List.copyOf(remarks),
-                all);
+                all,
+                List.copyOf(stretches));
     }
 
     @Nullable

@@ -2,6 +2,7 @@ package io.balsa.compare.fork;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.balsa.compare.fork.ForkSchedule.Contest;
+import io.balsa.compare.fork.LiveForks.Place;
 import io.balsa.compare.platform.OperatingSystem;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -52,7 +53,7 @@ public final class ForkRunner {
 
     private final Duration morePatience;
     private final Set<String> tried = new HashSet<>();
-    /** The benchmarks whose forks cannot exist at the same time. */
+    /** The benchmarks whose forks run one after the other. */
     private final Map<String, Apart> apart = new HashMap<>();
 
     private final Map<String, TurnLength> lengths = new HashMap<>();
@@ -82,8 +83,8 @@ public final class ForkRunner {
         void onScores(ForkPlan plan, ScoreUnit unit, double oldNs, double newNs);
     }
 
-    /** The order of forks that run one after the other, and the reason for the reader. */
-    private record Apart(FairOrder<Arm> order, String remark) {}
+    /** The order of forks that run one after the other, and the reason: for their records, and for the reader. */
+    private record Apart(FairOrder<Arm> order, String cause, List<String> remarks) {}
 
     /**
      * Creates a runner.
@@ -120,12 +121,28 @@ public final class ForkRunner {
     public List<ForkRecord> run(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
         failedBesideLiving = List.of();
-        command.listAhead(contest.arms());
-        final ForkPlan plan =
-                command.inOwnMode(contest.arms().get(contest.arms().size() - 1), contest.plan());
-        final List<ForkRecord> records =
-                isTimeOver() ? List.of() : runTogetherOrApart(new Contest(plan, contest.arms()), block, order);
+        final List<ForkRecord> records = isTimeOver() ? List.of() : runTogetherOrApart(resolved(contest), block, order);
         return isTimeOver() ? failedBesideLiving : records;
+    }
+
+    /** Like {@link #run}, but only these forks run one after the other, as in plain JMH. */
+    public List<ForkRecord> runAlone(final Contest contest, final int block, final int order)
+            throws IOException, InterruptedException {
+        final List<ForkRecord> records = runApart(
+                resolved(contest), block, order, new Apart(new FairOrder<>(random), ForkNotes.BY_BIAS, List.of()));
+        return isTimeOver() ? List.of() : records;
+    }
+
+    /** Runs all later forks of a benchmark one after the other, because turns change its result. */
+    public void avoidTurns(final String key, final String remark) throws IOException, InterruptedException {
+        release(key::equals);
+        apart.putIfAbsent(key, new Apart(new FairOrder<>(random), ForkNotes.BY_BIAS, List.of(remark)));
+    }
+
+    private Contest resolved(final Contest contest) throws IOException, InterruptedException {
+        command.listAhead(contest.arms());
+        return new Contest(
+                command.inOwnMode(contest.arms().get(contest.arms().size() - 1), contest.plan()), contest.arms());
     }
 
     /** Reports the classes of all later forks to a listener. */
@@ -154,9 +171,24 @@ public final class ForkRunner {
      * @return their records, with all iterations; none if one has failed, see {@link #lateFailures}
      */
     public List<ForkRecord> resume(final String key, final int iterations) throws IOException, InterruptedException {
+        return resume(key, iterations, false);
+    }
+
+    /** Like {@link #resume}, but each fork runs these iterations alone, as a {@link Stretch}. */
+    public List<ForkRecord> resumeAlone(final String key, final int iterations)
+            throws IOException, InterruptedException {
+        return resume(key, iterations, true);
+    }
+
+    private List<ForkRecord> resume(final String key, final int iterations, final boolean isAlone)
+            throws IOException, InterruptedException {
         final LiveForks forks = Objects.requireNonNull(living.get(key));
         running = forks.processes();
-        forks.resume(iterations, true);
+        if (isAlone) {
+            forks.runAlone(iterations);
+        } else {
+            forks.resume(iterations, true);
+        }
         final List<ForkRecord> records = forks.isAlive() ? forks.records(command, listener) : List.of();
         if (records.isEmpty() || !hasRoom()) {
             release(key::equals);
@@ -231,7 +263,7 @@ public final class ForkRunner {
             throws IOException, InterruptedException {
         final Apart known = apart.get(contest.plan().key());
         if (known != null) {
-            release(key -> true);
+            release(key -> known.cause().equals(ForkNotes.BY_FAILURE));
             return runApart(contest, block, order, known);
         }
         final List<ForkRecord> together = runBesideLiving(contest, block, order);
@@ -241,8 +273,9 @@ public final class ForkRunner {
         }
         final Apart attempt = new Apart(
                 new FairOrder<>(random),
-                "the forks ran one after the other, which is less precise, because they failed side by side: "
-                        + failure.get().split(" \\| ", 2)[0]);
+                ForkNotes.BY_FAILURE,
+                List.of("the forks ran one after the other, which is less precise, because they failed side by side: "
+                        + failure.get().split(" \\| ", 2)[0]));
         final boolean hungTogether = hung;
         final List<ForkRecord> alone = runApart(contest, block, order, attempt);
         // The failure must also be repeatable. Otherwise this attempt would hide a build that fails only sometimes.
@@ -258,7 +291,7 @@ public final class ForkRunner {
     /** The forks that live on may hold a file or a port. So they end if other forks fail twice beside them, and those forks are repeated. */
     private List<ForkRecord> runBesideLiving(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
-        final List<ForkRecord> beside = run(contest, block, order, List.of(), List.of());
+        final List<ForkRecord> beside = run(contest, new Place(block, order), List.of());
         final Optional<String> failure = firstFailure(beside);
         final boolean hungBeside = hung;
         if (living.isEmpty() || isTimeOver || failure.isEmpty() || !(hung || fails(contest, block, order))) {
@@ -272,7 +305,7 @@ public final class ForkRunner {
         }
         final String remark = "a pair was repeated, because it failed while an earlier pair lived on: "
                 + failure.get().split(" \\| ", 2)[0];
-        final List<ForkRecord> repeated = run(contest, block, order, List.of(), List.of(remark));
+        final List<ForkRecord> repeated = run(contest, new Place(block, order, List.of(remark), Map.of()), List.of());
         if (!isLiving(key)) {
             return repeated;
         }
@@ -284,7 +317,7 @@ public final class ForkRunner {
 
     private boolean fails(final Contest contest, final int block, final int order)
             throws IOException, InterruptedException {
-        return firstFailure(run(contest, block, order, List.of(), List.of())).isPresent();
+        return firstFailure(run(contest, new Place(block, order), List.of())).isPresent();
     }
 
     private static boolean haveAllFailed(final List<ForkRecord> forks) {
@@ -295,9 +328,9 @@ public final class ForkRunner {
             throws IOException, InterruptedException {
         final List<ForkRecord> records = new ArrayList<>();
         for (final Arm arm : how.order().next(contest.arms())) {
-            final int position = order + contest.arms().indexOf(arm);
-            records.addAll(
-                    run(new Contest(contest.plan(), List.of(arm)), block, position, List.of(), List.of(how.remark())));
+            final Place place = new Place(
+                    block, order + contest.arms().indexOf(arm), how.remarks(), Map.of(ForkNotes.APART, how.cause()));
+            records.addAll(run(new Contest(contest.plan(), List.of(arm)), place, List.of()));
             if (hung) {
                 break;
             }
@@ -319,7 +352,7 @@ public final class ForkRunner {
      */
     public ForkRecord runProfiled(final Arm arm, final ForkPlan plan, final String profiler)
             throws IOException, InterruptedException {
-        return run(new Contest(plan, List.of(arm)), 0, 0, List.of(profiler), List.of())
+        return run(new Contest(plan, List.of(arm)), new Place(0, 0), List.of(profiler))
                 .get(0);
     }
 
@@ -357,22 +390,13 @@ public final class ForkRunner {
         OperatingSystem.CURRENT.delete(log());
     }
 
-    private List<ForkRecord> run(
-            final Contest contest,
-            final int block,
-            final int order,
-            final List<String> profilers,
-            final List<String> remarks)
+    private List<ForkRecord> run(final Contest contest, final Place place, final List<String> profilers)
             throws IOException, InterruptedException {
         final ForkPlan plan = contest.plan();
         final boolean livesOn = toKeep.remove(plan.key()) && contest.arms().size() > 1;
         final Turns turns = new Turns(plan, lengthOf(contest), random);
         final LiveForks forks = new LiveForks(
-                contest,
-                new LiveForks.Place(block, order, remarks),
-                turns,
-                scratch.resolve(livesOn ? "living-" + order : "fork"),
-                patienceMs(plan));
+                contest, place, turns, scratch.resolve(livesOn ? "living-" + place.order() : "fork"), patienceMs(plan));
         hung = false;
         try {
             forks.start(command, profilers, listener != null);

@@ -38,8 +38,13 @@ final class LiveForks implements AutoCloseable {
      *
      * @param order position of the first of these forks
      * @param remarks what the reader of a verdict must know about them
+     * @param settings further settings for their records
      */
-    record Place(int block, int order, List<String> remarks) {}
+    record Place(int block, int order, List<String> remarks, Map<String, String> settings) {
+        Place(final int block, final int order) {
+            this(block, order, List.of(), Map.of());
+        }
+    }
 
     private final Instant startedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     private final List<Seat> seats = new CopyOnWriteArrayList<>();
@@ -110,6 +115,17 @@ final class LiveForks implements AutoCloseable {
         startNs = System.nanoTime();
         nextProvisional = Integer.MAX_VALUE;
         measure(count, livesOn);
+    }
+
+    /** Lets each of the forks that have lived on run alone. */
+    void runAlone(final int count) throws IOException, InterruptedException {
+        startNs = System.nanoTime();
+        try {
+            turns.runAlone(count);
+        } catch (final Turns.SilentForkException e) {
+            onSilence(e);
+        }
+        measure(0, true);
     }
 
     private void warmUp(final ForkPlan plan) throws IOException, InterruptedException {
@@ -250,6 +266,8 @@ final class LiveForks implements AutoCloseable {
             if (listener != null && failure == null) {
                 listener.onFork(arm, plan, command.moduleOf(arm, plan).getKey(), ClassLog.read(classLog(fork.number)));
             }
+            final Map<String, String> settings = new HashMap<>(command.settings(arm, plan));
+            settings.putAll(place.settings());
             records.add(new ForkRecord(
                     ForkRecord.SCHEMA_VERSION,
                     place.block(),
@@ -266,7 +284,7 @@ final class LiveForks implements AutoCloseable {
                     result.percentiles(),
                     result.histogram(),
                     failure,
-                    failure == null ? result.details(command.settings(arm, plan), remarks) : ForkDetails.NONE));
+                    failure == null ? result.details(settings, remarks) : ForkDetails.NONE));
         }
         return records;
     }

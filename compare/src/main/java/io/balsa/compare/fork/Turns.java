@@ -162,6 +162,18 @@ final class Turns implements AutoCloseable {
         return inRow;
     }
 
+    /** Lets each fork run a {@link Stretch}, while the others are stopped. */
+    void runAlone(final int iterations) throws IOException {
+        for (final Seat fork : order.next(waiting())) {
+            fork.result.beginStretch();
+            for (int count = 0; count < iterations && fork.isWaiting(); count++) {
+                previous = null;
+                turn(fork, new TurnOrder(plan.iterationMs(), true, true, false));
+            }
+            fork.result.endStretch();
+        }
+    }
+
     /** Lets each fork warm up for the length of several iterations, with the fixtures of one. */
     void warmJoined(final int count) throws IOException {
         for (final Seat fork : order.next(waiting())) {

@@ -1,6 +1,7 @@
 package io.balsa.compare.verdict;
 
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Stretch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,6 +98,11 @@ public record ForkPairs(String key, List<ForkRecord> armA, List<ForkRecord> armB
     /** Returns the results of one method of a {@code @Group}. */
     public static List<ForkRecord> method(final List<ForkRecord> forks, final String name) {
         return forks.stream().map(fork -> fork.method(name)).toList();
+    }
+
+    /** Returns what these forks hold of the runs of their build alone. */
+    public static List<Stretch> stretches(final List<ForkRecord> forks) {
+        return forks.stream().flatMap(fork -> fork.details().alone().stream()).toList();
     }
 
     /** Returns whether all forks have a quantity, and there are enough pairs for an interval. */

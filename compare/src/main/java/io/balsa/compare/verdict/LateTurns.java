@@ -12,7 +12,7 @@ import org.apache.commons.statistics.descriptive.Variance;
 /**
  * Checks that a slowdown does not begin after the usual forks have ended, as when a cache becomes full.
  *
- * <p>A <em>long pair</em> measures for far longer than the others. Its last iterations are compared with its first, so the luck of its compiled
+ * <p>A <em>long pair</em> lives for far longer than the others, mostly in its {@link Undisturbed} stretch. Its last iterations are compared with its first, so the luck of its compiled
  * code does not count. If they may show a slowdown, the benchmark cannot pass yet. If they prove one, all pairs so far have measured the wrong
  * state. Only later pairs count then, and they warm up for as long as the long pair needed.
  */
@@ -25,7 +25,7 @@ public final class LateTurns {
     private static final double CONFIDENCE = 0.999;
 
     /** Compiling a method again can move one pair by this much. So one pair proves only a slowdown that exceeds the margin by more. */
-    private static final double LUCK = Math.log(1.05);
+    static final double LUCK = Math.log(1.05);
 
     /** Late turns within this many standard deviations of the other pairs agree with them. */
     private static final double USUAL_DEVIATIONS = 2.5;
@@ -73,23 +73,22 @@ public final class LateTurns {
                                                 .low()
                                         > question.margin() + LUCK))
                 .mapToObj(pairs.armB()::get)
-                .mapToInt(fork -> fork.warmup().size() + fork.iterations().size() - WINDOW)
+                .mapToInt(fork -> fork.warmup().size() + fork.livedIterations() - WINDOW)
                 .findFirst()
                 .orElse(0);
     }
 
-    /** Returns the pairs that count. The others ran before a late slowdown was known, or after a declared warm-up that was cut. */
+    /** Returns the pairs that count. The others ran before a late slowdown or the bias of turns was known, or after a warm-up that was cut. */
     public static ForkPairs mature(final ForkPairs pairs, final Question question) {
         final int changedAt = changedAt(pairs, question);
         final long warmupMs =
                 pairs.armB().stream().mapToLong(ForkRecord::warmupMs).max().orElse(0);
-        final long young = Math.max(
-                pairs.armB().stream()
-                        .takeWhile(fork -> fork.warmup().size() < changedAt)
-                        .count(),
-                pairs.armB().stream()
-                        .takeWhile(fork -> fork.warmupMs() < warmupMs)
-                        .count());
+        final boolean isBiased = pairs.armB().stream().anyMatch(ForkRecord::avoidsBias);
+        final long young = pairs.armB().stream()
+                .takeWhile(fork -> fork.warmup().size() < changedAt
+                        || fork.warmupMs() < warmupMs
+                        || (isBiased && !fork.avoidsBias()))
+                .count();
         return pairs.range((int) young, pairs.armB().size());
     }
 
@@ -103,7 +102,8 @@ public final class LateTurns {
     private static boolean isLong(final ForkRecord fork) {
         return !fork.details().singleShot()
                 && fork.warmup().size() >= ForkEffort.USUAL_WARMUP
-                && fork.iterations().size() >= iterations(fork.iterationMs());
+                && fork.iterations().size() >= 2 * WINDOW
+                && fork.livedIterations() >= iterations(fork.iterationMs());
     }
 
     /** The ratios of a pair in its first and its last iterations. */

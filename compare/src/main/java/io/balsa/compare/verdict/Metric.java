@@ -54,10 +54,12 @@ public enum Metric implements Quantity {
      * it takes the upper quartile of the share of time spent computing. Even a busy machine leaves some forks almost undisturbed.
      *
      * <p>Processor time includes fixtures, and cannot be divided among threads or methods. Such benchmarks get the wall time. Single shots
-     * get the total time, because their slow first calls are part of what they measure.
+     * get the total time, because their slow first calls are part of what they measure. So do forks that avoid the bias of turns: they must
+     * agree with JMH's score, and work that follows the clock comes in bursts.
      */
     static Metric choose(final List<ForkRecord> armA, final List<ForkRecord> armB) {
-        if (!armB.isEmpty() && armB.get(0).details().singleShot()) {
+        if (!armB.isEmpty()
+                && (armB.get(0).details().singleShot() || armB.get(0).avoidsBias())) {
             return TOTAL_TIME;
         }
         return computes(armA) && computes(armB) ? PROCESSOR_TIME : WALL_TIME;

@@ -7,6 +7,7 @@ import io.balsa.compare.build.SameBytes;
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Stretch;
 import io.balsa.compare.report.comparison.Standing;
 import io.balsa.compare.verdict.NoiseHistory;
 import io.balsa.compare.verdict.Outcome;
@@ -224,7 +225,8 @@ class ContinuationTest {
                 })
                 .toList();
 
-        assertThat(new Continuation(BEGUN, plan("Log.append")).open(forks)).hasSize(open);
+        assertThat(new Continuation(BEGUN, plan("Log.append")).open(confirmed(forks)))
+                .hasSize(open);
     }
 
     /** With this warm-up, no late turns are needed. */
@@ -243,6 +245,14 @@ class ContinuationTest {
             forks.add(SampleForks.fork(block, "A", 100, null));
             forks.add(SampleForks.fork(block, "B", 100 * slowdown + 0.25 * (block % 12 - 5.5), null));
         }
-        return forks;
+        return confirmed(forks);
+    }
+
+    /** Gives each fork a stretch that agrees with its turns. */
+    private static List<ForkRecord> confirmed(final List<ForkRecord> forks) {
+        return new ArrayList<>(forks.stream()
+                .map(fork -> fork.with(
+                        new Stretch(false, List.of(fork.iterations().get(0).time()), List.of(1.0), Map.of())))
+                .toList());
     }
 }
