@@ -138,7 +138,7 @@ public final class Warmup {
     public WarmupRecord result() {
         final double seconds = rates.size() * sliceSeconds;
         final ProcessUse used = uses.get(rates.size()).since(uses.get(0));
-        final Double compilerSeconds = used.cpuNs() == 0 ? null : used.compilerNs() / 1e9;
+        final Double compilerSeconds = used.compilerShare() == null ? null : used.compilerNs() / 1e9;
         final String reason = unsettled();
         if (reason == null && compilerSeconds == null) {
             return new WarmupRecord(

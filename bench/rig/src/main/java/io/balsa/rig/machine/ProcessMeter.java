@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
  * <p>Threading: one thread.
  */
 public final class ProcessMeter {
-    /** HotSpot, Graal and OpenJ9. Linux keeps 15 characters of a name. */
-    private static final Pattern COMPILER = Pattern.compile("\\((C[12] Compiler|JVMCI|JIT Compilation)");
+    /** HotSpot, Graal and OpenJ9. Linux keeps 15 characters of a name, and from JDK 26 on only the first seven are its start. */
+    private static final Pattern COMPILER = Pattern.compile("\\((C[12] Comp|JVMCI|JIT Com)");
 
     private static final long NS_PER_TICK = 10_000_000;
     /** Position of the user time among the fields after the name. The system time follows it. */
@@ -63,7 +63,7 @@ public final class ProcessMeter {
                         .ifPresent(stat -> compilerNs.merge(thread.toPath(), timeNs(stat), Math::max));
             }
         }
-        return new ProcessUse(sum(processNs), sum(compilerNs));
+        return new ProcessUse(sum(processNs), sum(compilerNs), !compilerNs.isEmpty());
     }
 
     /** Returns the status line of a process or thread; empty if it has ended. */

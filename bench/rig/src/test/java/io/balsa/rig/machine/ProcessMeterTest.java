@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProcessMeterTest {
     @Test
@@ -22,6 +24,19 @@ class ProcessMeterTest {
         Files.delete(ending);
 
         assertThat(meter.read(List.of(7L))).isEqualTo(before).isEqualTo(new ProcessUse(1_000_000_000, 400_000_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"C2 Comp..hread0, 0.8", "JIT Com..on-001, 0.8", "Another Optimiz,"})
+    void shouldKnowTheShareOfTheCompilerOnlyWhenItFindsAThreadOfIt(
+            final String name, final Double share, @TempDir final Path proc) throws IOException {
+        stat(proc.resolve("7"), "java", 100);
+        stat(proc.resolve("7/task/8"), name, 80);
+
+        final ProcessUse use = new ProcessMeter(proc).read(List.of(7L));
+
+        assertThat(ProcessUse.NONE.plus(use).since(ProcessUse.NONE).compilerShare())
+                .isEqualTo(share);
     }
 
     private static Path stat(final Path folder, final String name, final int ticks) throws IOException {
