@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -136,7 +137,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
 
     /** Returns the layouts that are known. */
     static List<Layout> all() {
-        return List.of(modules(), plugins(), scripts(), modes(), files(), others(), shortTurns()).stream()
+        return List.of(modules(), plugins(), scripts(), modes(), files(), others(), shortTurns(), clocks()).stream()
                 .flatMap(List::stream)
                 .toList();
     }
@@ -335,13 +336,67 @@ record Layout(String name, String start, List<String> options, String plain, Str
                         "",
                         "static final Object[] KEPT = new Object[1024];",
                         "KEPT[count++ & 1023] = new long[SLOW ? 2048 : 64];"),
+                brief(
+                        "a concurrent collector",
+                        "@Fork(jvmArgsAppend = {\"-XX:+UseZGC\", \"-Xmx128m\"})",
+                        "",
+                        "static final Object[] KEPT = new Object[1024];",
+                        "KEPT[count++ & 1023] = new long[SLOW ? 2048 : 64];"),
                 brief("a slow setup for each iteration", """
             @Setup(Level.Iteration) public void reset() throws Exception {
             Thread.sleep(60); demo.Slower.count = 0; demo.Faster.count = 0; }""", "", "spin(SLOW && ++count > 220 ? 900 : 50);"));
     }
 
-    /** The speed of a machine changes between two runs of plain JMH. So {@code Same} only waits. */
+    /** Work that goes on while a fork waits. It hides a change from the turns, or shows one in {@code Same}. */
+    private static List<Layout> clocks() {
+        return List.of(
+                clocked("a quota", "static long next;", () -> """
+                    long now = System.nanoTime(); next = Math.max(next, now - 200_000_000) + (SLOW ? 18 : 1) * 1_000_000;
+                    Thread.sleep(Math.max(10, (next - now) / 1_000_000));"""),
+                clocked("a value that expires", "static long expires;", () -> """
+                    if (!NEW_SAME) { Thread.sleep(SLOW ? 20 : 10); return; }
+                    if (System.nanoTime() > expires) { Thread.sleep(160); expires = System.nanoTime() + 200_000_000; }
+                    Thread.sleep(5);"""),
+                clocked("a timed flush", "static long due;", () -> """
+                    if (System.nanoTime() > due) { Thread.sleep(SLOW ? 250 : 1); due = System.nanoTime() + 250_000_000; }
+                    Thread.sleep(2);"""),
+                clocked("a server outside the fork", "static java.net.Socket server; static int open;", () ->
+                        """
+                    if (server == null) { server = new java.net.Socket(java.net.InetAddress.getLoopbackAddress(), %d); server.setTcpNoDelay(true); }
+                    server.getOutputStream().write(SLOW ? 18 : 2); Thread.sleep(10);
+                    if (++open > 6) server.getInputStream().read();""".formatted(SlowServer.PORT)));
+    }
+
+    private static Layout clocked(final String name, final String members, final Supplier<String> work) {
+        return new Layout(
+                name,
+                ".",
+                List.of(SCRIPT.get(0), SCRIPT.get(1), "--iterations=6", "--iteration-ms=50"),
+                "sh build.sh && ITERATIONS=2 LENGTH=1s jmh build/app.jar",
+                "",
+                one -> {
+                    one.script("build/classes", "");
+                    for (final Map.Entry<String, Integer> time : one.times().entrySet()) {
+                        one.project().write("src/demo/" + time.getKey() + ".java", """
+                package demo; public class %s { static final boolean SLOW = %b, NEW_SAME = %b; %s
+                public static void work() throws Exception { %s } }""".formatted(
+                                        time.getKey(),
+                                        time.getValue() > 10,
+                                        one.isNew() && time.getKey().equals("Same"),
+                                        members,
+                                        work.get()));
+                    }
+                    one.benchmarks("src", "");
+                });
+    }
+
     private static Layout brief(final String name, final String setup, final String members, final String work) {
+        return brief(name, "", setup, members, work);
+    }
+
+    /** The speed of a machine changes between two runs of plain JMH. So {@code Same} only waits. */
+    private static Layout brief(
+            final String name, final String annotation, final String setup, final String members, final String work) {
         return new Layout(
                 name,
                 ".",
@@ -358,7 +413,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
                 public static void work() { %s } }""".formatted(
                                         type, one.times().get(type) > 10, members, work));
                     }
-                    one.benchmarks("src", "@State(Scope.Thread)", setup);
+                    one.benchmarks("src", "@State(Scope.Thread) " + annotation, setup);
                 });
     }
 

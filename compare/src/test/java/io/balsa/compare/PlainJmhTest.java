@@ -49,7 +49,7 @@ class PlainJmhTest {
         jmh() {
           J=$R/org/openjdk/jmh/jmh-core/1.37/jmh-core-1.37.jar:$R/net/sf/jopt-simple/jopt-simple/5.0.4/jopt-simple-5.0.4.jar
           twice java -Djmh.ignoreLock=true -cp "$1:$J:$R/org/apache/commons/commons-math3/3.6.1/commons-math3-3.6.1.jar" org.openjdk.jmh.Main \\
-            -foe true -f 1 -wi 1 -w 50ms -i "${ITERATIONS:-5}" -r 50ms -rf csv -rff "$R/scores.csv" "${@:2}"
+            -foe true -f 1 -wi 1 -w 50ms -i "${ITERATIONS:-5}" -r "${LENGTH:-50ms}" -rf csv -rff "$R/scores.csv" "${@:2}"
         }
         """;
 

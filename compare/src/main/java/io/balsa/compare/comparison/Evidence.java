@@ -176,7 +176,7 @@ final class Evidence {
     String beforeStretch() {
         return check.finding() == Finding.MISSING
                 ? Interim.change(pairs) + "; each build now runs alone"
-                : disagreement(check) + "; each build runs alone again";
+                : "each build runs alone again, in new forks";
     }
 
     private boolean provesSlower() {

@@ -2,6 +2,7 @@ package io.balsa.compare.verdict;
 
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.LatencyHistogram;
+import io.balsa.compare.fork.Role;
 import org.HdrHistogram.Histogram;
 
 /** Decodes the latencies of a fork. */
@@ -16,14 +17,16 @@ public final class ForkLatencies {
     public static Histogram histogram(final ForkRecord fork) {
         final String encoded = fork.histogram();
         if (encoded == null) {
-            throw new IllegalArgumentException("this fork has no latencies: benchmark=" + fork.key() + ", arm="
-                    + fork.arm() + ", block=" + fork.block());
+            throw new IllegalArgumentException("this fork has no latencies: benchmark=" + fork.key() + ", build="
+                    + Role.of(fork.arm()) + ", pair=" + fork.block());
         }
         try {
             return LatencyHistogram.decode(encoded);
         } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "not a histogram: benchmark=" + fork.key() + ", arm=" + fork.arm() + ", block=" + fork.block(), e);
+                    "not a histogram: benchmark=" + fork.key() + ", build=" + Role.of(fork.arm()) + ", pair="
+                            + fork.block(),
+                    e);
         }
     }
 }

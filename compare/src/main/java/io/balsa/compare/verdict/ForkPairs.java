@@ -1,6 +1,7 @@
 package io.balsa.compare.verdict;
 
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.fork.Stretch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,8 +44,8 @@ public record ForkPairs(String key, List<ForkRecord> armA, List<ForkRecord> armB
                 final ForkRecord other = byKey.computeIfAbsent(fork.key(), key -> new TreeMap<>())
                         .put(fork.block(), fork);
                 if (other != null) {
-                    throw new IllegalArgumentException("an arm ran a benchmark twice in a block: arm=" + arm
-                            + ", benchmark=" + fork.key() + ", block=" + fork.block());
+                    throw new IllegalArgumentException("a build ran a benchmark twice in a pair: build=" + Role.of(arm)
+                            + ", benchmark=" + fork.key() + ", pair=" + fork.block());
                 }
             }
         }

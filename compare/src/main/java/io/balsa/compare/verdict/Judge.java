@@ -148,7 +148,7 @@ public final class Judge {
                 twin,
                 margin,
                 null,
-                List.of(metric + " of B against A: " + estimate, margin.toString()));
+                List.of(metric + ", new against old: " + estimate, margin.toString()));
         // If the verdict is based on processor time, check the wall time, too. Processor time does not show a short
         // wait that the new code has added.
         if (twin == null || metric != Metric.PROCESSOR_TIME) {
@@ -189,7 +189,7 @@ public final class Judge {
         final String advice = more == null
                 ? "a clear result would need too many forks: the interval is too wide, or the effect is too close to"
                         + " the margin"
-                : "about " + more + " more forks of each arm would decide this";
+                : "about " + more + " more pairs of forks would decide this";
         return verdict.with(more, List.of(advice)).with(more, remarks);
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.compare.verdict;
 
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -62,8 +63,8 @@ final class Stability {
     private static List<String> defects(final Estimate trend, final double margin) {
         return trend.certain() <= margin
                 ? List.of()
-                : List.of("the difference between B and A changed by " + Percent.signed(trend.effect(), "up", "down")
-                        + " during the measurement; warm up longer");
+                : List.of("the difference between new and old changed by "
+                        + Percent.signed(trend.effect(), "up", "down") + " during the measurement; warm up longer");
     }
 
     /** Returns how the time changed from the first to the second half of a fork's measured iterations, as the logarithm of a ratio. */
@@ -85,7 +86,7 @@ final class Stability {
         for (final List<ForkRecord> arm : List.of(armA, armB)) {
             final TwoGroups found = TwoGroups.of(metric.logsOf(arm));
             if (found.gap() > margin) {
-                groups.add("the forks of arm " + arm.get(0).arm() + " form two groups: "
+                groups.add("the forks of the " + Role.of(arm.get(0).arm()) + " build form two groups: "
                         + Percent.share(found.slower()) + " of the forks are slower than the others by "
                         + Percent.unsigned(found.gap())
                         + "; the compiler may have chosen between two versions of the code");

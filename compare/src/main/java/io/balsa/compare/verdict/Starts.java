@@ -131,7 +131,8 @@ public final class Starts {
                         + pairs.armA().size() + ", expected=" + FEWEST_PAIRS + "; continue with --resume");
             } else if (pairs.armB().stream()
                     .allMatch(start -> detail(start, MISSED).orElse(0.0) > MOST_MISSED)) {
-                problems.add("the rate is above the capacity of arm B: load=" + pairs.key() + "; choose a lower one");
+                problems.add("the rate is above the capacity of the new build: load=" + pairs.key()
+                        + "; choose a lower one");
             }
         }
         return problems;
@@ -158,7 +159,7 @@ public final class Starts {
                 null,
                 Margin.of(question),
                 null,
-                List.of(figure + " of B against A: " + estimate));
+                List.of(figure + ", new against old: " + estimate));
         return verdict.outcome() == Outcome.INCONCLUSIVE
                 ? verdict.with(Judge.morePairs(estimate, question), List.of())
                 : verdict;

@@ -67,7 +67,7 @@ final class TailVerdicts {
                         null,
                         margin,
                         null,
-                        List.of(percentile + " of B against A: " + estimate, margin.toString()))
+                        List.of(percentile + ", new against old: " + estimate, margin.toString()))
                 .doubted(defects);
     }
 }

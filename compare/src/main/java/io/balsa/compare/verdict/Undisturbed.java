@@ -31,7 +31,7 @@ public record Undisturbed(Finding finding, double turns, double effect) {
         AGREES,
         /** There are none. */
         MISSING,
-        /** They lie on the other side of the margin, but noise may be the cause. */
+        /** They do not support the verdict, but noise may be the cause. */
         DISPUTES,
         /** They prove that the turns have changed the result. */
         CONTRADICTS
@@ -60,17 +60,21 @@ public record Undisturbed(Finding finding, double turns, double effect) {
         if (Math.abs(effect - turns.effect()) <= tolerance || supports(effect, turns.effect(), margin)) {
             return new Undisturbed(Finding.AGREES, turns.effect(), effect);
         }
-        final double[] differences =
-                Arrays.stream(ratios).map(ratio -> ratio - turns.effect()).toArray();
-        final double ofTurns = effect > turns.effect() ? turns.high() - turns.effect() : turns.effect() - turns.low();
-        final boolean isProven = ratios.length > 1
-                && Estimate.ofMean(differences, Question.CONFIDENCE).certain() > Math.max(tolerance, ofTurns);
+        if (ratios.length == 1) {
+            return new Undisturbed(Finding.DISPUTES, turns.effect(), effect);
+        }
+        final Estimate alone = Estimate.ofMean(ratios, Question.CONFIDENCE);
+        if (turns.effect() > margin && alone.low() > margin) {
+            return new Undisturbed(Finding.AGREES, turns.effect(), effect);
+        }
+        final boolean isProven = alone.low() > Math.max(turns.high(), turns.effect() + tolerance)
+                || alone.high() < Math.min(turns.low(), turns.effect() - tolerance);
         return new Undisturbed(isProven ? Finding.CONTRADICTS : Finding.DISPUTES, turns.effect(), effect);
     }
 
-    /** "Not slower" also holds for a build that is faster. */
+    /** Noise often exceeds the margin, so a slowdown must be nearer to the turns than to no change. "Not slower" also holds for a faster build. */
     private static boolean supports(final double alone, final double turns, final double margin) {
-        return turns > margin ? alone > margin : alone < (turns < -margin ? -margin : margin);
+        return turns > margin ? alone > Math.max(margin, turns / 2) : alone < (turns < -margin ? -margin : margin);
     }
 
     /** A full quota or an empty queue hides a slowdown at first, and a rare burst can come at any time. So the worse of two views counts. */

@@ -101,7 +101,7 @@ class EvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 0.7, EQUIVALENT", "100, 1.04, EQUIVALENT", "200, 0.7, REGRESSED", "200, 3, REGRESSED"})
+    @CsvSource({"100, 0.7, EQUIVALENT", "100, 1.04, EQUIVALENT", "200, 0.8, REGRESSED", "200, 3, REGRESSED"})
     void shouldKeepTheTurnsWhenRunningAloneGivesTheSameVerdict(
             final double inTurns, final double factor, final Outcome expected) {
         alone = inRow -> factor;
@@ -139,7 +139,7 @@ class EvidenceTest {
         "115, 1, 0.10, REGRESSED, PASS, 0.9",
         "100, 1.5, 0.10, REGRESSED, PASS, 0.9",
         "130, 0.77, 0.02, PASS, REGRESSED, 0.9",
-        "130, 0.77, 0.05, PASS, REGRESSED, 0.1"
+        "130, 0.77, 0.04, PASS, REGRESSED, 0.8"
     })
     void shouldKeepTheErrorRatesWhenTheMachineDisturbsTheRunsAlone(
             final double inTurns,
@@ -161,8 +161,6 @@ class EvidenceTest {
             results.add(Standing.of(compare(FLAT, age -> inTurns)));
         }
 
-        System.out.println("RATES " + inTurns + " " + factor + " " + noise + ": "
-                + Collections.frequency(results, wrong) + " " + Collections.frequency(results, right));
         assertThat((double) Collections.frequency(results, wrong) / runs).isLessThanOrEqualTo(0.03);
         assertThat((double) Collections.frequency(results, right) / runs).isGreaterThanOrEqualTo(leastRight);
     }

@@ -29,7 +29,7 @@ class JudgeTest {
         assertThat(verdict.metric()).isEqualTo(Metric.PROCESSOR_TIME);
         assertThat(verdict.morePairs()).isNull();
         assertThat(verdict.reasons().get(0))
-                .matches("processor time of B against A: \\+\\d+\\.\\d%, interval \\+.*% to \\+.*%, p .*, n 20");
+                .matches("processor time, new against old: \\+\\d+\\.\\d%, interval \\+.*% to \\+.*%, p .*, n 20");
         assertThat(verdict.reasons().get(1)).isEqualTo("margin: 5%");
     }
 
@@ -49,7 +49,7 @@ class JudgeTest {
         assertThat(few.outcome()).isEqualTo(INCONCLUSIVE);
         final int more = few.morePairs() == null ? 0 : few.morePairs();
         assertThat(more).isBetween(1, 90);
-        assertThat(few.reasons()).contains("about " + more + " more forks of each arm would decide this");
+        assertThat(few.reasons()).contains("about " + more + " more pairs of forks would decide this");
 
         final Verdict enough = paired(scattered(2 * (10 + more)));
 
@@ -88,7 +88,7 @@ class JudgeTest {
         assertThat(verdict.outcome()).isEqualTo(UNSTABLE);
         assertThat(verdict.reasons().get(0))
                 .matches(
-                        "the difference between B and A changed by [\\d.]+× down during the measurement; warm up longer");
+                        "the difference between new and old changed by [\\d.]+× down during the measurement; warm up longer");
     }
 
     @Test
@@ -214,7 +214,7 @@ class JudgeTest {
 
         assertThatThrownBy(() -> ForkPairs.of(forks, "A", "B"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("an arm ran a benchmark twice in a block: arm=A, benchmark=b, block=0");
+                .hasMessage("a build ran a benchmark twice in a pair: build=old, benchmark=b, pair=0");
     }
 
     private static List<ForkRecord> forks(
