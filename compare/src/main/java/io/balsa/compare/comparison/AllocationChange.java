@@ -23,7 +23,7 @@ import org.apache.commons.statistics.descriptive.Median;
  * @param key name of the benchmark, with its parameters
  * @param bytesA bytes per operation in arm A: the median over the forks
  * @param bytesB the same in arm B
- * @param outcome EQUIVALENT within the margin. Beyond it REGRESSED or IMPROVED, or INCONCLUSIVE if chance, JMH or a fixture may be the cause
+ * @param outcome EQUIVALENT within the margin, or if only JMH allocates. Otherwise REGRESSED or IMPROVED, or INCONCLUSIVE if chance, JMH or a fixture may be the cause
  */
 public record AllocationChange(String key, double bytesA, double bytesB, Outcome outcome) {
     /** Key of the setting with the accepted increase, in percent. */
@@ -43,6 +43,12 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
 
     /** JMH and its profilers allocate less than this many bytes in an iteration. */
     private static final double MOST_OF_HARNESS = 1e6;
+
+    /** Each of JMH's threads usually allocates less than this many bytes in a turn. */
+    private static final double USUAL_OF_HARNESS = 2_048;
+
+    /** The same if it keeps samples. */
+    private static final double USUAL_OF_SAMPLING = 65_536;
 
     /** Returns the accepted increase, as a share of the old bytes. */
     public static double margin(final Map<String, String> settings) {
@@ -85,15 +91,28 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
                         key + ": allocates more, but perhaps only in a setup or a tear-down, so this is not judged");
             }
         }
-        return new AllocationChange(key, bytesA, bytesB, Outcome.INCONCLUSIVE);
+        final boolean allocatesNothing =
+                isOnlyHarness(armA) && isOnlyHarness(armB) && !looksChanged(armA, armB, margin);
+        return new AllocationChange(key, bytesA, bytesB, allocatesNothing ? Outcome.EQUIVALENT : Outcome.INCONCLUSIVE);
+    }
+
+    /** Returns whether the forks allocate no more than JMH does for an empty benchmark. */
+    private static boolean isOnlyHarness(final List<ForkRecord> forks) {
+        final ForkRecord fork = forks.get(0);
+        final double perTurn = fork.histogram() == null ? USUAL_OF_HARNESS : USUAL_OF_SAMPLING;
+        return harness(forks) <= perTurn * fork.turnsPerIteration() * fork.threads();
     }
 
     /** Returns whether more pairs may prove a change: the bytes differ by more than the margin, also without those of JMH. */
     static boolean looksChanged(final ForkPairs pairs, final double margin) {
-        final double enough = enough(margin, median(own(pairs.armA(), 0)));
-        final boolean isHigher = median(own(pairs.armB(), 0)) > median(own(pairs.armA(), 0));
-        final List<ForkRecord> less = isHigher ? pairs.armA() : pairs.armB();
-        final List<ForkRecord> more = isHigher ? pairs.armB() : pairs.armA();
+        return looksChanged(pairs.armA(), pairs.armB(), margin);
+    }
+
+    private static boolean looksChanged(final List<ForkRecord> armA, final List<ForkRecord> armB, final double margin) {
+        final double enough = enough(margin, median(own(armA, 0)));
+        final boolean isHigher = median(own(armB, 0)) > median(own(armA, 0));
+        final List<ForkRecord> less = isHigher ? armA : armB;
+        final List<ForkRecord> more = isHigher ? armB : armA;
         return DoubleStream.of(0, harness(less))
                 .allMatch(bytes -> median(own(more, bytes)) - median(own(less, bytes)) > withJitter(enough, more));
     }

@@ -89,6 +89,19 @@ class AllocationChangeTest {
     }
 
     @Test
+    void shouldLeaveNothingOpenWhenNeitherBuildAllocates() {
+        assertThat(outcome(forks(2e7, 0, 500), forks(3e7, 0, 500))).isEqualTo(Outcome.EQUIVALENT);
+        assertThat(outcome(forks(3e7, 0, 500), forks(1e5, 0, 500))).isEqualTo(Outcome.EQUIVALENT);
+    }
+
+    @Test
+    void shouldLeaveAFewBytesOpenWhenTooFewForksCouldProveThem() {
+        assertThat(outcome(
+                        forks(2e7, 0, 500).subList(0, 3), forks(2e7, 200, 500).subList(0, 3)))
+                .isEqualTo(Outcome.INCONCLUSIVE);
+    }
+
+    @Test
     void shouldJudgeASlowOperationByItsOwnMargin() {
         final List<ForkRecord> then = forks(1e8, 5e6, 10_000);
         final List<ForkRecord> now = forks(1.2e8, 6e6, 10_000);
