@@ -5,6 +5,7 @@ import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.result.Json;
 import io.balsa.compare.verdict.ForkLengths;
@@ -53,7 +54,7 @@ final class ForkSession {
         final Set<String> told = new HashSet<>();
         runner.onFailure(fork -> {
             if (told.add(fork.order() + " " + fork.failure())) {
-                progress.result("FAILED: arm " + fork.arm() + ", " + fork.key() + ": " + fork.failure());
+                progress.result("FAILED: " + Role.of(fork.arm()) + " build, " + fork.key() + ": " + fork.failure());
             }
         });
     }
@@ -67,7 +68,7 @@ final class ForkSession {
      */
     void run(final ForkSchedule schedule, final int blocks) throws IOException, InterruptedException {
         for (int block = 0; block < blocks; block++) {
-            progress.phase(String.format(Locale.ROOT, "block %d of %d", block + 1, blocks), schedule.secondsPerBlock());
+            progress.phase(String.format(Locale.ROOT, "round %d of %d", block + 1, blocks), schedule.secondsPerBlock());
             for (final ForkSchedule.Contest contest : schedule.nextBlock()) {
                 final ForkPlan benchmark = contest.plan();
                 run(new ForkSchedule.Contest(ForkLengths.warmed(benchmark, forks), contest.arms()), block);
@@ -101,8 +102,8 @@ final class ForkSession {
                         open.stream()
                                 .map(one -> needs.of(one, forks).candidate())
                                 .toList(),
-                        plan.seconds() - progress.elapsedSeconds(),
-                        plan.secondsAtMost() - progress.elapsedSeconds());
+                        runner.leftSeconds() - (plan.secondsAtMost() - plan.seconds()),
+                        runner.leftSeconds());
                 if (next.isEmpty()) {
                     break;
                 }

@@ -2,6 +2,7 @@ package io.balsa.compare.comparison;
 
 import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.fork.Role;
 import io.balsa.compare.verdict.ForkPairs;
 import io.balsa.compare.verdict.Gate;
 import io.balsa.compare.verdict.NoiseHistory;
@@ -43,12 +44,13 @@ public final class Judgement {
         for (final String key : compared) {
             final SettingDifferences differences =
                     SettingDifferences.of(measured(all, key, armA), measured(all, key, armB));
-            differences.others().forEach(one -> remarks.add("the sides differ in " + one));
+            differences.others().forEach(one -> remarks.add("the builds differ in " + one));
             if (differences.forbidVerdict()) {
                 forks.removeIf(fork -> fork.key().equals(key));
-                problems.add("the scores of the sides mean different things: benchmark=" + key + ", "
+                remarks.add(ComparisonRecord.NOT_COMPARED + "the scores of the builds mean different things: benchmark="
+                        + key + ", "
                         + String.join("; ", differences.defining())
-                        + "; exclude it, or run the new benchmark on both sides with "
+                        + "; run the new benchmark in both builds with "
                         + (begun.settings().containsKey(ComparisonRecord.BY_MAVEN)
                                 ? "-Dversus.newBenchmarks"
                                 : "--new-benchmarks"));
@@ -82,7 +84,7 @@ public final class Judgement {
                 .mapToInt(key -> count(forks, key, begun.armB().name()))
                 .min()
                 .orElse(0);
-        return found.cutShort("cut short: the comparison was killed before all forks had run (forks per arm=" + fewest
+        return found.cutShort("cut short: the comparison was killed before all forks had run (pairs=" + fewest
                 + "); the verdicts use only the finished forks");
     }
 
@@ -192,7 +194,8 @@ public final class Judgement {
             if (!failed.isEmpty()) {
                 final String cause = failed.get(0).failure();
                 failures.add(failed.size() + (failed.size() == 1 ? " fork" : " forks") + " failed: benchmark=" + key
-                        + "; the first failure was in arm " + failed.get(0).arm() + ": "
+                        + "; the first failure was in the "
+                        + Role.of(failed.get(0).arm()) + " build: "
                         + (cause == null
                                 ? "an iteration ended without any complete operation; use longer iterations"
                                 : cause));

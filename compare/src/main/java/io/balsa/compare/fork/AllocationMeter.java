@@ -30,8 +30,8 @@ final class AllocationMeter {
         startBytes = allocatedBytes();
     }
 
-    void end(final long operations, final Map<String, Double> figures) {
-        figures.put(ALLOCATED, (double) Math.max(0, allocatedBytes() - startBytes) / operations);
+    void end(final double operations, final Map<String, Double> figures) {
+        figures.put(ALLOCATED, Math.max(0, allocatedBytes() - startBytes) / operations);
         figures.put(COLLECTIONS, (double) (collections() - startCollections));
     }
 

@@ -206,6 +206,14 @@ public record BenchmarkModule(List<Path> classPath, List<String> options) {
                 .toList();
     }
 
+    /** Returns the counts with which a benchmark runs in a mode. As in JMH, an option replaces the annotation of the same name. */
+    Map<String, String> counts(final Map<String, String> annotated, final ForkPlan.Mode mode) {
+        final Map<String, String> counts = new TreeMap<>(annotated);
+        counts.keySet().removeIf(name -> SHOT_OPTIONS.containsKey(name) && mode != ForkPlan.Mode.SINGLE_SHOT);
+        counts.replaceAll((name, value) -> String.join(",", valuesOr(name, List.of(value))));
+        return counts;
+    }
+
     /** Returns the variables that the build adds to the environment of its forks. */
     Map<String, String> environment() {
         return values("environment").stream()

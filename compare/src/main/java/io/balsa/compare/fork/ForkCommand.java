@@ -35,6 +35,7 @@ final class ForkCommand {
     private final Path ownJar;
     private final Path scratch;
     private final Map<List<Object>, Map<BenchmarkModule, ArmListing>> listed = new ConcurrentHashMap<>();
+    private final Map<String, SharedCounts> shared = new HashMap<>();
 
     ForkCommand(final Path ownJar, final Path scratch) {
         this.ownJar = ownJar;
@@ -63,7 +64,7 @@ final class ForkCommand {
         plan.parameters().forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(ForkMain.OPTIONS, "(^|\\.)" + Pattern.quote(plan.benchmark()) + "$"));
         command.addAll(List.of("-f", "0", "-bm", plan.mode().jmhName(), "-foe", "true"));
-        command.addAll(placed.jmhOptions(plan.mode()));
+        command.addAll(shared(plan).applyTo(placed).jmhOptions(plan.mode()));
         if (plan.mode() != ForkPlan.Mode.SINGLE_SHOT) {
             command.addAll(List.of("-wi", "" + plan.leastWarmups(), "-w", plan.iterationMs() + "ms"));
             command.addAll(List.of("-i", "" + plan.iterations(), "-r", plan.iterationMs() + "ms"));
@@ -90,7 +91,7 @@ final class ForkCommand {
                 "benchmarkMode",
                 modes(arm, plan).stream().sorted().collect(Collectors.joining(" ")),
                 "JMH options",
-                String.join(" ", placed.jmhOptions(plan.mode())),
+                String.join(" ", shared(plan).applyTo(placed).jmhOptions(plan.mode())),
                 "JVM flags",
                 flags.collect(Collectors.joining(" ")),
                 "environment",
@@ -118,6 +119,23 @@ final class ForkCommand {
         final boolean isRate =
                 plan.mode() == ForkPlan.Mode.AVERAGE && ForkPlan.Mode.first(modes(arm, plan)) == ForkPlan.Mode.RATE;
         return isRate ? plan.in(ForkPlan.Mode.RATE) : plan;
+    }
+
+    /** Lets all later forks of a benchmark run with the counts of the new build. */
+    void shareCounts(final Arm old, final Arm young, final ForkPlan plan) throws IOException, InterruptedException {
+        shared.put(plan.key(), SharedCounts.between(counts(old, plan), counts(young, plan)));
+    }
+
+    SharedCounts shared(final ForkPlan plan) {
+        return shared.getOrDefault(plan.key(), SharedCounts.NONE);
+    }
+
+    private Map<String, String> counts(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
+        final Map.Entry<BenchmarkModule, ArmListing> module = moduleOf(arm, plan);
+        final Map<String, String> annotated = find(arm, plan)
+                .map(benchmark -> module.getValue().counts().get(benchmark.name()))
+                .orElse(Map.of());
+        return arm.site().placed(module.getKey()).counts(annotated, plan.mode());
     }
 
     private Optional<JmhBenchmark> find(final Arm arm, final ForkPlan plan) throws IOException, InterruptedException {
@@ -263,6 +281,7 @@ final class ForkCommand {
         if (!listing.hints().isEmpty()) {
             flags.add(BenchmarkLister.HINTS + hints);
         }
-        return new ArmListing(module.configure(listing.benchmarks()), flags, listing.hints(), listing.processors());
+        return new ArmListing(
+                module.configure(listing.benchmarks()), flags, listing.hints(), listing.counts(), listing.processors());
     }
 }

@@ -28,6 +28,7 @@ public final class ForkHelpers {
             ScoreUnit.class,
             StackProfiler.class,
             ThreadCounts.class,
+            ThreadNames.class,
             TurnOrder.class,
             TurnProfiler.class,
             TurnReport.class);

@@ -44,6 +44,11 @@ public final class ForkNotes {
 
     private ForkNotes() {}
 
+    /** Returns whether JMH runs single calls in this mode, and uses the batch size only to divide their number. */
+    static boolean onlyDividesByBatch(final String mode) {
+        return mode.equals(Mode.Throughput.shortLabel()) || mode.equals(Mode.AverageTime.shortLabel());
+    }
+
     static Map<String, String> of(final BenchmarkParams run, final String unit) {
         final Map<String, String> notes = new HashMap<>();
         notes.put(UNIT, unit);

@@ -92,7 +92,10 @@ final class ForkResult {
 
     /** Returns how long one call of the benchmark took in the latest iteration. */
     double callNs() {
-        return latest.ns() * Integer.parseInt(settings.getOrDefault("operationsPerInvocation", "1"));
+        final boolean timesBatches = !ForkNotes.onlyDividesByBatch(settings.getOrDefault("mode", ""));
+        return latest.ns()
+                * Integer.parseInt(settings.getOrDefault("operationsPerInvocation", "1"))
+                / (timesBatches ? 1 : Integer.parseInt(settings.getOrDefault("batchSize", "1")));
     }
 
     boolean isComplete() {
@@ -165,7 +168,7 @@ final class ForkResult {
         final Map<String, String> all = new TreeMap<>(settings);
         all.putAll(started);
         return new ForkDetails(
-                measured.stream().map(one -> (double) one.operations()).toList(),
+                measured.stream().map(TurnReport::operations).toList(),
                 methods,
                 counters,
                 latest.fixtures(),

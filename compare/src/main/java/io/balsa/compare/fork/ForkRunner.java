@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.fork.LiveForks.Place;
 import io.balsa.compare.platform.OperatingSystem;
+import io.balsa.compare.platform.RunningTime;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ public final class ForkRunner {
     private static final Duration SHOT_PATIENCE = Duration.ofMinutes(10);
 
     private static final double MS_PER_SECOND = 1e3;
+    private static final double NS_PER_SECOND = 1e9;
 
     /** The forks that live on may use this share of the memory. */
     private static final double LIVING_SHARE = 0.25;
@@ -52,6 +54,7 @@ public final class ForkRunner {
     private final Random random = new Random();
 
     private final Duration morePatience;
+    private final RunningTime time;
     private final Set<String> tried = new HashSet<>();
     /** The benchmarks whose forks run one after the other. */
     private final Map<String, Apart> apart = new HashMap<>();
@@ -73,6 +76,7 @@ public final class ForkRunner {
     private Provisional provisional = (plan, unit, oldNs, newNs) -> {};
     private ClassLog.@Nullable Listener listener;
     private boolean hung;
+    private volatile long endNs;
     private volatile boolean isTimeOver;
     private volatile List<Process> running = List.of();
 
@@ -101,13 +105,18 @@ public final class ForkRunner {
      * fork's planned duration, plus {@code morePatience}.
      */
     public ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience) {
+        this(ownJar, scratch, morePatience, RunningTime.OWN);
+    }
+
+    ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience, final RunningTime time) {
+        this.time = time;
         this.scratch = scratch.toAbsolutePath();
         this.morePatience = morePatience;
         command = new ForkCommand(ownJar, scratch);
     }
 
     /**
-     * Runs one fork of each arm at the same time. Their iterations take turns. All get the mode of the last arm.
+     * Runs one fork of each arm at the same time. Their iterations take turns. All get the mode and the counts of the last arm.
      *
      * <p>A benchmark may need a file or a port for itself. So if its first forks fail, they are repeated one after the other. If that succeeds,
      * all its forks run in this way.
@@ -141,8 +150,9 @@ public final class ForkRunner {
 
     private Contest resolved(final Contest contest) throws IOException, InterruptedException {
         command.listAhead(contest.arms());
-        return new Contest(
-                command.inOwnMode(contest.arms().get(contest.arms().size() - 1), contest.plan()), contest.arms());
+        final Arm young = contest.arms().get(contest.arms().size() - 1);
+        command.shareCounts(contest.arms().get(0), young, contest.plan());
+        return new Contest(command.inOwnMode(young, contest.plan()), contest.arms());
     }
 
     /** Reports the classes of all later forks to a listener. */
@@ -184,16 +194,27 @@ public final class ForkRunner {
             throws IOException, InterruptedException {
         final LiveForks forks = Objects.requireNonNull(living.get(key));
         running = forks.processes();
+        final long stoppedNs = time.stoppedNs();
         if (isAlone) {
             forks.runAlone(iterations);
         } else {
             forks.resume(iterations, true);
+        }
+        if (releasesAfterStop(stoppedNs)) {
+            return List.of(); // One of the new iterations contains the stop, so the earlier records stay.
         }
         final List<ForkRecord> records = forks.isAlive() ? forks.records(command, listener) : List.of();
         if (records.isEmpty() || !hasRoom()) {
             release(key::equals);
         }
         return records;
+    }
+
+    /** Returns whether this process has been stopped again. The shell has then continued all forks, also those that must stay stopped. */
+    private boolean releasesAfterStop(final long stoppedBeforeNs) throws IOException, InterruptedException {
+        final boolean wasStopped = time.stoppedNs() != stoppedBeforeNs;
+        release(key -> wasStopped);
+        return wasStopped;
     }
 
     /** Ends the forks of these benchmarks that live on. They run one more iteration, in which JMH tears down their trial. */
@@ -242,16 +263,30 @@ public final class ForkRunner {
                                 .getTotalMemorySize();
     }
 
-    /** Kills the forks that still run after this time. */
+    /** Kills the forks that still run after this time. It does not count while this process is stopped. */
     public void limit(final double seconds) {
-        CompletableFuture.delayedExecutor((long) (MS_PER_SECOND * seconds), TimeUnit.MILLISECONDS)
+        endNs = time.nowNs() + (long) (NS_PER_SECOND * seconds);
+        awaitLimit();
+    }
+
+    private void awaitLimit() {
+        CompletableFuture.delayedExecutor(endNs - time.nowNs(), TimeUnit.NANOSECONDS)
                 .execute(() -> {
+                    if (leftSeconds() > 0) {
+                        awaitLimit();
+                        return;
+                    }
                     isTimeOver = true;
                     // The shutdown hooks of a fork get a moment to delete its files.
                     running.forEach(Process::destroy);
                     CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS)
                             .execute(() -> running.forEach(Process::destroyForcibly));
                 });
+    }
+
+    /** Returns the time until the {@link #limit}, which must be set. */
+    public double leftSeconds() {
+        return (endNs - time.nowNs()) / NS_PER_SECOND;
     }
 
     /** Returns whether the {@link #limit} was reached. */
@@ -390,10 +425,22 @@ public final class ForkRunner {
         OperatingSystem.CURRENT.delete(log());
     }
 
+    /** Forks during which this process was stopped are repeated, because they have measured the stop. */
     private List<ForkRecord> run(final Contest contest, final Place place, final List<String> profilers)
             throws IOException, InterruptedException {
+        final boolean livesOn =
+                toKeep.remove(contest.plan().key()) && contest.arms().size() > 1;
+        Optional<List<ForkRecord>> records = Optional.empty();
+        while (records.isEmpty()) {
+            records = tryRun(contest, place, profilers, livesOn);
+        }
+        return records.get();
+    }
+
+    private Optional<List<ForkRecord>> tryRun(
+            final Contest contest, final Place place, final List<String> profilers, final boolean livesOn)
+            throws IOException, InterruptedException {
         final ForkPlan plan = contest.plan();
-        final boolean livesOn = toKeep.remove(plan.key()) && contest.arms().size() > 1;
         final Turns turns = new Turns(plan, lengthOf(contest), random);
         final LiveForks forks = new LiveForks(
                 contest, place, turns, scratch.resolve(livesOn ? "living-" + place.order() : "fork"), patienceMs(plan));
@@ -402,19 +449,23 @@ public final class ForkRunner {
             forks.start(command, profilers, listener != null);
             running = forks.processes();
             if (isTimeOver) {
-                return List.of();
+                return Optional.of(List.of());
             }
+            final long stoppedNs = time.stoppedNs();
             forks.run(livesOn, provisional);
             hung = forks.hasHung();
             if (forks.isAlive()) {
                 living.put(plan.key(), forks);
+            }
+            if (releasesAfterStop(stoppedNs)) {
+                return Optional.empty();
             }
             final List<ForkRecord> records = forks.records(command, listener);
             if (!isTimeOver && !report(records).isEmpty() && !living.isEmpty()) {
                 failedBesideLiving = records;
             }
             release(key -> key.equals(plan.key()) && !hasRoom());
-            return records;
+            return Optional.of(records);
         } finally {
             if (!living.containsValue(forks)) {
                 forks.close();

@@ -31,9 +31,12 @@ final class IterationDetails {
 
     private IterationDetails() {}
 
-    /** Adds the times of a group's methods, and the counters. */
+    /** Adds the times of a group's methods, and the counters. JMH has counted each operation of a method {@code scale} times. */
     static void addSecondary(
-            final BenchmarkParams benchmark, final IterationResult result, final Map<String, Double> figures) {
+            final BenchmarkParams benchmark,
+            final IterationResult result,
+            final double scale,
+            final Map<String, Double> figures) {
         for (final String name : result.getRawSecondaryResults().keys()) {
             final var threads = result.getRawSecondaryResults().get(name);
             final DoubleStream scores = threads.stream().mapToDouble(thread -> thread.getScore());
@@ -41,8 +44,11 @@ final class IterationDetails {
             if (isMethod(benchmark, name)) {
                 figures.put(
                         METHOD + name,
-                        unit.toNs(
-                                unit.isRate() ? scores.sum() : scores.average().orElse(0)));
+                        scale
+                                * unit.toNs(
+                                        unit.isRate()
+                                                ? scores.sum()
+                                                : scores.average().orElse(0)));
             } else if (unit.isRate() || threads.iterator().next() instanceof AverageTimeResult) {
                 // The time per count is infinite for a thread that counted nothing. Rates can be added.
                 figures.put(

@@ -26,9 +26,14 @@ final class IterationMeter {
     private final Fixtures fixtures;
     private final boolean readsCosts;
 
+    private final int operationsPerCall;
+
+    /** The operations that JMH counts in this turn for each one of the project's score. */
+    private double scale = 1;
+
     private boolean isFirst = true;
     private int turns;
-    private long operations;
+    private double operations;
     private long startNs;
     private long lengthNs;
     private long startedThreads;
@@ -38,11 +43,15 @@ final class IterationMeter {
     IterationMeter(final BenchmarkParams benchmark, final boolean readsCosts) {
         this.benchmark = benchmark;
         this.readsCosts = readsCosts;
+        operationsPerCall = benchmark.getOpsPerInvocation();
         fixtures = IterationDetails.fixturesOf(benchmark);
         startedThreads = ManagementFactory.getThreadMXBean().getTotalStartedThreadCount() + benchmark.getThreads();
     }
 
     void beginTurn(final IterationParams iteration) {
+        if (ForkNotes.onlyDividesByBatch(benchmark.getMode().shortLabel())) {
+            countCalls(iteration.getBatchSize());
+        }
         if (turns++ == 0 && readsCosts) {
             pressure.beforeIteration(benchmark, iteration);
             allocation.begin();
@@ -50,9 +59,21 @@ final class IterationMeter {
         startNs = System.nanoTime();
     }
 
+    /**
+     * JMH reports only whole batches, and a turn is often shorter than one. With more operations per call, its counts become exact. The first
+     * turn keeps the project's value, because the setup of the trial may read it.
+     */
+    private void countCalls(final int batchSize) {
+        final int factor = isFirst ? 1 : Math.min(batchSize, Integer.MAX_VALUE / operationsPerCall);
+        if (benchmark.getOpsPerInvocation() != factor * operationsPerCall) {
+            TurnProfiler.setOperationsPerCall(benchmark, factor * operationsPerCall);
+        }
+        scale = (double) factor * benchmark.getMeasurement().getBatchSize() / batchSize;
+    }
+
     TurnReport endTurn(final IterationResult result, final boolean endsIteration) {
         lengthNs += System.nanoTime() - startNs;
-        operations += Math.max(1, result.getMetadata().getAllOps());
+        operations += Math.max(1, result.getMetadata().getAllOps()) / scale;
         final Map<String, Double> figures = endsIteration ? endIteration(result) : Map.of();
         final Result<?> score = result.getRawPrimaryResults().size() == 1
                 ? result.getRawPrimaryResults().iterator().next()
@@ -60,8 +81,8 @@ final class IterationMeter {
         final Map<String, String> settings = isFirst ? ForkNotes.of(benchmark, score.getScoreUnit()) : Map.of();
         isFirst = false;
         return new TurnReport(
-                new ScoreUnit(score.getScoreUnit()).toNs(score.getScore()),
-                Math.max(1, result.getMetadata().getMeasuredOps()),
+                scale * new ScoreUnit(score.getScoreUnit()).toNs(score.getScore()),
+                Math.max(1, result.getMetadata().getMeasuredOps()) / scale,
                 figures,
                 IterationDetails.samples(benchmark, result),
                 settings);
@@ -72,7 +93,7 @@ final class IterationMeter {
         if (readsCosts) {
             allocation.end(operations, figures);
             figures.putAll(pressure.end(benchmark, operations, turns));
-            IterationDetails.addSecondary(benchmark, result, figures);
+            IterationDetails.addSecondary(benchmark, result, scale, figures);
             markThreads(figures);
         }
         final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
@@ -112,7 +133,7 @@ final class IterationMeter {
                 isAlone = false;
             } else if (!isOfJvm
                     && !thread.equals(Thread.currentThread())
-                    && !thread.getName().contains(PressureProfiler.WORKER)) {
+                    && !thread.getName().contains(ThreadNames.WORKER)) {
                 figures.put(TurnReport.OWN_THREADS, 1.0);
                 isAlone = false;
             }

@@ -75,6 +75,7 @@ final class LiveForks implements AutoCloseable {
 
     void start(final ForkCommand command, final List<String> profilers, final boolean logsClasses)
             throws IOException, InterruptedException {
+        remarks.addAll(command.shared(contest.plan()).remarks());
         for (final Arm arm : contest.arms()) {
             final int number = seats.size();
             final List<String> flags = logsClasses
@@ -205,8 +206,8 @@ final class LiveForks implements AutoCloseable {
         for (final Seat fork : silent.number == 0 ? List.of(silent) : seats) {
             failures.putIfAbsent(
                     fork,
-                    "the fork was stopped because another one hangs: arm="
-                            + contest.arms().get(silent.number).name());
+                    "the fork was stopped because another one hangs: build="
+                            + Role.of(contest.arms().get(silent.number).name()));
             fork.leave();
             stop(fork.process);
             fork.process.destroyForcibly();
@@ -220,7 +221,7 @@ final class LiveForks implements AutoCloseable {
         turns.close();
         for (final Seat fork :
                 seats.stream().filter(seat -> !failures.containsKey(seat)).toList()) {
-            if (!fork.process.waitFor(patienceMs, TimeUnit.MILLISECONDS)) {
+            if (!fork.awaitEnd(patienceMs)) {
                 failures.put(fork, hanging(fork, "the fork did not end"));
             } else if (fork.process.exitValue() != 0) {
                 failures.put(

@@ -58,9 +58,6 @@ public final class PressureProfiler implements InternalProfiler {
     /** Name of the result: Linux's id of a thread that runs the benchmark; 0 if it is unknown. */
     static final String WORKER_ID = "workerId";
 
-    /** Text that appears in the name of every thread that runs the benchmark. */
-    static final String WORKER = "-jmh-worker-";
-
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final File TASKS = new File("/proc/self/task");
     private static final int START_BYTES = 256;
@@ -104,7 +101,7 @@ public final class PressureProfiler implements InternalProfiler {
     }
 
     /** Returns the results since {@link #beforeIteration}, by name. They may cover several turns. */
-    Map<String, Double> end(final BenchmarkParams benchmark, final long operations, final int turns) {
+    Map<String, Double> end(final BenchmarkParams benchmark, final double operations, final int turns) {
         final double elapsedUs = (System.nanoTime() - startNs) / NS_PER_US;
         // Ignore one sleep per thread and turn: the thread may already be waiting for its next turn.
         final double sleeps = Math.max(0, sleeps() - startSleeps - (long) turns * benchmark.getThreads());
@@ -169,17 +166,15 @@ public final class PressureProfiler implements InternalProfiler {
     /** Returns what a thread has added to {@link #CPU}, {@link #QUEUED} and {@link #COMPILING}, in ns. */
     private long[] schedule(final File task, final BenchmarkParams benchmark) {
         try {
-            // Linux keeps only the first 15 bytes of a name.
             final String name = firstLine(new File(task, "comm"));
-            final boolean isWorker = name.contains(WORKER)
-                    || benchmark.getBenchmark().concat(WORKER).startsWith(name);
+            final boolean isWorker = ThreadNames.isWorker(name, benchmark.getBenchmark());
             if (isWorker) {
                 workerId = Long.parseLong(task.getName());
             }
             final String[] fields = firstLine(new File(task, "schedstat")).split(" ", -1);
             final long ranNs = Long.parseLong(fields[0]);
             final long queuedNs = Long.parseLong(fields[1]);
-            return name.contains("CompilerThre")
+            return ThreadNames.isCompiler(name)
                     ? new long[] {0, 0, ranNs + queuedNs}
                     : new long[] {ranNs, isWorker ? queuedNs : 0, 0};
         } catch (final IOException e) {
@@ -192,7 +187,7 @@ public final class PressureProfiler implements InternalProfiler {
     private static long sleeps() {
         long sum = 0;
         for (final ThreadInfo thread : THREADS.getThreadInfo(THREADS.getAllThreadIds())) {
-            if (thread != null && thread.getThreadName().contains(WORKER)) {
+            if (thread != null && thread.getThreadName().contains(ThreadNames.WORKER)) {
                 sum += thread.getWaitedCount();
             }
         }

@@ -1,16 +1,20 @@
 package io.balsa.compare.fork;
 
 import io.balsa.compare.platform.ProcessPause;
+import io.balsa.compare.platform.RunningTime;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +40,41 @@ final class Seat {
         this.process = process;
     }
 
-    void connect(final Socket socket) throws IOException {
+    void connect(final Socket socket, final int patienceMs) throws IOException {
         link = new Link(
                 socket,
-                new DataInputStream(new BufferedInputStream(socket.getInputStream())),
+                new DataInputStream(new BufferedInputStream(patient(socket, patienceMs))),
                 new DataOutputStream(new BufferedOutputStream(socket.getOutputStream())));
+    }
+
+    /** The timeout of a socket includes the time in which this process was stopped. So it only says when to look at the clock. */
+    private static InputStream patient(final Socket socket, final int patienceMs) throws IOException {
+        return new FilterInputStream(socket.getInputStream()) {
+            @Override
+            public int read(final byte[] bytes, final int offset, final int length) throws IOException {
+                final long startNs = RunningTime.OWN.nowNs();
+                while (true) {
+                    try {
+                        return in.read(bytes, offset, length);
+                    } catch (final SocketTimeoutException e) {
+                        if (RunningTime.OWN.elapsedMs(startNs) >= patienceMs) {
+                            throw e;
+                        }
+                    }
+                }
+            }
+        };
+    }
+
+    /** Waits for the end of the fork, and returns whether it came in time. */
+    boolean awaitEnd(final int patienceMs) throws InterruptedException {
+        final long startNs = RunningTime.OWN.nowNs();
+        while (!process.waitFor(patienceMs - RunningTime.OWN.elapsedMs(startNs), TimeUnit.MILLISECONDS)) {
+            if (RunningTime.OWN.elapsedMs(startNs) >= patienceMs) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns whether the fork waits for a turn. */

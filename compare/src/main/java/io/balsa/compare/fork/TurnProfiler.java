@@ -38,8 +38,9 @@ public final class TurnProfiler implements InternalProfiler {
     static final String SEAT = "io.balsa.compare.turns";
 
     private static final AtomicBoolean IS_SEATED = new AtomicBoolean();
-    private static final Field COUNT = field("count");
-    private static final Field TIME = field("timeValue");
+    private static final Field COUNT = field(IterationParams.class, "count");
+    private static final Field TIME = field(IterationParams.class, "timeValue");
+    private static final Field OPERATIONS = field(BenchmarkParams.class, "opsPerInvocation");
 
     private record Link(DataInputStream in, DataOutputStream out, IterationMeter meter) {}
 
@@ -107,14 +108,26 @@ public final class TurnProfiler implements InternalProfiler {
                     order.isLast() ? measuredTurns + 1 : Math.max(measurement.getCount(), measuredTurns + 2));
             TIME.set(order.isMeasured() ? measurement : warmup, TimeValue.milliseconds(order.lengthMs()));
         } catch (final IllegalAccessException e) {
-            throw new IllegalStateException(
-                    "this JVM does not let a fork change its iterations: cause=" + e.getMessage(), e);
+            throw refused(e);
         }
     }
 
-    private static Field field(final String name) {
+    static void setOperationsPerCall(final BenchmarkParams benchmark, final int operations) {
+        try {
+            OPERATIONS.setInt(benchmark, operations);
+        } catch (final IllegalAccessException e) {
+            throw refused(e);
+        }
+    }
+
+    private static IllegalStateException refused(final IllegalAccessException cause) {
+        return new IllegalStateException(
+                "this JVM does not let a fork change its iterations: cause=" + cause.getMessage(), cause);
+    }
+
+    private static Field field(final Class<?> owner, final String name) {
         // The class that declares the field depends on the version of JMH.
-        for (Class<?> type = IterationParams.class; type != null; type = type.getSuperclass()) {
+        for (Class<?> type = owner; type != null; type = type.getSuperclass()) {
             for (final Field field : type.getDeclaredFields()) {
                 if (field.getName().equals(name)) {
                     field.setAccessible(true);

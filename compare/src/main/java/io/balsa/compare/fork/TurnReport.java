@@ -11,14 +11,14 @@ import java.util.Map;
  * What a fork reports after a turn. The maps are empty unless the turn ends an iteration.
  *
  * @param ns JMH's score, as time per operation
- * @param operations number of timed operations
+ * @param operations number of timed operations; a turn can hold a part of a batch
  * @param figures the values of the whole iteration, by name; a mark is present or absent
  * @param samples how often an operation took each time in ns, by method; the key of the whole benchmark is empty
  * @param settings what JMH runs with; only in the first report
  */
 record TurnReport(
         double ns,
-        long operations,
+        double operations,
         Map<String, Double> figures,
         Map<String, Map<Long, Long>> samples,
         Map<String, String> settings) {
@@ -55,14 +55,14 @@ record TurnReport(
 
     /** Joins this turn with the earlier turns of its iteration. */
     TurnReport after(final TurnReport earlier) {
-        final long all = operations + earlier.operations;
+        final double all = operations + earlier.operations;
         return new TurnReport(
                 (ns * operations + earlier.ns * earlier.operations) / all, all, figures, samples, settings);
     }
 
     void write(final DataOutputStream out) throws IOException {
         out.writeDouble(ns);
-        out.writeLong(operations);
+        out.writeDouble(operations);
         out.writeInt(figures.size());
         for (final Map.Entry<String, Double> figure : figures.entrySet()) {
             out.writeUTF(figure.getKey());
@@ -87,7 +87,7 @@ record TurnReport(
 
     static TurnReport read(final DataInputStream in) throws IOException {
         final TurnReport report =
-                new TurnReport(in.readDouble(), in.readLong(), new HashMap<>(), new HashMap<>(), new HashMap<>());
+                new TurnReport(in.readDouble(), in.readDouble(), new HashMap<>(), new HashMap<>(), new HashMap<>());
         for (int left = in.readInt(); left > 0; left--) {
             report.figures.put(in.readUTF(), in.readDouble());
         }

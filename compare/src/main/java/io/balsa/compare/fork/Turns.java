@@ -1,5 +1,6 @@
 package io.balsa.compare.fork;
 
+import io.balsa.compare.platform.RunningTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -8,7 +9,6 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,10 +96,10 @@ final class Turns implements AutoCloseable {
      */
     void await(final List<Seat> forks, final int patienceMs) throws IOException {
         seats.addAll(forks);
-        final long startNs = System.nanoTime();
+        final long startNs = RunningTime.OWN.nowNs();
         for (final Seat missing : forks) {
             while (!missing.isWaiting() && missing.process.isAlive()) {
-                if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(patienceMs)) {
+                if (RunningTime.OWN.elapsedMs(startNs) > patienceMs) {
                     throw new SilentForkException(missing.number, "the fork never began its first iteration");
                 }
                 accept(patienceMs);
@@ -116,7 +116,7 @@ final class Turns implements AutoCloseable {
             if (number < 0 || number >= seats.size()) {
                 fork.close(); // The fork died immediately, or another program has connected.
             } else {
-                seats.get(number).connect(fork);
+                seats.get(number).connect(fork, patienceMs);
             }
         } catch (final SocketTimeoutException e) {
             return;

@@ -51,7 +51,8 @@ class ForkSessionTest {
                         "stopped, because a fork hangs and later forks would probably hang, too: benchmark="
                                 + plan.key());
         assertThat(session.forks()).hasSize(2).allMatch(fork -> fork.failure() != null);
-        assertThat(session.forks().get(0).failure()).isEqualTo("the fork was stopped because another one hangs: arm=B");
+        assertThat(session.forks().get(0).failure())
+                .isEqualTo("the fork was stopped because another one hangs: build=new");
         assertThat(session.forks().get(1).failure())
                 .startsWith("the fork made no progress")
                 .contains("TurnsBenchmark.add(TurnsBenchmark.java:");
@@ -82,7 +83,7 @@ class ForkSessionTest {
                         .map(ForkRecord::arm)
                         .collect(Collectors.joining()))
                 .isEqualTo(failed);
-        assertThat(printed.toString(StandardCharsets.UTF_8)).contains("FAILED: arm B", "planted");
+        assertThat(printed.toString(StandardCharsets.UTF_8)).contains("FAILED: new build", "planted");
     }
 
     @Test

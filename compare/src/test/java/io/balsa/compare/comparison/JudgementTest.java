@@ -40,10 +40,10 @@ class JudgementTest {
                 .extracting(Verdict::outcome)
                 .isEqualTo(Outcome.REGRESSED);
         assertThat(found.problems())
-                .containsExactly("cut short: the comparison was killed before all forks had run (forks per arm=8);"
+                .containsExactly("cut short: the comparison was killed before all forks had run (pairs=8);"
                         + " the verdicts use only the finished forks");
         assertThat(Judgement.ofKilled(begun, List.of(), NoiseHistory.NONE).problems())
-                .containsExactly("cut short: the comparison was killed before all forks had run (forks per arm=0);"
+                .containsExactly("cut short: the comparison was killed before all forks had run (pairs=0);"
                         + " the verdicts use only the finished forks");
     }
 
@@ -55,7 +55,8 @@ class JudgementTest {
         final ComparisonRecord found = judged(Kind.BRANCHES, 8, forks);
 
         assertThat(found.problems())
-                .containsExactly("1 fork failed: benchmark=Log.append; the first failure was in arm B: exit=134");
+                .containsExactly(
+                        "1 fork failed: benchmark=Log.append; the first failure was in the new build: exit=134");
         assertThat(found.verdicts())
                 .singleElement()
                 .extracting(Verdict::outcome)

@@ -78,7 +78,7 @@ class OwnRunTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"mode", "threads", "threadGroups", "batchSize", "operationsPerInvocation", "iterations"})
-    void shouldRefuseAtOnceWhenASettingChangesTheMeaningOfTheScore(final String name) {
+    void shouldNotCompareABenchmarkWhenASettingChangesTheMeaningOfTheScore(final String name) {
         old = Map.of(name, "1");
         young = Map.of(name, "10");
         final Continuation needs = new Continuation(BEGUN, ContinuationTest.plan("Log.append"));
@@ -86,7 +86,11 @@ class OwnRunTest {
         final ComparisonRecord found = needs.completed(judged(300, 300), pairs(300, 300));
 
         assertThat(found.verdicts()).isEmpty();
-        assertThat(found.problems()).singleElement().asString().contains(name + ": old=1, new=10", "--new-benchmarks");
+        assertThat(found.lacksCommonBenchmarks()).isTrue();
+        assertThat(found.notCompared())
+                .singleElement()
+                .asString()
+                .contains(name + ": old=1, new=10", "--new-benchmarks");
         assertThat(needs.open(pairs(300, 300).subList(0, 2))).isEmpty();
     }
 

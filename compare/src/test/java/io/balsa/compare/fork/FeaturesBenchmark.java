@@ -75,6 +75,13 @@ public class FeaturesBenchmark {
         return 1 / stock.left--;
     }
 
+    /** No turn holds a whole batch. The warm-up has no batches. */
+    @Benchmark
+    @Measurement(batchSize = 1_000_000_000)
+    public long[] batch() {
+        return new long[1_000];
+    }
+
     @Benchmark
     public boolean query(final Database database) {
         return database.file.isOpen();

@@ -78,6 +78,16 @@ class JmhFeaturesTest {
     }
 
     @Test
+    void shouldCountThePartOfABatchThatATurnHolds() throws Exception {
+        assertThat(run("batch", "A", "B")).allSatisfy(fork -> {
+            assertThat(fork.details().settings()).containsEntry("operationsPerInvocation", "1");
+            assertThat(fork.details().operations()).allMatch(batches -> batches > 0 && batches < 1);
+            assertThat(fork.iterations())
+                    .allSatisfy(one -> assertThat(one.allocatedBytes()).isBetween(8.0e12, 8.2e12));
+        });
+    }
+
+    @Test
     void shouldRunForksApartWhenTheyLockAFile() throws Exception {
         final ForkDetails details = run("query", "A", "B").get(0).details();
 

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.compare.fork.ForkSchedule.Contest;
+import io.balsa.compare.platform.RunningTime;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +113,34 @@ class LiveForksTest {
         assertThat(folder.resolve("cores")).as("the tear-down").doesNotExist();
         runner.release(plan.key()::equals);
         assertThat(folder.resolve("cores")).content().hasLineCount(2);
+    }
+
+    @Test
+    void shouldKeepAStretchApartFromTheTurnsOfItsFork() throws Exception {
+        final ForkPlan plan = ForkPlan.parse("CoreBenchmark.refill", 0, 2, 10);
+        runner.keepNext(plan.key());
+        run(plan);
+
+        assertThat(runner.resumeAlone(plan.key(), 8)).hasSize(2).allSatisfy(fork -> {
+            assertThat(fork.iterations()).hasSize(2);
+            assertThat(fork.livedIterations()).isEqualTo(10);
+        });
+        assertThat(runner.resume(plan.key(), 1)).hasSize(2).allMatch(fork -> fork.livedIterations() == 11);
+    }
+
+    @Test
+    void shouldRepeatAPairDuringWhichThisProcessWasStopped() throws Exception {
+        final AtomicLong nowNs = new AtomicLong();
+        final AtomicInteger pairs = new AtomicInteger();
+        runner = new ForkRunner(CLASSES, folder, Duration.ofMinutes(1), new RunningTime(nowNs::get));
+        runner.limit(100);
+        runner.onProvisional((running, unit, oldNs, newNs) ->
+                nowNs.addAndGet(pairs.incrementAndGet() == 1 ? TimeUnit.SECONDS.toNanos(125) : 0));
+
+        run(ForkPlan.parse("CoreBenchmark.count", 0, 6, 10));
+
+        assertThat(pairs).hasValue(2);
+        assertThat(runner.leftSeconds()).isEqualTo(100);
     }
 
     @ParameterizedTest
