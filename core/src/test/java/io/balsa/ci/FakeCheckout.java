@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** A git repository with the real scripts of {@code .ci}. The programs that they start only record their arguments, and nothing is installed. */
 final class FakeCheckout {
     static final Path REAL = Path.of("").toAbsolutePath().getParent();
-    static final List<String> RELEASES = List.of("2104c0d", "c8d1c88", "237dc85", "6353196", "b8cd5d4", "066fc65");
+    static final String RELEASE = "1f54746";
 
     /** Writes a report for each class that it is asked to test. {@code $REPORT} is the content of its one test. */
     private static final String MAVEN = """
@@ -69,9 +69,7 @@ final class FakeCheckout {
         write("core/pom.xml", "");
         write("core/src/test/java/io/balsa/core/PlainTest.java", "");
         write("bench/faults/target/test-classpath.txt", "");
-        for (final String release : RELEASES) {
-            write("target/releases/" + release + "/balsa-core-1.jar", "");
-        }
+        write("target/releases/" + RELEASE + "/balsa-core-1.jar", "");
         succeed("git init -q && git symbolic-ref HEAD refs/heads/main");
     }
 
@@ -99,6 +97,7 @@ final class FakeCheckout {
         program("../tools/timeout", "shift 2; exec \"$@\"");
         program("../jdk/bin/java", "");
         program("../jdk/bin/javac", "");
+        program("../jdk/bin/jar", "");
         write("../jdk/release", "JAVA_VERSION=\"25.0.1\"");
     }
 

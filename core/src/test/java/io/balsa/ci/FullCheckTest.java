@@ -7,6 +7,7 @@ import io.balsa.testing.OnlyOnLinux;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,17 +64,17 @@ class FullCheckTest {
         assertThat(rest.calls()).contains("try ", "simulate --mutations");
     }
 
-    /** A new clone has no built release. The first one has only one of today's libraries. */
+    /** A new clone has no built release. */
     @Test
     void shouldBuildAReleaseFromTheHistory() throws Exception {
-        checkout.write(".ci/released-api.txt", "[first]\nio.balsa.Old");
+        checkout.write(
+                ".ci/releases.sh", Files.readString(FakeCheckout.REAL.resolve(".ci/releases.sh")) + "RELEASE=first");
         checkout.program("../tools/mvn", """
             [ "$1" != -version ] || exec echo Apache Maven 3.9.0
-            mkdir -p core/target && touch core/target/balsa.jar core/target/balsa-core-1.jar
+            mkdir -p {core,ranges}/target && touch core/target/balsa{,-core-1}.jar ranges/target/ranges.jar
             """);
 
-        final Outcome outcome =
-                checkout.succeed("git rm -qr ranges && git commit -qm first && git tag first && .ci/full api");
+        final Outcome outcome = checkout.succeed("git commit -qam first && git tag first && .ci/full api");
 
         assertThat(outcome.output()).contains("building first", "the API of first is kept");
         assertThat(outcome.callsOf("--old")).singleElement().asString().contains("releases/first/balsa-core-1.jar");
@@ -247,16 +248,21 @@ class FullCheckTest {
     }
 
     @Test
-    void shouldCompareTheApiOfEachReleaseAndNameTheBrokenOne() throws Exception {
-        checkout.program("../jdk/bin/java", "[[ $* != */237dc85/* ]]");
+    void shouldFailWhenTheApiOfTheLastReleaseBreaks() throws Exception {
+        checkout.program("../jdk/bin/java", "[[ $* != */1f54746/* ]]");
 
         final Outcome outcome = checkout.run(".ci/full api");
 
         assertThat(outcome.exitCode()).isOne();
-        assertThat(outcome.output()).containsOnlyOnce("may break").contains("may break: commit=237dc85");
+        assertThat(outcome.output()).containsOnlyOnce("may break").contains("may break: commit=1f54746");
         assertThat(outcome.callsOf("--error-on-binary-incompatibility"))
-                .zipSatisfy(FakeCheckout.RELEASES, (call, release) -> assertThat(call)
-                        .contains("/" + release + "/balsa-core-1.jar", ";io.balsa.node.RaftNode;"));
+                .singleElement()
+                .asString()
+                .contains(
+                        "/1f54746/balsa-core-1.jar",
+                        ";io.balsa.node.RaftNode;",
+                        ";io.balsa.node.Member;",
+                        "--exclude io.balsa.");
     }
 
     @Test
