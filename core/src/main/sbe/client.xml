@@ -49,7 +49,7 @@
   connection that sent one of its commands. The node sends replies there and closes older connections.
 
   TakeSnapshot, ReadSnapshot and ChangeCluster end with the credentials of the client, at most 1024 bytes, which may be empty.
-  The state machine decides with them whether the client may administer the cluster. Nodes of older releases ignore them.
+  The state machine decides with them whether the client may administer the cluster.
 
   The header of ClientHello contains the version of the protocol, and a node rejects a version that it does not know. ClientHello
   and ClientRefused never change, so a client can always read the rejection. All other headers contain the version 0.
@@ -64,7 +64,7 @@
     of a connection may send commands.
   * Whereabouts. A ClientRefused for UNKNOWN_GROUP may have a body after its text: "+" and the hosts that have the group, or else
     "?" and the hosts that may have it, both as id=host:port,id=host:port. After "?", the other hosts in the connection's list of
-    members lack the group. The news may be a few ticks old. Older releases ignore the body.
+    members lack the group. The news may be a few ticks old.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.balsa.codec.sbe.client" id="1002" version="0" semanticVersion="1.0"
@@ -261,7 +261,7 @@
 
     <sbe:message name="ChangeCluster" id="16"
                  description="Asks the leader to change the members or the leader; body: credentials. Once that is done, the body of the Reply lists the
-                              members as text; after JOIN, it contains the settings of the new node. A node of an older release closes the connection">
+                              members as text; after JOIN, it contains the settings of the new node">
         <field name="correlationId" id="1" type="int64"
                description="Chosen by the client, repeated in the answer. For JOIN, a negative value is random, and identifies a repeated request"/>
         <field name="nodeId" id="2" type="int32"/>
@@ -270,8 +270,7 @@
 
     <sbe:message name="ReadSnapshot" id="17"
                  description="Requests a piece of a snapshot file of the node; body: credentials. The body of the Reply is the length of the file (int64) and
-                              the bytes from the position on, as many as the node sends at a time. A node of an older release closes the
-                              connection">
+                              the bytes from the position on, as many as the node sends at a time">
         <field name="correlationId" id="1" type="int64" description="Chosen by the client, repeated in the answer"/>
         <field name="index" id="2" type="int64" description="Index of the last entry in the snapshot"/>
         <field name="position" id="3" type="int64" description="Offset in the file, in bytes"/>
@@ -279,16 +278,14 @@
 
     <sbe:message name="ReceiveEvents" id="18"
                  description="Requests the events that the state machine sends to a session. Answered by Reply as soon as there are any; its
-                              body is an EventBatch. A newer request for the session replaces this one. A node of the first release closes
-                              the connection; it is the one whose ClientWelcome has no logOrigin">
+                              body is an EventBatch. A newer request for the session replaces this one">
         <field name="correlationId" id="1" type="int64" description="Chosen by the client, repeated in the answer"/>
         <field name="sessionId" id="2" type="int64"/>
         <field name="afterNumber" id="3" type="int64" description="Number of the last event that the client has, 0 for none"/>
     </sbe:message>
 
     <sbe:message name="RelaxedQuery" id="19"
-                 description="A read that the node may answer without messages to other nodes; body: the query. Answered by Reply. To a node of
-                              the first release, which is the one whose ClientWelcome has no logOrigin, the client sends a Query instead">
+                 description="A read that the node may answer without messages to other nodes; body: the query. Answered by Reply">
         <field name="correlationId" id="1" type="int64" description="Chosen by the client, repeated in the answer"/>
         <field name="maxAgeNs" id="2" type="int64"
                description="Highest age of the state that answers, in nanoseconds. -1: linearizable, but the lease of the leader is enough proof"/>

@@ -9,21 +9,9 @@
   is in the header of all later messages, and no node sends a message that only a newer version has. Hello, Welcome and Refused
   have the same layout in all versions, so nodes of any two versions can at least report why they cannot communicate.
 
-      1   all messages without sinceVersion
-      2   reads on followers
-      3   the origins of logs; also the limit for responses and the version of commands from the log (entry.xml), which need no message
-      4   hashes of the state
-      5   addresses that members announce
-      6   zones of the members; also the rule that commits need two zones (entry.xml)
-      7   witnesses, which need no message: see IndexReport
-      8   counts of the exceptions of the state machine; reports that it lags; hosts with many groups
-      9   Lagging also for a full disk or a pause; splits that wait for a majority; invitations; groups that are dissolved;
-          lasting rests; lists of messages; calls between hosts
-     10   a new voter reports what it has applied; a readRound below 2^60 gives the leader no lease; the priority in a pre-vote
-          says how ready the candidate is
-     11   a follower that is behind reports its pace; a leader says where its last terms began
+  This release supports only version 11.
 
-  From version 8 on, a message can gain fields at the end of its block. The receiver skips the fields that it does not know.
+  A message can gain fields at the end of its block. The receiver skips the fields that it does not know.
 
   Each message of the Raft algorithm starts with the id of its Raft group, at offset 0 of the block. The length of each block,
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
@@ -100,29 +88,29 @@
                  description="First message in each direction, repeated from time to time: how much of the log each node has had">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="commandVersion" id="4" type="int32"
-               description="Newest command version that the sender can apply; 0 from older releases, 65535 from a witness"/>
+               description="Newest command version that the sender can apply; 65535 from a witness"/>
         <field name="heldIndex" id="2" type="int64" offset="8"
                description="Last index up to which the sender's log is durable and committed"/>
         <field name="rememberedIndex" id="3" type="int64"
                description="Highest heldIndex that the sender ever received from the receiver, 0 for none"/>
     </sbe:message>
 
-    <sbe:message name="Zone" id="25" sinceVersion="6" blockLength="8" description="Sent before each IndexReport, and from time to time, by a node that has a zone">
+    <sbe:message name="Zone" id="25" blockLength="8" description="Sent before each IndexReport, and from time to time, by a node that has a zone">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="zone" id="2" type="int32" description="Zone of the sender as long as this connection lasts, from 1"/>
     </sbe:message>
 
-    <sbe:message name="WitnessNotice" id="45" sinceVersion="11" blockLength="8"
+    <sbe:message name="WitnessNotice" id="45" blockLength="8"
                  description="Sent before an IndexReport to a witness of the sender's membership, unless it has reported that it runs as one">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
     </sbe:message>
 
-    <sbe:message name="LeaseLimit" id="46" sinceVersion="11" blockLength="16" description="Sent once on a connection, before any answer to a leader">
+    <sbe:message name="LeaseLimit" id="46" blockLength="16" description="Sent once on a connection, before any answer to a leader">
         <field name="groupId" id="1" type="int32" description="Always 0; the message holds for all groups"/>
         <field name="leaseNs" id="2" type="int64" offset="8" description="Longest lease that the election timeout of the sender protects"/>
     </sbe:message>
 
-    <sbe:message name="LogOrigin" id="6" sinceVersion="3" blockLength="32"
+    <sbe:message name="LogOrigin" id="6" blockLength="32"
                  description="Origin of the sender's log; valid for all messages that follow, until the next LogOrigin. Outside a link: origin of a restored group that other hosts run">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="flags" id="2" type="LogOriginFlags"/>
@@ -133,7 +121,7 @@
     </sbe:message>
 
     <!-- Replicas that differ: each node takes a hash of its state at the same indexes, and sends it to the others -->
-    <sbe:message name="StateHash" id="7" sinceVersion="4" blockLength="24" description="Hash of the sender's state">
+    <sbe:message name="StateHash" id="7" blockLength="24" description="Hash of the sender's state">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="commandVersion" id="2" type="int32"
                description="Newest command version that the sender's state machine can apply; only hashes with the same one can be compared"/>
@@ -142,13 +130,13 @@
     </sbe:message>
 
     <!-- Addresses: a node announces its own, and each member passes on all that it knows -->
-    <sbe:message name="Announcement" id="8" sinceVersion="5" blockLength="288" description="Address that a node has announced">
+    <sbe:message name="Announcement" id="8" blockLength="288" description="Address that a node has announced">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="nodeId" id="2" type="int32" description="Id of the node with this address"/>
         <field name="generation" id="3" type="int64" description="Increases with each new address of that node, from 1; 0 if it comes from the settings of a member"/>
         <field name="address" id="4" type="Address"/>
     </sbe:message>
-    <sbe:message name="Introduction" id="9" sinceVersion="5" blockLength="304"
+    <sbe:message name="Introduction" id="9" blockLength="304"
                  description="Address of the sender, for a member that has no connection with it. The member closes the connection, or replies with Refused">
         <field name="clusterId" id="1" type="int64" description="Cluster of the sender"/>
         <field name="nodeId" id="2" type="int32" description="Id of the sender"/>
@@ -219,7 +207,7 @@
     </sbe:message>
 
     <!-- Sent only after a state machine has thrown an exception -->
-    <sbe:message name="ExceptionCount" id="26" sinceVersion="8" blockLength="32"
+    <sbe:message name="ExceptionCount" id="26" blockLength="32"
                  description="How many exceptions the sender's state machine threw while it applied a range of entries">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="question" id="2" type="int32" description="1 asks for the receiver's count for the same range; 0 is the answer"/>
@@ -228,12 +216,12 @@
         <field name="exceptions" id="5" type="int64" description="Number of exceptions, -1 if the sender does not know it"/>
     </sbe:message>
 
-    <sbe:message name="Lagging" id="27" sinceVersion="8" blockLength="8"
+    <sbe:message name="Lagging" id="27" blockLength="8"
                  description="Repeated while the sender cannot serve: it would be a bad leader">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
     </sbe:message>
 
-    <sbe:message name="Applied" id="37" sinceVersion="10" blockLength="24"
+    <sbe:message name="Applied" id="37" blockLength="24"
                  description="How far a learner has applied its log. The leader repeats the question until the learner may become a voter">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="question" id="2" type="int32" description="1 asks for the receiver's index; 0 is the answer"/>
@@ -241,14 +229,14 @@
         <field name="parts" id="4" type="int64" description="Grows while the sender's host receives any snapshot"/>
     </sbe:message>
 
-    <sbe:message name="Pace" id="38" sinceVersion="11" blockLength="16"
+    <sbe:message name="Pace" id="38" blockLength="16"
                  description="Repeated while a follower works through committed entries that have waited">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
-        <field name="commandsPerMinute" id="2" type="int32" description="Only older releases read it; the highest value limits nothing"/>
+        <field name="commandsPerMinute" id="2" type="int32" description="Unused; always the highest value"/>
         <field name="appliedIndex" id="3" type="int64"
-               description="The highest value once the sender has caught up; older releases end the block before this field"/>
+               description="The highest value once the sender has caught up"/>
     </sbe:message>
-    <sbe:message name="TermHistory" id="39" sinceVersion="11" blockLength="24"
+    <sbe:message name="TermHistory" id="39" blockLength="24"
                  description="Where the last terms of the leader's log began. The list (TermStarts) extends the block, padded to 8 bytes">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="startsLength" id="2" type="int32" description="Length of the list in bytes"/>
@@ -258,13 +246,13 @@
 
     <!-- Hosts with many groups. A node with one group ignores HostBeat, Link, Invitation, Dissolved and PlacementCall. -->
 
-    <sbe:message name="HostBeat" id="28" sinceVersion="8" blockLength="8"
+    <sbe:message name="HostBeat" id="28" blockLength="8"
                  description="A loop of the sender is running. Replaces the heartbeats of the loop's resting groups">
         <field name="groupId" id="1" type="int32" description="-1: the message is for all loops of the receiver"/>
         <field name="loop" id="2" type="int32" description="Number of the sender's loop, from 0"/>
     </sbe:message>
 
-    <sbe:message name="Link" id="29" sinceVersion="8" blockLength="24"
+    <sbe:message name="Link" id="29" blockLength="24"
                  description="Names the two replicas between which the following messages of a group pass, until the next Link. From version 9, group -1 says that the loop has named all its groups">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="loop" id="2" type="int32" description="Number of the loop that runs the sender's replica"/>
@@ -272,18 +260,18 @@
         <field name="receiverToken" id="4" type="int64" description="The last senderToken that this replica has received, 0 for none; -1 for none, if a receiver without a replica should answer; -2 if the sender has a replica that does not run"/>
     </sbe:message>
 
-    <sbe:message name="Rest" id="30" sinceVersion="8" blockLength="24"
+    <sbe:message name="Rest" id="30" blockLength="24"
                  description="The follower starts no election while the leader's HostBeats arrive; before version 9, only until the next append">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="term" id="2" type="int64" offset="8" description="Term of the leader"/>
         <field name="index" id="3" type="int64" description="Last index of the leader's log, which is committed"/>
     </sbe:message>
 
-    <sbe:message name="Wake" id="31" sinceVersion="8" blockLength="8" description="Rejects or withdraws a Rest">
+    <sbe:message name="Wake" id="31" blockLength="8" description="Rejects or withdraws a Rest">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
     </sbe:message>
 
-    <sbe:message name="SplitStatus" id="32" sinceVersion="9" blockLength="24"
+    <sbe:message name="SplitStatus" id="32" blockLength="24"
                  description="How far a split of the group has got on the sender's host. A replica that waits in the split repeats its question">
         <field name="groupId" id="1" type="int32" description="Id of the parent"/>
         <field name="childId" id="2" type="int32" description="Id of the child"/>
@@ -292,7 +280,7 @@
         <field name="question" id="5" type="int32" description="1 asks for the receiver's stage; 0 is the answer"/>
     </sbe:message>
 
-    <sbe:message name="Invitation" id="33" sinceVersion="9" blockLength="464"
+    <sbe:message name="Invitation" id="33" blockLength="464"
                  description="Repeated while the receiver is a member of a group, but lacks its state. Needs no link">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="leads" id="2" type="int32" description="1 if the sender leads the group"/>
@@ -302,18 +290,18 @@
         <field name="origin" id="6" type="int64" description="Origin of the group's log; tells a restored group from an earlier one with its id"/>
     </sbe:message>
 
-    <sbe:message name="Dissolved" id="34" sinceVersion="9" blockLength="16"
+    <sbe:message name="Dissolved" id="34" blockLength="16"
                  description="Answers a Link: an operator has removed the group from all hosts, so the receiver deletes its replica">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="origin" id="2" type="int64" offset="8" description="Origin of the group's log, 0 if it had none"/>
     </sbe:message>
 
-    <sbe:message name="MessageList" id="35" sinceVersion="9" blockLength="8"
+    <sbe:message name="MessageList" id="35" blockLength="8"
                  description="Short messages of many groups. They extend the block, each with its frame header">
         <field name="groupId" id="1" type="int32" description="-1"/>
     </sbe:message>
 
-    <sbe:message name="PlacementCall" id="36" sinceVersion="9" blockLength="24"
+    <sbe:message name="PlacementCall" id="36" blockLength="24"
                  description="A HostCall or its answer follows. A host without the setting placement answers only the call STANDING">
         <field name="groupId" id="1" type="int32" description="0, so that it reaches the first loop"/>
         <field name="status" id="2" type="int32" description="-1 for a call; for an answer, the code of a ResponseStatus; -2 for either one that a third host relays"/>
@@ -322,14 +310,14 @@
     </sbe:message>
 
     <!-- Reads on followers -->
-    <sbe:message name="ReadRequest" id="17" sinceVersion="2" blockLength="24"
+    <sbe:message name="ReadRequest" id="17" blockLength="24"
                  description="Asks the leader to confirm reads of the follower (thesis, 6.4)">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="flags" id="2" type="ReadRequestFlags"/>
         <field name="term" id="3" type="int64" description="Term of the follower"/>
         <field name="readId" id="4" type="int64" description="Id of the last read to confirm; includes all earlier reads"/>
     </sbe:message>
-    <sbe:message name="ReadReply" id="18" sinceVersion="2" blockLength="32" description="Reply to ReadRequest">
+    <sbe:message name="ReadReply" id="18" blockLength="32" description="Reply to ReadRequest">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="term" id="2" type="int64" offset="8" description="Term of the leader"/>
         <field name="readId" id="3" type="int64" description="Id of the last confirmed read; includes all earlier reads"/>
@@ -346,7 +334,7 @@
     <sbe:message name="SnapshotOffer" id="20" blockLength="56"
                  description="Offers a snapshot, because the leader's log no longer has the entries that the follower needs">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
-        <field name="marks" id="8" type="int32" description="1 if the leader marks its commands for split verdicts; older releases send 0, and ignore it"/>
+        <field name="marks" id="8" type="int32" description="Always 1: the leader marks its commands for split verdicts. Only hosts of 1f54746 read it"/>
         <field name="term" id="2" type="int64" offset="8" description="Term of the leader"/>
         <field name="index" id="3" type="int64" description="Index of the last log entry that the snapshot includes"/>
         <field name="snapshotTerm" id="4" type="int64" description="Term of the last log entry that the snapshot includes"/>

@@ -80,14 +80,13 @@ public final class Failover {
     /**
      * Reports that the connection to a peer has ended, and that a new one was refused.
      *
-     * @param marksLeases whether the peer is known to follow the rules of this class. Any other leader may have a lease at any time
      * @param isFirstChoice whether this node should win against candidates that are otherwise equal
      */
-    public void onPeerDown(final int peerId, final boolean marksLeases, final boolean isFirstChoice) {
+    public void onPeerDown(final int peerId, final boolean isFirstChoice) {
         if (peerId != state.leaderId() || roles.isLeader() || !state.config().checkQuorum()) {
             return;
         }
-        if (!marksLeases || isRecent(markedAtTick)) {
+        if (isRecent(markedAtTick)) {
             return;
         }
         roles.abandonLeader();

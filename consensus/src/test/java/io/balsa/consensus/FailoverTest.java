@@ -38,7 +38,7 @@ class FailoverTest {
     }
 
     private List<String> leaderDown() {
-        failover.onPeerDown(2, true, false);
+        failover.onPeerDown(2, false);
         return node.settle();
     }
 
@@ -63,11 +63,10 @@ class FailoverTest {
     }
 
     @Test
-    void shouldKeepItsLeaderWhenAnotherPeerIsDownOrTheLeaderIsOld() {
+    void shouldKeepItsLeaderWhenAnotherPeerIsDown() {
         follow(ELECTION_TICKS, 0);
 
-        failover.onPeerDown(3, true, false);
-        failover.onPeerDown(2, false, false);
+        failover.onPeerDown(3, false);
 
         assertThat(node.settle()).isEmpty();
         assertThat(bid(READY, 9)).isEmpty();
@@ -77,7 +76,7 @@ class FailoverTest {
     void shouldKeepItsLeaderWhenVotersWouldNotDefendIt() {
         final ScriptedRaft careless = restarted(settings -> settings.preVote(true));
         careless.tick(ELECTION_TICKS - 1).raft().onHeartbeat(2, 4, 0, 0);
-        careless.tick(1).raft().failover().onPeerDown(2, true, false);
+        careless.tick(1).raft().failover().onPeerDown(2, false);
 
         assertThat(careless.raft().leaderId()).isEqualTo(2);
     }
@@ -176,7 +175,7 @@ class FailoverTest {
         follow(ELECTION_TICKS, 0);
         failover.onBacklog(backlog);
 
-        failover.onPeerDown(2, true, isFirstChoice);
+        failover.onPeerDown(2, isFirstChoice);
         failover.onBacklog(1_000_000);
 
         assertThat(node.drain("vote-request")).isNotEmpty().allMatch(line -> line.endsWith("priority=" + priority));
@@ -189,7 +188,7 @@ class FailoverTest {
         final Raft core = ofFive.raft();
         core.failover().onRested(ELECTION_TICKS);
         core.onHeartbeat(2, 4, 0, 0);
-        core.failover().onPeerDown(2, true, false);
+        core.failover().onPeerDown(2, false);
         ofFive.settle();
         core.onVoteReply(3, 5, true, true);
         core.onVoteReply(4, 5, true, true);

@@ -56,14 +56,13 @@
  * like the other limits. A response may be too long for the buffers of one node. That node still stores the response, but answers
  * {@code RESPONSE_TOO_LARGE}.
  *
- * <p>Members that run the first release of Balsa ignore the limit in the log and use {@code max.response.bytes}. So the time at which the
- * limit in the log takes effect depends on the release that created the log:
+ * <p>The time at which the limit in the log takes effect depends on the release that created the log:
  *
  * <ul>
  *   <li>If the first entry of the log has an origin, the log was created by a release after the first. The
  *       limit then applies from that entry on.
- *   <li>In an older log, the leader first waits until all members are connected and support the limit. The limit takes effect with the next
- *       session that is opened. Until then, {@code max.response.bytes} must be the same on all nodes and must not change.
+ *   <li>In an older log, the limit takes effect with the next session that is opened.
+ *       Until then, {@code max.response.bytes} must be the same on all nodes and must not change.
  * </ul>
  *
  * <h2>Versions of commands</h2>

@@ -114,8 +114,7 @@ final class RemoteFile implements ReadOnlyFile {
         } catch (final ClientException e) {
             // Do not throw an IOException: the caller would wrongly report that the file is damaged.
             throw new ClientException("the node's snapshot cannot be copied over the network: " + e.getMessage()
-                    + "; try again, or run this command on the node's machine."
-                    + " On that machine, the command also works if the node runs an older release");
+                    + "; try again, or run this command on the node's machine");
         }
     }
 

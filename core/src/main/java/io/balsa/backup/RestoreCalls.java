@@ -92,7 +92,7 @@ final class RestoreCalls implements AutoCloseable {
 
     /** Describes each host that did not answer, including those that no survey asks any longer. */
     List<String> missingHosts() {
-        return calls.missingHosts(hosts);
+        return hosts.silentHosts();
     }
 
     Collection<RestoreMark> marks() {

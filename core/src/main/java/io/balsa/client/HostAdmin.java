@@ -225,7 +225,7 @@ public final class HostAdmin {
         final int[] unseenIds = groupIds.filter(id ->
                         !isFound(survey.groups().get(id)) && !survey.inventory().hasEnded(id))
                 .toArray();
-        final List<String> missing = unseenIds.length == 0 ? List.of() : calls.missingHosts(survey);
+        final List<String> missing = survey.silentHosts();
         for (int i = 0; i < unseenIds.length && !missing.isEmpty(); i++) {
             final HostCall call = Standing.call(unseenIds[i]);
             if (survey.hosts().keySet().stream()

@@ -46,12 +46,7 @@ public interface IngressHandler {
     }
 
     /** Receives a request for a snapshot that contains everything acknowledged so far. */
-    boolean onTakeSnapshot(long connectionId, long correlationId);
-
-    /** Like {@link #onTakeSnapshot(long, long)}, with the client's credentials. By default, they are not checked. */
-    default boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
-        return onTakeSnapshot(connectionId, correlationId);
-    }
+    boolean onTakeSnapshot(long connectionId, long correlationId, byte[] credentials);
 
     /**
      * Receives a request for a piece of a snapshot file. By default, the request is ignored, and the client gives up after its timeout.
@@ -84,15 +79,5 @@ public interface IngressHandler {
      *
      * @param operation code of a {@link io.balsa.codec.sbe.client.ClusterOperation}, or an unknown code from a newer release
      */
-    boolean onChangeCluster(long connectionId, long correlationId, int operation, int nodeId);
-
-    /** Like {@link #onChangeCluster(long, long, int, int)}, with the client's credentials. By default, they are not checked. */
-    default boolean onChangeCluster(
-            final long connectionId,
-            final long correlationId,
-            final int operation,
-            final int nodeId,
-            final byte[] credentials) {
-        return onChangeCluster(connectionId, correlationId, operation, nodeId);
-    }
+    boolean onChangeCluster(long connectionId, long correlationId, int operation, int nodeId, byte[] credentials);
 }

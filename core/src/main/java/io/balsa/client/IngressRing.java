@@ -50,8 +50,6 @@ public final class IngressRing {
     private static final int CORRELATION_ID_OFFSET = 8;
     private static final int BODY_OFFSET = 16;
 
-    private static final byte[] NO_CREDENTIALS = {};
-
     private final ManyToOneRingBuffer ring;
     private final Reader reader;
     private final int groupId;
@@ -166,11 +164,6 @@ public final class IngressRing {
         return offer(RELAXED_QUERY, connectionId, correlationId, buffer, offset, length);
     }
 
-    /** Adds a request for a snapshot. The request has no credentials. Returns false if the ring is full. */
-    public boolean offerTakeSnapshot(final long connectionId, final long correlationId) {
-        return offerTakeSnapshot(connectionId, correlationId, NO_CREDENTIALS);
-    }
-
     /**
      * Adds a request for a snapshot.
      *
@@ -209,15 +202,6 @@ public final class IngressRing {
     public boolean offerReceiveEvents(
             final long connectionId, final long correlationId, final DirectBuffer buffer, final int offset) {
         return offer(RECEIVE_EVENTS, connectionId, correlationId, buffer, offset, 2 * Long.BYTES);
-    }
-
-    /**
-     * Adds a request to change the members or the leader. The request has no credentials. Returns false if the ring is
-     * full.
-     */
-    public boolean offerChangeCluster(
-            final long connectionId, final long correlationId, final int operation, final int nodeId) {
-        return offerChangeCluster(connectionId, correlationId, operation, nodeId, NO_CREDENTIALS);
     }
 
     /**

@@ -163,8 +163,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
                 + ", problems=" + leader.problems() + ", last refusal=" + lastRefusal;
         if (inDoubt > 0) {
             return new IndeterminateOutcomeException("a request to the leader may or may not have taken effect: "
-                    + circumstances + "; check the state of the cluster, and repeat the request."
-                    + " One possible cause: the leader runs an older release that does not know this request");
+                    + circumstances + "; check the state of the cluster, and repeat the request");
         }
         return new NoLeaderException("no leader accepted the request: " + circumstances
                 + "; check that a majority of the nodes is running and that the addresses are correct");

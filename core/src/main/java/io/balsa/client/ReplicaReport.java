@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param isJoint whether the voters are changing
  * @param firstMembers the voters with which the group was created
  * @param problem why the replica does not run; empty if it does
- * @param impairment why the replica cannot serve; null if it can, or if its host runs an older release
- * @param sizeBytes about the length of its newest snapshot and of its log after that; 0 if its host runs an older release
+ * @param impairment why the replica cannot serve; null if it can
+ * @param sizeBytes about the length of its newest snapshot and of its log after that
  * @param queryCount queries that the replica has answered since its start. The growth of {@code commitIndex} counts the commands
- * @param commandVersion the active command version; -1 if the replica does not run, or its host runs an older release
+ * @param commandVersion the active command version; -1 if the replica does not run
  * @param newestCommandVersion the newest command version that the replica can apply, or -1 likewise
- * @param heapBytes about the heap that its state takes; 0 for a state on disk, or if its host runs an older release
- * @param isForMove whether a move has chosen this replica as a voter, and it is none yet; null if its host runs an older release
+ * @param heapBytes about the heap that its state takes; 0 for a state on disk
+ * @param isForMove whether a move has chosen this replica as a voter, and it is none yet; null if not known
  */
 public record ReplicaReport(
         int groupId,
@@ -87,7 +87,7 @@ public record ReplicaReport(
                 null);
     }
 
-    /** Creates a report like that of an older release. */
+    /** Creates a report without the later components. */
     public ReplicaReport(
             final int groupId,
             final int hostId,

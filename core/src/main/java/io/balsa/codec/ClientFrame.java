@@ -17,12 +17,11 @@ import org.agrona.DirectBuffer;
 public final class ClientFrame {
     /** Nonce of a Pong that says that the state machine is working through requests that have waited for long. */
     public static final long BACKLOG_NONCE = Long.MIN_VALUE + 1;
-    /** Nonce of a Ping that says that the client sends less when any request is {@link #DEFERRED}. */
+    /** Nonce of a Ping that says that the client sends less when any request is {@link #DEFERRED}. Nodes of 1f54746 need it. */
     public static final long DEFERRALS_NONCE = Long.MIN_VALUE + 2;
 
     /**
-     * The body of an answer with the status NOT_LEADER, if the node has only deferred the request. A client of an earlier release
-     * ignores the body, and sends the request again on a new connection.
+     * The body of an answer with the status NOT_LEADER, if the node has only deferred the request.
      */
     public static final byte DEFERRED = 1;
 

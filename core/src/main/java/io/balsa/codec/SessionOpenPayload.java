@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
  *   | message header | block ... maxResponseBytes | length, 1 byte | owner, UTF-8 ... |
  * </pre>
  *
- * <p>Nodes of the first release ignore both parts, and use the limit from their own settings. So the leader marks the limit as
- * {@link #conditional}, unless it knows that all members support limits. A conditional limit takes effect only if an earlier entry has
- * already set a limit.
+ * <p>In old logs, the limit may be missing or negative. A negative limit is <em>conditional</em>: it takes effect only if an earlier entry
+ * has already set a limit.
  *
  * <p>Threading: stateless.
  */
@@ -71,18 +70,10 @@ public final class SessionOpenPayload {
     }
 
     /**
-     * Returns the field value that encodes a conditional limit. Such a limit takes effect only if an earlier entry has set a limit for
-     * responses.
-     */
-    public static int conditional(final int maxResponseBytes) {
-        return -maxResponseBytes;
-    }
-
-    /**
      * Returns the size limit for responses, in bytes, that applies from this entry on.
      *
      * @param header header of the entry
-     * @return negative if the limit is {@link #conditional}, 0 if the entry has no limit
+     * @return negative if the limit is conditional, 0 if the entry has no limit
      */
     public static int maxResponseBytes(final MessageHeaderDecoder header, final SessionOpenEntryDecoder entry) {
         return header.blockLength() < SessionOpenEntryDecoder.BLOCK_LENGTH ? 0 : entry.maxResponseBytes();

@@ -252,8 +252,7 @@ final class ReplyWriter {
 
     /**
      * Sends the list of members if it has changed since the client last got it. The client may need the list to find
-     * another node if this node fails. The list is sent in a Pong. Clients of the first release ignore the body of a
-     * Pong, but would close the connection if they received an unknown message.
+     * another node if this node fails. The list is sent in a Pong.
      */
     void changedMembers(final GatewayConnection connection) {
         if (connection.noteMemberList(addresses.listVersion())) {

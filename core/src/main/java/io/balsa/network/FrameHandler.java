@@ -51,10 +51,8 @@ public interface FrameHandler {
     /**
      * Called at most once after {@link #onPeerDisconnected}, if the peer's machine refuses a new connection. The peer's process has probably
      * ended, but a firewall may pretend that.
-     *
-     * @param version protocol version of the connection that has ended
      */
-    default void onPeerDown(final int peerId, final int version) {
+    default void onPeerDown(final int peerId) {
         // Optional: without it, only timeouts replace a leader.
     }
 }

@@ -22,7 +22,6 @@ package io.balsa.node;
  *   <li>A message that was sent to another system before {@link #onFollowing} may arrive after that call.
  *   <li>The guarantees need the same {@link NodeSetting#TICK_MS} and {@link NodeSetting#ELECTION_TICKS} on all members. Otherwise another leader
  *       may be elected too early.
- *   <li>While a connected member runs the first release, or has {@link NodeSetting#PEER_VERSION} below 3, no node is notified that it is leader.
  * </ul>
  *
  * <p>So if an operation must never be done by two nodes, send the term with that operation. The term is a fencing token: the other system

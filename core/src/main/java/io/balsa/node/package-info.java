@@ -29,9 +29,8 @@
  *
  * <p>A {@link io.balsa.node.LeadershipListener} is notified when its node becomes leader. The listener is also notified when the node may
  * lose leadership. This notification comes before another node can be elected. To ensure this, {@code LeadershipNotice} asks the core
- * whether this leader has a lease. Voters that run the first release of Balsa do not respect leases. So there is no lease while such a
- * voter is connected. To renew a lease, the leader must send messages. So a leader renews it only if there are listeners, or queries with
- * {@link io.balsa.client.ReadMode#LEASE}.
+ * whether this leader has a lease. To renew a lease, the leader must send messages. So a leader renews it only if there are listeners,
+ * or queries with {@link io.balsa.client.ReadMode#LEASE}.
  *
  * <h2>Snapshots</h2>
  *
@@ -110,9 +109,7 @@
  *       origin. So all writes that were acknowledged after the copies were made are lost, without a warning.
  *   <li>A node has only the first part of the log, and has never heard from the emptied nodes. The emptied nodes can elect this node. The
  *       result is the same as with an old copy.
- *   <li>A node uses an older version of the peer protocol. While such nodes run, nodes with different logs may follow the same leader, and
- *       their data may then differ.
- *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds an origin. If the
+ *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader adds an origin. If the
  *       first entries are already deleted, or if disks are full, the leader adds the origin later. It waits until all members are
  *       connected, support origins and have disk space.
  *   <li>A client learns the origin only when it connects to a leader. If the log had no origin at that time, the client has learned none.

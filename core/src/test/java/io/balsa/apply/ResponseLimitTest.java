@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
-import io.balsa.codec.SessionOpenPayload;
 import io.balsa.codec.TermStart;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -76,7 +75,7 @@ class ResponseLimitTest {
         log.append(EntryType.NO_OP, origin);
         final long session = log.open(TestLog.GATEWAY_ID, 64, 8, 0, 0);
         log.command(session, 1, 0, "large 100");
-        log.open(TestLog.GATEWAY_ID, 64, 8, 0, SessionOpenPayload.conditional(90));
+        log.open(TestLog.GATEWAY_ID, 64, 8, 0, -90);
         log.command(session, 2, 0, "large 100");
         final ApplyAgent agent = replica(LITTLE);
         agent.respond(true);
@@ -88,7 +87,7 @@ class ResponseLimitTest {
 
     @Test
     void shouldIgnoreAConditionalLimitWhenTheLogHasNone() {
-        final long session = log.open(TestLog.GATEWAY_ID, 64, 8, 0, SessionOpenPayload.conditional(MUCH));
+        final long session = log.open(TestLog.GATEWAY_ID, 64, 8, 0, -MUCH);
         log.command(session, 1, 0, "large 100");
         final ApplyAgent agent = replica(LITTLE);
         agent.respond(true);

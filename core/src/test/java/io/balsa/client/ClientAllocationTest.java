@@ -181,13 +181,17 @@ class ClientAllocationTest {
         }
 
         @Override
-        public boolean onTakeSnapshot(final long connectionId, final long correlationId) {
+        public boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
             throw new AssertionError("no snapshot was asked for");
         }
 
         @Override
         public boolean onChangeCluster(
-                final long connectionId, final long correlationId, final int operation, final int nodeId) {
+                final long connectionId,
+                final long correlationId,
+                final int operation,
+                final int nodeId,
+                final byte[] credentials) {
             throw new AssertionError("no change was asked for");
         }
 

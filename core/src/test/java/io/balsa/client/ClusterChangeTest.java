@@ -98,7 +98,6 @@ class ClusterChangeTest {
                 .hasMessageContainingAll("may or may not have taken effect: request=REMOVE 9", "after [REMOVE 9]");
     }
 
-    /** A node of an older release closes the connection if it does not know a message. */
     @Test
     void shouldGiveUpWhenTheLeaderClosesEachConnection() {
         cluster.node(2).mute = true;
@@ -107,8 +106,7 @@ class ClusterChangeTest {
 
         assertThatThrownBy(asked::join)
                 .hasCauseInstanceOf(IndeterminateOutcomeException.class)
-                .hasMessageContaining("request=REMOVE 9")
-                .hasMessageContaining("older release");
+                .hasMessageContaining("request=REMOVE 9");
     }
 
     private void hangUpWhenAsked() {

@@ -268,12 +268,17 @@ final class FakeHosts implements AutoCloseable {
         }
 
         @Override
-        public boolean onTakeSnapshot(final long channel, final long request) {
+        public boolean onTakeSnapshot(final long channel, final long request, final byte[] credentials) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public boolean onChangeCluster(final long channel, final long request, final int operation, final int nodeId) {
+        public boolean onChangeCluster(
+                final long channel,
+                final long request,
+                final int operation,
+                final int nodeId,
+                final byte[] credentials) {
             throw new UnsupportedOperationException();
         }
     }

@@ -317,7 +317,7 @@ public final class FakeNode implements IngressHandler, ClientConfig.LocalNode, A
     }
 
     @Override
-    public boolean onTakeSnapshot(final long connectionId, final long correlationId) {
+    public boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
         if (busy) {
             return false;
         }
@@ -332,7 +332,11 @@ public final class FakeNode implements IngressHandler, ClientConfig.LocalNode, A
 
     @Override
     public boolean onChangeCluster(
-            final long connectionId, final long correlationId, final int operation, final int nodeId) {
+            final long connectionId,
+            final long correlationId,
+            final int operation,
+            final int nodeId,
+            final byte[] credentials) {
         if (cluster.leaderId != id) {
             return refuse(connectionId, correlationId);
         }

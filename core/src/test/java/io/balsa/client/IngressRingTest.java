@@ -25,8 +25,8 @@ class IngressRingTest {
         assertThat(ring.offerCommand(1, command, 0, command.capacity())).isTrue();
         assertThat(ring.offerQuery(2, 11, body, 2, 4)).isTrue();
         assertThat(ring.offerSessionClose(3, 12, body, 2, 4)).isTrue();
-        assertThat(ring.offerTakeSnapshot(4, 13)).isTrue();
-        assertThat(ring.offerChangeCluster(5, 14, 2, 9)).isTrue();
+        assertThat(ring.offerTakeSnapshot(4, 13, new byte[0])).isTrue();
+        assertThat(ring.offerChangeCluster(5, 14, 2, 9, new byte[0])).isTrue();
         assertThat(ring.offerReadSnapshot(6, 15, 7, 8, FakeCluster.bytes("token")))
                 .isTrue();
 
@@ -160,13 +160,17 @@ class IngressRingTest {
         }
 
         @Override
-        public boolean onTakeSnapshot(final long connectionId, final long correlationId) {
+        public boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
             return record("snapshot " + connectionId + " " + correlationId, new UnsafeBuffer(0, 0), 0, 0);
         }
 
         @Override
         public boolean onChangeCluster(
-                final long connectionId, final long correlationId, final int operation, final int nodeId) {
+                final long connectionId,
+                final long correlationId,
+                final int operation,
+                final int nodeId,
+                final byte[] credentials) {
             final String call = "change " + connectionId + " " + correlationId + " " + operation + " " + nodeId;
             return record(call, new UnsafeBuffer(0, 0), 0, 0);
         }

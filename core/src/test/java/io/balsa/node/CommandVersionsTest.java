@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Slow;
 import io.balsa.testing.Spin;
@@ -15,7 +14,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters whose nodes get a new build of the state machine, one after the other. */
@@ -181,12 +179,10 @@ class CommandVersionsTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"MAX_COMMAND_VERSION", "PEER_VERSION"})
-    void shouldLetAllNodesReturnWhileASettingHoldsOne(final NodeSetting hold) {
-        final int value = hold == NodeSetting.PEER_VERSION ? ProtocolVersions.FIRST : 0;
+    @Test
+    void shouldLetAllNodesReturnWhileASettingHoldsOne() {
         try (cluster) {
-            restart(1, 1, config -> config.set(hold, value));
+            restart(1, 1, config -> config.set(NodeSetting.MAX_COMMAND_VERSION, 0));
             restart(2, 1, UNCHANGED);
             restart(3, 1, UNCHANGED);
             cluster.write();

@@ -60,7 +60,7 @@ class HostReportsTest extends CountingHosts {
         hosts.start(1);
         addToAll(1);
 
-        Spin.until(() -> run(0, "status").contains("hosts [1] got max.command.version or peer.version too late"));
+        Spin.until(() -> run(0, "status").contains("hosts [1] got max.command.version too late"));
     }
 
     private ReplicaReport report() {

@@ -34,6 +34,7 @@ final class LocalCluster implements AutoCloseable {
     private final NumberLog[] machines;
     private long steppedNs;
     private long clockStepMs;
+    private volatile boolean drawsNoOrigin;
 
     /** Starts nodes with small log segments, so that new segments are started often. */
     LocalCluster(final Path directory, final int size, final ThreadingMode threadingMode) {
@@ -76,10 +77,20 @@ final class LocalCluster implements AutoCloseable {
                 RaftNode.launch(environment(nodeId), config(nodeId), machines[nodeId - 1], FatalErrorPolicy.log());
     }
 
+    /** Sets whether running nodes draw 0 for an origin. They then write a log without one, like that of the first release. */
+    void drawNoOrigin(final boolean value) {
+        drawsNoOrigin = value;
+    }
+
     private Environment environment(final int nodeId) {
         return new MachineEnvironment(
                 disks.apply(nodeId),
                 threadingMode == ThreadingMode.INVOKER ? () -> steppedNs : SystemNanoClock.INSTANCE) {
+            @Override
+            public long nextRandom() {
+                return drawsNoOrigin && nodes[nodeId - 1] != null ? 0 : super.nextRandom();
+            }
+
             @Override
             public long timeMs() {
                 return super.timeMs() + clockStepMs;

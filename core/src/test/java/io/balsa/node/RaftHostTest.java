@@ -100,7 +100,6 @@ class RaftHostTest extends CountingHosts {
     @CsvSource({
         "archive.dir,archive",
         "stages.capacity,8",
-        "peer.version,7",
         "threading.mode,SHARED_INLINE_SYNC",
         "threading.mode,SHARED_ADAPTIVE_SYNC",
         "witness,1"

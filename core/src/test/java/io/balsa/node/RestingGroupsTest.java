@@ -371,7 +371,8 @@ class RestingGroupsTest extends SteppedHosts {
             final int successorId = leaderId(0) % 3 + 1;
 
             client.send(Kind.ADD, 1);
-            requests[leaderId(0) - 1].offerChangeCluster(-1, 1, ClusterOperation.LEAD.value(), successorId);
+            requests[leaderId(0) - 1].offerChangeCluster(
+                    -1, 1, ClusterOperation.LEAD.value(), successorId, new byte[0]);
             settle();
 
             assertThat(leaderId(0)).isEqualTo(successorId);
@@ -390,7 +391,7 @@ class RestingGroupsTest extends SteppedHosts {
             fillers++;
         }
 
-        requests[0].offerChangeCluster(-1, 2, ClusterOperation.LEAD.value(), 9);
+        requests[0].offerChangeCluster(-1, 2, ClusterOperation.LEAD.value(), 9, new byte[0]);
         run(ELECTION_TICKS);
         assertThat(answers[0].poll(discard, Integer.MAX_VALUE)).isEqualTo(fillers);
 

@@ -120,51 +120,19 @@ class SplitCopiesTest extends SplittingHosts {
         assertThat(coins(0)).isEqualTo(50);
     }
 
-    @Test
-    void shouldNotWaitForMembersOfTheLastRelease() {
-        start(3, false);
-        holdAtVersion8(2, 3);
-
-        Spin.join(send(0, Kind.SPLIT, 1));
-
-        IntStream.of(1, 2, 3).forEach(id -> catchUp(id, 1));
-        assertThat(List.of(coins(0), coins(1))).containsOnly(50L);
-    }
-
-    @ParameterizedTest(name = "version 8: {0}")
+    @ParameterizedTest(name = "without a mark: {0}")
     @ValueSource(booleans = {false, true})
     void shouldKeepThePartWhenNoHostCanWriteIt(final boolean isOld) {
         start(3, false);
-        holdAtVersion8(isOld ? new int[] {1, 2, 3} : new int[0]);
         IntStream.of(1, 2, 3).forEach(id -> purse(id, 0).failsParts = true);
 
-        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
+        final CompletableFuture<byte[]> split = isOld ? sendUnmarked(0, Kind.SPLIT, 1) : send(0, Kind.SPLIT, 1);
 
         Spin.until(() -> admin().survey().problemOf(0).contains("stopped by"));
         assertThat(split).isNotDone();
         IntStream.of(1, 2, 3).forEach(hosts::kill);
         IntStream.of(1, 2, 3).forEach(hosts::start);
         assertThat(List.of(coins(0), coins(1))).containsOnly(50L);
-    }
-
-    @Test
-    void shouldCreateASkippedChildWithoutInvitations() {
-        snapshotEntries = 4;
-        start(3, false);
-        holdAtVersion8(1, 2);
-        splitWithoutHost3();
-
-        hosts.start(3);
-
-        catchUp(3, 1);
-        assertThat(purse(3, 1).coins).isEqualTo(50);
-    }
-
-    private void holdAtVersion8(final int... hostIds) {
-        for (final int id : hostIds) {
-            hosts.stop(id);
-            hosts.start(hosts.config(id).set(NodeSetting.PEER_VERSION, 8).build());
-        }
     }
 
     @Test

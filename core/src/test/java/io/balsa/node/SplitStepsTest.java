@@ -84,14 +84,22 @@ class SplitStepsTest extends SteppedHosts {
         }
     }
 
-    /** The node that leaves has the command, but no part in the child. Version 9 has no verdicts. */
-    @ParameterizedTest(name = "{0}, of the leader: {1}, peer.version: {2}")
-    @CsvSource({"REMOVE, true, 0", "REMOVE, true, 9", "REMOVE, false, 0", "REMOVE, false, 9", "ADD_LEARNER, true, 0"})
+    /** The node that leaves has the command, but no part in the child. Old logs have commands without a mark. */
+    @ParameterizedTest(name = "{0}, of the leader: {1}, marked: {2}")
+    @CsvSource({
+        "REMOVE, true, true",
+        "REMOVE, true, false",
+        "REMOVE, false, true",
+        "REMOVE, false, false",
+        "ADD_LEARNER, true, true"
+    })
     void shouldEndASplitThatFollowsAChangeOfTheMembers(
-            final Operation operation, final boolean isOfLeader, final int peerVersion) {
-        settings = config -> config.set(NodeSetting.PEER_VERSION, peerVersion);
+            final Operation operation, final boolean isOfLeader, final boolean isMarked) {
         begin();
         final RaftHost leader = hosts.get(leaderId(0));
+        if (!isMarked) {
+            SplittingHosts.stopMarks(leader, 0);
+        }
         final int leavingId = isOfLeader ? leaderId(0) : leaderId(0) % 3 + 1;
         final RaftHost leaving = hosts.get(leavingId);
         try (Client client = new Client()) {

@@ -103,12 +103,11 @@ class SplitTest extends SplittingHosts {
     @Thorough
     @Test
     void shouldWaitWhileAnotherGroupHasTheIdWithoutVerdicts() {
-        peerVersion = 9;
         start(1, false);
         hosts.create(IntStream.of(1), 1);
         Spin.join(send(1, Kind.ADD, 7));
 
-        final CompletableFuture<byte[]> split = send(0, Kind.SPLIT, 1);
+        final CompletableFuture<byte[]> split = sendUnmarked(0, Kind.SPLIT, 1);
 
         Spin.until(() -> !events.linesWith("another group has this id").isEmpty());
         assertThat(coins(1)).isEqualTo(7);
@@ -279,12 +278,11 @@ class SplitTest extends SplittingHosts {
     @Thorough
     @Test
     void shouldKeepBothPartsWhenTwoParentsChooseOneIdWithoutVerdicts() {
-        peerVersion = 9;
         start(1, false);
-        Spin.join(send(0, Kind.SPLIT, 1));
+        Spin.join(sendUnmarked(0, Kind.SPLIT, 1));
         Spin.join(send(1, Kind.ADD, 10));
-        Spin.join(send(0, Kind.SPLIT, 2));
-        final CompletableFuture<byte[]> second = send(1, Kind.SPLIT, 2);
+        Spin.join(sendUnmarked(0, Kind.SPLIT, 2));
+        final CompletableFuture<byte[]> second = sendUnmarked(1, Kind.SPLIT, 2);
         Spin.until(() -> !events.linesWith("another group has this id").isEmpty());
         hosts.stop(1);
         hosts.start(1);

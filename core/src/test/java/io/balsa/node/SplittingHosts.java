@@ -9,6 +9,7 @@ import io.balsa.client.GroupClient;
 import io.balsa.client.HostAdmin;
 import io.balsa.disk.FileDisk;
 import io.balsa.node.PurseMachine.Kind;
+import io.balsa.node.replica.requests.ClientRequests;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import java.lang.ref.WeakReference;
@@ -21,6 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +40,6 @@ abstract class SplittingHosts {
     TestHosts hosts;
     GroupClient client;
     int snapshotEntries = 100_000;
-    int peerVersion;
     int tickMs = 10;
     volatile boolean writesParts = true;
     volatile boolean failsParts;
@@ -85,7 +86,6 @@ abstract class SplittingHosts {
                 config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries)
                         .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
                         .set(NodeSetting.HOST_LOOPS, 2)
-                        .set(NodeSetting.PEER_VERSION, peerVersion)
                         .set(NodeSetting.TICK_MS, tickMs)
                         .adminUsers("*"));
         hosts.create(IntStream.of(0), IntStream.rangeClosed(1, hostCount).toArray());
@@ -123,6 +123,21 @@ abstract class SplittingHosts {
 
     CompletableFuture<byte[]> send(final int groupId, final Kind kind, final int number) {
         return client.group(groupId).commandAsync(PurseMachine.command(kind, number));
+    }
+
+    /** Sends a command that gets no mark for a verdict, like those in old logs. */
+    CompletableFuture<byte[]> sendUnmarked(final int groupId, final Kind kind, final int number) {
+        Spin.join(send(groupId, Kind.ADD, 0));
+        stopMarks(hosts.host(hosts.leader(groupId).status().leaderId()), groupId);
+        return send(groupId, kind, number);
+    }
+
+    /** Makes a replica append its commands without a mark, until it restarts. */
+    static void stopMarks(final RaftHost host, final int groupId) {
+        assertThat(host.find(groupId).replica())
+                .extracting("requests", InstanceOfAssertFactories.type(ClientRequests.class))
+                .actual()
+                .markCommands(false);
     }
 
     long coins(final int groupId) {

@@ -112,7 +112,7 @@ final class SteppedCluster implements AutoCloseable {
         memories.put(nodeId, memory);
     }
 
-    /** Lets the nodes that start from now on miss one type of message, like an older release. */
+    /** Lets the nodes that start from now on miss one type of message. */
     void ignore(final int templateId) {
         ignoredTemplateId = templateId;
     }

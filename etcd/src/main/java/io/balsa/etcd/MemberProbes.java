@@ -102,10 +102,7 @@ final class MemberProbes implements AutoCloseable {
     }
 
     private void onConnected(final StatusProbe probe, final StatusReport report) {
-        // The first release reports no voters, and lists no members.
-        if (report.role() == NodeRole.LEADER
-                && report.voterCount() > 0
-                && report.nodeId() != node.config().nodeId()) {
+        if (report.role() == NodeRole.LEADER && report.nodeId() != node.config().nodeId()) {
             final int nodeId = node.config().nodeId();
             final boolean isListed = probe.otherMembers().containsKey(nodeId)
                     || probe.membersWithoutAddress().contains(nodeId);

@@ -75,8 +75,8 @@
  *       start before the others.
  *   <li>In plan {@code move}, nodes join and move without new settings for the others: also with an empty disk, all at once, and while
  *       others are down. All its runs use the real transport. Plan {@code any} does not include it.
- *   <li>Plan {@code upgrade} mixes two releases. All nodes start with the first version of the peer protocol, restart one after another
- *       with the newest one, and some return to the first. If the state machines use timers and events, these begin with the upgrade.
+ *   <li>Plan {@code upgrade} mixes builds of the state machine. All nodes start with the first one, restart one after another
+ *       with a newer one, and some return to the first. If the state machines use timers and events, these begin with the upgrade.
  *   <li>In plan {@code witness}, almost half of the nodes are witnesses, and only these may lose their disks. Plan {@code any} does not
  *       include it.
  *   <li>The plans {@code groups}, {@code rest}, {@code splits}, {@code salvage}, {@code reshape} and {@code reuse} run many groups on {@link io.balsa.node.RaftHost}s; see

@@ -149,13 +149,17 @@ public class RingBenchmark {
         }
 
         @Override
-        public boolean onTakeSnapshot(final long connectionId, final long correlationId) {
+        public boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
             throw unexpected();
         }
 
         @Override
         public boolean onChangeCluster(
-                final long connectionId, final long correlationId, final int operation, final int nodeId) {
+                final long connectionId,
+                final long correlationId,
+                final int operation,
+                final int nodeId,
+                final byte[] credentials) {
             throw unexpected();
         }
 

@@ -121,7 +121,7 @@ final class Cores {
             case ALLOW_FAILOVER -> node.allowFailover();
             case BACKLOG -> node.fallBehind();
             case KILL -> node.links().kill();
-            case REFUSED -> node.onRefused(event.argument() == 1);
+            case REFUSED -> node.onRefused();
             case ALLOW_REJOIN -> node.allowRejoin();
             case BEAT -> node.raft().tick();
             case REST_EARLY -> node.restEarly();

@@ -94,7 +94,7 @@ record Event(Kind kind, int nodeId, int argument) {
         BACKLOG,
         /** The leader loses all its links for good. Its process is dead, or a firewall pretends so. */
         KILL,
-        /** The node is refused a connection to its leader, which may be healthy. The argument is 1 if that leader marks its leases. */
+        /** The node is refused a connection to its leader, which may be healthy. */
         REFUSED
     }
 

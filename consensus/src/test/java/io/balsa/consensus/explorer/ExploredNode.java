@@ -179,10 +179,10 @@ final class ExploredNode extends MessagingOutput implements Receiver, Rest.Outpu
         return hasBacklog;
     }
 
-    void onRefused(final boolean marksLeases) {
+    void onRefused() {
         final int leaderId = raft.leaderId();
         raft.onPeerUnreachable(leaderId);
-        raft.failover().onPeerDown(leaderId, marksLeases, false);
+        raft.failover().onPeerDown(leaderId, false);
     }
 
     void restEarly() {

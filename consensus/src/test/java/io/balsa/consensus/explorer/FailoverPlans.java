@@ -27,11 +27,10 @@ final class FailoverPlans {
         }
         resting.add(new Event(Kind.BEAT, 1, 0));
         return List.of(
-                firewall("one", 1, Map.of(Kind.REFUSED, 1, Kind.PROPOSE, 1, Kind.DUPLICATE, 1)),
-                firewall("all", 1, Map.of(Kind.REFUSED, 2, Kind.LEASE_READ, 2)),
-                firewall("expiry", 1, Map.of(Kind.REFUSED, 2, Kind.LEASE_READ, 1, Kind.TICK, 4), takeLease()),
-                firewall("restart", 1, Map.of(Kind.REFUSED, 2, Kind.LEASE_READ, 1), lateHeartbeat()),
-                firewall("old", 2, Map.of(Kind.REFUSED, 2, Kind.LEASE_READ, 1)),
+                firewall("one", Map.of(Kind.REFUSED, 1, Kind.PROPOSE, 1, Kind.DUPLICATE, 1)),
+                firewall("all", Map.of(Kind.REFUSED, 2, Kind.LEASE_READ, 2)),
+                firewall("expiry", Map.of(Kind.REFUSED, 2, Kind.LEASE_READ, 1, Kind.TICK, 4), takeLease()),
+                firewall("restart", Map.of(Kind.REFUSED, 2, Kind.LEASE_READ, 1), lateHeartbeat()),
                 kill("backlog", THREE, List.of(new Event(Kind.BACKLOG, 2, 0))),
                 kill("witness", withWitness, List.of()),
                 kill("rest", THREE, resting));
@@ -55,10 +54,8 @@ final class FailoverPlans {
         };
     }
 
-    /** @param firstNewId the nodes below this id run an older release, whose leader has a lease from the start */
-    private static Plan firewall(
-            final String topic, final int firstNewId, final Map<Kind, Integer> budget, final Event... more) {
-        final List<Event> prologue = allowFrom(firstNewId);
+    private static Plan firewall(final String topic, final Map<Kind, Integer> budget, final Event... more) {
+        final List<Event> prologue = allowAll();
         prologue.addAll(List.of(more));
         final boolean reorders = prologue.stream().anyMatch(event -> event.kind() == Kind.OVERTAKE);
         return new Plan(
@@ -66,7 +63,7 @@ final class FailoverPlans {
     }
 
     private static Plan kill(final String topic, final Membership members, final List<Event> more) {
-        final List<Event> prologue = allowFrom(1);
+        final List<Event> prologue = allowAll();
         prologue.addAll(more);
         final Map<Kind, Integer> budget = Map.of(Kind.KILL, 1, Kind.REFUSED, 2, Kind.PROPOSE, 1);
         // A witness may be ahead of the other voter. The group then needs its last leader.
@@ -85,8 +82,8 @@ final class FailoverPlans {
                 members.witnessMask() == 0 ? budget : Map.of(Kind.KILL, 1, Kind.REFUSED, 2));
     }
 
-    private static List<Event> allowFrom(final int firstId) {
-        return new ArrayList<>(IntStream.rangeClosed(firstId, 3)
+    private static List<Event> allowAll() {
+        return new ArrayList<>(IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> new Event(Kind.ALLOW_FAILOVER, id, 0))
                 .toList());
     }

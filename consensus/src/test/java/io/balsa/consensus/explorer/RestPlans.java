@@ -12,19 +12,11 @@ import java.util.stream.Stream;
 /**
  * Plans for a group that rests. Each begins after the leader has sent its requests to rest. An expired timer is a proposal.
  *
- * <p>Each plan exists for plain rests, for lasting rests, and for a mixed group in which only the nodes 1 and 2 rest lastingly.
+ * <p>Each plan exists for plain rests and for lasting rests.
  */
 enum RestPlans {
-    REST(0),
-    LASTING(3),
-    UPGRADE(2);
-
-    /** The nodes up to this id allow lasting rests among each other. */
-    private final int lastLastingId;
-
-    RestPlans(final int lastLastingId) {
-        this.lastLastingId = lastLastingId;
-    }
+    REST,
+    LASTING;
 
     static List<Plan> all() {
         return Stream.of(values()).flatMap(RestPlans::plans).toList();
@@ -67,7 +59,7 @@ enum RestPlans {
         final List<Event> prologue = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             prologue.add(new Event(Kind.ALLOW_REST, id, 0));
-            for (int peerId = 1; peerId <= lastLastingId && id <= lastLastingId; peerId++) {
+            for (int peerId = 1; peerId <= 3 && this == LASTING; peerId++) {
                 if (peerId != id) {
                     prologue.add(new Event(Kind.ALLOW_LASTING, id, peerId));
                 }

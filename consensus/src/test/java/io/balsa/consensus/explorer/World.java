@@ -176,7 +176,7 @@ final class World {
         final int leaderId = node.raft().leaderId();
         if (node.hasFailover() && leaderId != 0) {
             final boolean isCut = !plan.rests() || node.links().isCut(leaderId);
-            addIf(isCut, Kind.REFUSED, node.id(), node(leaderId).hasFailover() ? 1 : 0, events);
+            addIf(isCut, Kind.REFUSED, node.id(), 0, events);
         }
     }
 

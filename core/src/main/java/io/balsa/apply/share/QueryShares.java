@@ -35,7 +35,10 @@ public final class QueryShares {
 
     public void endTurn() {
         if (!areQueriesLeft) {
-            restart();
+            queuedNs = 0;
+            if (spentNs != null) {
+                spentNs.clear();
+            }
         }
         areQueriesLeft = false;
     }
@@ -47,14 +50,6 @@ public final class QueryShares {
 
     public boolean isUsedUp(final long connectionId) {
         return spentNs != null && spentNs.get(connectionId) >= SLICE_NS;
-    }
-
-    /** Gives all connections their time back. */
-    public void restart() {
-        queuedNs = 0;
-        if (spentNs != null) {
-            spentNs.clear();
-        }
     }
 
     public void onAnswered(final long connectionId, final long queryNs) {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeConnection implements AutoCloseable {
     /** Reason to report if the other side closes a new connection without a message. */
     public static final String NO_GREETING =
-            "closed without any message; this may be the peer port of a node of an older release";
+            "closed without any message; check that this is the client port, and not the peer port";
 
     private static final int SCHEMA_ID_OFFSET = WireFrame.HEADER_LENGTH + MessageHeaderDecoder.schemaIdEncodingOffset();
 

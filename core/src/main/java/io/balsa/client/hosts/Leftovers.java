@@ -12,7 +12,7 @@ import java.util.List;
 public final class Leftovers {
     private Leftovers() {}
 
-    /** Returns the steps that ask for their deletion. With index 0, an older release also deletes only a replica without entries. */
+    /** Returns the steps that ask for their deletion. */
     public static List<BalanceStep> find(final HostSurvey survey) {
         return survey.groups().values().stream()
                 .flatMap(replicas -> replicas.stream()

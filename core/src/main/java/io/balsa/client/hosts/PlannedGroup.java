@@ -163,7 +163,6 @@ final class PlannedGroup {
         return now.learners().contains(hostId) && isForMove(hostId, false);
     }
 
-    /** An older release gives neither answer. */
     private boolean isForMove(final int hostId, final Boolean answer) {
         return has(hostId, replica -> answer.equals(replica.isForMove()));
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param number the origin of the new log, or the length of the file for {@link Step#WRITE}
  * @param position the index at which the new log begins, or an offset in the file
  * @param body a piece of the file; the {@link RestoreMembers} for {@link Step#ADOPT}; otherwise empty, unless the step may delete a replica
- *     with data. It then has the term of the new origin in 8 bytes, big endian. Older releases send no members, and one byte for the term
+ *     with data. It then has the term of the new origin in 8 bytes, big endian
  */
 @SuppressWarnings("ArrayRecordComponent") // Calls are never compared.
 public record RestoreCall(

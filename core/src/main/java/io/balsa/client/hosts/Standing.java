@@ -15,7 +15,7 @@ import java.util.List;
  * <p>All fields after the kind are set only for {@link Kind#SERVING}.
  *
  * @param origin number of the origin of the group's log
- * @param termStarts where the last terms of that log began; older releases send none
+ * @param termStarts where the last terms of that log began
  */
 public record Standing(
         Kind kind,
@@ -71,7 +71,7 @@ public record Standing(
     }
 
     private static byte[] getStarts(final ByteBuffer in) {
-        final byte[] starts = new byte[in.hasRemaining() ? in.getShort() : 0];
+        final byte[] starts = new byte[in.getShort()];
         in.get(starts);
         return starts;
     }

@@ -171,11 +171,6 @@ public final class OutstandingRequests {
         return offset(slot(sequence));
     }
 
-    /** Sets the new length of a frame after the caller has shortened the frame. */
-    public void shorten(final long sequence, final int frameLength) {
-        slots[slot(sequence) + STATE] += frameLength - length(sequence);
-    }
-
     /**
      * Finds room for the frame of a new request, whose sequence is {@link #next}. The caller then adds the request with {@link #commit}. If
      * the frame is larger than the whole buffer, the request must wait until the buffer is empty. The buffer then grows.
@@ -226,7 +221,7 @@ public final class OutstandingRequests {
         for (long sequence = oldest; sequence < next; sequence++) {
             final int slot = slot(sequence);
             if (has(slot, ANSWERED)) {
-                shorten(sequence, 0);
+                slots[slot + STATE] -= length(sequence);
             } else {
                 buffer.getBytes(offset(slot), packed, position, length(sequence));
             }

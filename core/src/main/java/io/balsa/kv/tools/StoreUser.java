@@ -40,11 +40,8 @@ public final class StoreUser extends UserOption {
         try (BalsaClient client = BalsaClient.open(config)) {
             final Function<ReadMode, T> attempt =
                     mode -> request.apply(KvLogins.proof(query -> client.query(query, mode), name(), password()));
-            // A new leader answers only local queries, whose salt may be outdated. An older release needs a login.
-            return firstAccepted(
-                    () -> attempt.apply(ReadMode.LOCAL),
-                    () -> firstAccepted(
-                            () -> attempt.apply(ReadMode.LINEARIZABLE), () -> request.apply(token(client))));
+            // A new leader answers only local queries, whose salt may be outdated.
+            return firstAccepted(() -> attempt.apply(ReadMode.LOCAL), () -> attempt.apply(ReadMode.LINEARIZABLE));
         }
     }
 

@@ -9,6 +9,7 @@ import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerAddress;
 import io.balsa.network.PeerMessage;
+import io.balsa.network.ProtocolVersions;
 import io.balsa.tls.NodeCertificate;
 import io.balsa.tls.TlsRecord;
 import java.io.IOException;
@@ -312,7 +313,12 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private void judgeAnswer(final SocketChannel current, final SelectionKey key) {
         if (answer.is(RefusedDecoder.TEMPLATE_ID, RefusedDecoder.BLOCK_LENGTH)) {
             counters.increment(NetworkCounter.REFUSED_BY_PEER);
-            fail("refused: " + refusalText());
+            // The header of a refusal has the newest version of its sender's release.
+            fail(
+                    answer.version() < ProtocolVersions.FIRST
+                            ? "node " + peer.nodeId() + " is too old: version=" + answer.version() + ", expected="
+                                    + handshake.versions() + "; " + ProtocolVersions.UPGRADE_ADVICE
+                            : "refused: " + refusalText());
         } else if (sendsHello()
                 && !isIntroducing
                 && answer.is(WelcomeDecoder.TEMPLATE_ID, WelcomeDecoder.BLOCK_LENGTH)) {

@@ -291,7 +291,7 @@ final class PeerLink implements Consumer<SelectionKey> {
     void onRefused() {
         if (mayBeDown) {
             mayBeDown = false;
-            handler.onPeerDown(peerId, version);
+            handler.onPeerDown(peerId);
         }
     }
 

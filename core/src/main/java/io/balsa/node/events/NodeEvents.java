@@ -151,7 +151,7 @@ public final class NodeEvents {
     public static void limitedTooLate(final int nodeId, final int limit, final int active) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} got max.command.version or peer.version too late, and cannot go back to an older build: limit={1},"
+                "node {0} got max.command.version too late, and cannot go back to an older build: limit={1},"
                         + " active version={2}; remove the setting, or restore a backup from before the upgrade",
                 nodeId,
                 limit,

@@ -17,10 +17,9 @@ import org.agrona.collections.Int2ObjectHashMap;
  * <p>Threading: that loop, except for {@link #open} and {@link #onPeerDown}.
  */
 final class LaneTransport implements Transport {
-    private record Down(int peerId, int version) {}
 
     private final Queue<PeerLane> opened = new ConcurrentLinkedQueue<>();
-    private final Queue<Down> downs = new ConcurrentLinkedQueue<>();
+    private final Queue<Integer> downs = new ConcurrentLinkedQueue<>();
     private final Int2ObjectHashMap<PeerLane> byPeer = new Int2ObjectHashMap<>();
     private final List<PeerLane> lanes = new ArrayList<>();
     private final FrameHandler handler;
@@ -40,15 +39,15 @@ final class LaneTransport implements Transport {
         opened.add(lane);
     }
 
-    void onPeerDown(final int peerId, final int version) {
-        downs.removeIf(earlier -> earlier.peerId == peerId);
-        downs.add(new Down(peerId, version));
+    void onPeerDown(final int peerId) {
+        downs.removeIf(earlier -> earlier == peerId);
+        downs.add(peerId);
     }
 
     @Override
     public int doWork(final long nowNs) {
         // Take the report first. Its lane was closed before, so that lane ends below.
-        final Down down = downs.poll();
+        final Integer down = downs.poll();
         int work = down == null ? 0 : 1;
         for (PeerLane lane = opened.poll(); lane != null; lane = opened.poll()) {
             end(lane.peerId);
@@ -60,8 +59,8 @@ final class LaneTransport implements Transport {
         for (int i = lanes.size() - 1; i >= 0; i--) {
             work += receive(lanes.get(i));
         }
-        if (down != null && !byPeer.containsKey(down.peerId)) {
-            handler.onPeerDown(down.peerId, down.version);
+        if (down != null && !byPeer.containsKey(down.intValue())) {
+            handler.onPeerDown(down);
         }
         return work;
     }

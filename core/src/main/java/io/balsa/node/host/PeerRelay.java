@@ -124,12 +124,12 @@ final class PeerRelay implements FrameHandler {
     }
 
     @Override
-    public void onPeerDown(final int peerId, final int version) {
+    public void onPeerDown(final int peerId) {
         for (final Target target : targets) {
-            target.transport.onPeerDown(peerId, version);
+            target.transport.onPeerDown(peerId);
             target.hasNews = true;
         }
-        first.onPeerDown(peerId, version);
+        first.onPeerDown(peerId);
     }
 
     private void closeLanes(final int peerId) {

@@ -86,8 +86,8 @@ final class CorePace {
     }
 
     /** See {@link io.balsa.network.FrameHandler#onPeerDown}. */
-    void onLeaderDown(final int version) {
-        election.onLeaderDown(version);
+    void onLeaderDown() {
+        election.onLeaderDown();
     }
 
     /** A leader that has woken up for new entries can commit nothing until a follower answers. Its own sync can wait for that input. */

@@ -134,10 +134,10 @@ final class Inbox implements Peers.Listener {
     }
 
     @Override
-    public void onPeerDown(final int peerId, final int version) {
+    public void onPeerDown(final int peerId) {
         if (peerId == raft.leaderId()) {
             onNews();
-            core.onLeaderDown(version);
+            core.onLeaderDown();
         }
     }
 

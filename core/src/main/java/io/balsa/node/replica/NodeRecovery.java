@@ -104,7 +104,7 @@ public final class NodeRecovery {
     /**
      * Finds the log's origin (its random id).
      *
-     * @param random returns the number for a new origin, or 0 if this node must not create an origin
+     * @param random returns the number for a new origin
      */
     public LogOrigin openOrigin(final LongSupplier random) {
         return storage.openOrigin(random);

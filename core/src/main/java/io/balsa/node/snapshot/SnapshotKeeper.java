@@ -137,7 +137,7 @@ final class SnapshotKeeper {
     }
 
     private int recordBytes() {
-        return policy.usesRecords() && !needsFile ? store.recordBytes() : 0;
+        return needsFile ? 0 : store.recordBytes();
     }
 
     private boolean isWaiting() {

@@ -15,7 +15,6 @@ package io.balsa.node.snapshot;
  * @param electionTimeoutNs shortest election timeout; the node waits at least this long for a part of a snapshot
  * @param maxResponseBytes maximum length of a response, which limits the length of the parts that are sent to clients
  * @param isWitness whether this node is a witness, whose snapshots have no state
- * @param usesRecords whether small snapshots become records of a shared log, which an older release cannot read
  * @param tickNs duration of a tick
  */
 public record SnapshotPolicy(
@@ -30,5 +29,4 @@ public record SnapshotPolicy(
         long electionTimeoutNs,
         int maxResponseBytes,
         boolean isWitness,
-        boolean usesRecords,
         long tickNs) {}

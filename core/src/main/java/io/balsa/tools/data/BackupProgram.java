@@ -106,7 +106,7 @@ public final class BackupProgram {
                             description = "The new backup. An existing file is never replaced.")
                     final Path to,
             @Option(
-                            names = {"--at", "--node"},
+                            names = "--at",
                             paramLabel = "HOST:PORT",
                             description =
                                     "Client addresses of one or more nodes, separated by commas; nodes on this machine"

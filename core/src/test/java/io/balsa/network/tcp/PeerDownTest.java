@@ -3,7 +3,6 @@ package io.balsa.network.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.network.NetworkCounter;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +25,7 @@ class PeerDownTest {
             TcpSettings.forMessagesUpTo(4096).withReconnect(PAUSE_NS, PAUSE_NS).withLiveness(PAUSE_NS, 10 * PAUSE_NS);
     private final RecordingHandler handler1 = new RecordingHandler();
     private final RecordingHandler handler2 = new RecordingHandler();
-    private final TcpNode node1 = new TcpNode(1, ProtocolVersions.upTo(9), settings, handler1);
+    private final TcpNode node1 = new TcpNode(1, settings, handler1);
     private final TcpNode node2 = new TcpNode(2, settings, handler2, node1.address());
 
     @BeforeEach
@@ -58,7 +57,7 @@ class PeerDownTest {
         TcpNode.run(10, survivor);
 
         assertThat(handler.events()).containsExactly("connected " + deadId, "disconnected " + deadId);
-        assertThat(handler.downs()).containsExactly("peer=" + deadId + " version=9");
+        assertThat(handler.downs()).containsExactly("peer=" + deadId);
     }
 
     @Test

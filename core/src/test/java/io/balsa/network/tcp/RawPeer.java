@@ -63,6 +63,10 @@ final class RawPeer implements AutoCloseable {
         return new Handshake(new NodeIdentity(TcpNode.CLUSTER_ID, nodeId, 7), versions);
     }
 
+    static byte[] refused(final String reason) {
+        return bytes(handshake(1, ProtocolVersions.SPOKEN).refused(reason));
+    }
+
     static byte[] keepAlive() {
         return bytes(handshake(2, ProtocolVersions.SPOKEN).keepAlive(ProtocolVersions.SPOKEN.newest()));
     }

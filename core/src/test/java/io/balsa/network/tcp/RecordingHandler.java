@@ -69,7 +69,7 @@ final class RecordingHandler implements FrameHandler {
     }
 
     @Override
-    public void onPeerDown(final int peerId, final int version) {
-        downs.add("peer=" + peerId + " version=" + version);
+    public void onPeerDown(final int peerId) {
+        downs.add("peer=" + peerId);
     }
 }

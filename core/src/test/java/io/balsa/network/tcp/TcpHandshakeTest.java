@@ -151,16 +151,17 @@ class TcpHandshakeTest {
     }
 
     @Test
-    void shouldUseTheOlderVersionOnBothSidesWhenOneIsLimited() {
-        final ProtocolVersions old = ProtocolVersions.upTo(ProtocolVersions.FIRST);
-        final TcpNode node2 = opened(new TcpNode(2, old, settings, new RecordingHandler(), node1.address()));
+    void shouldUseTheOlderVersionOnBothSidesWhenOneIsNewer() {
+        final ProtocolVersions next =
+                new ProtocolVersions(ProtocolVersions.FIRST, ProtocolVersions.SPOKEN.newest() + 1);
+        final TcpNode node2 = opened(new TcpNode(2, next, settings, new RecordingHandler(), node1.address()));
         final TcpNode node3 = opened(new TcpNode(3, settings, new RecordingHandler(), node1.address()));
 
         awaitConnected(node2);
         TcpNode.await("a connection", () -> node1.transport().isConnected(3), node1, node3);
 
-        assertThat(node1.transport().version(2)).isEqualTo(ProtocolVersions.FIRST);
-        assertThat(node2.transport().version(1)).isEqualTo(ProtocolVersions.FIRST);
+        assertThat(node1.transport().version(2)).isEqualTo(ProtocolVersions.SPOKEN.newest());
+        assertThat(node2.transport().version(1)).isEqualTo(ProtocolVersions.SPOKEN.newest());
         assertThat(node1.transport().version(3)).isEqualTo(ProtocolVersions.SPOKEN.newest());
         assertThat(node1.transport().version(99)).isEqualTo(ProtocolVersions.NONE);
     }
@@ -177,7 +178,7 @@ class TcpHandshakeTest {
         assertThat(peer.refusal())
                 .contains(
                         "node 2 supports versions=99 to 100",
-                        "node 1 supports versions=1 to " + ProtocolVersions.SPOKEN.newest(),
+                        "node 1 supports versions=11 to " + ProtocolVersions.SPOKEN.newest(),
                         "without peer.version");
         TcpNode.await("the end of the connection", peer::isEnded, node1);
     }

@@ -225,7 +225,7 @@ class SnapshotKeeperTest {
         raft = new Raft(RaftConfig.builder(1).build(), new RecoveredState(MEMBERS, 1, 0, terms, 1, 1, 0));
         final LocalReplica replica = new LocalReplica(raft, queued, directory.openOrigin(log, () -> 0), store, apply);
         final SnapshotPolicy policy = new SnapshotPolicy(
-                1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES, false, true, 10_000_000);
+                1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES, false, 10_000_000);
         final SnapshotThread thread = new SnapshotThread(policy, 1, () -> 0, false);
         final SnapshotJobs jobs = new SnapshotJobs(thread, MEMBERS::voters, replica, () -> {});
         writer = jobs.writer;

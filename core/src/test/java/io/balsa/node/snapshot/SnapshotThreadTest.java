@@ -72,7 +72,6 @@ class SnapshotThreadTest {
                     0,
                     1024,
                     false,
-                    true,
                     10_000_000),
             SEND_BYTES_PER_SECOND,
             () -> nowNs,

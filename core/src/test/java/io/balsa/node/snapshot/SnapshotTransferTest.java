@@ -84,7 +84,7 @@ class SnapshotTransferTest {
                     new SnapshotConfig(CHUNK, 2, 1 << 20),
                     SnapshotStore.NO_LOG);
             final SnapshotPolicy policy = new SnapshotPolicy(
-                    id, 0, 0, 0, 0, 0, 0, prefersFollowers, ELECTION_TIMEOUT_NS, 0, false, true, 10_000_000);
+                    id, 0, 0, 0, 0, 0, 0, prefersFollowers, ELECTION_TIMEOUT_NS, 0, false, 10_000_000);
             final int[] nodeIds = IntStream.rangeClosed(1, 3 + unstartedCount).toArray();
             transfer = new SnapshotTransfer(
                     new SnapshotThread(policy, store.config().sendBytesPerSecond(), () -> nowNs, false),

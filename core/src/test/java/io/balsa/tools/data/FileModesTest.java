@@ -56,7 +56,7 @@ final class FileModesTest {
         try (RaftNode node = RaftNode.launch(config, new KvStateMachine());
                 KvClient client = KvClient.open(ClientConfig.of(node))) {
             client.put(new byte[1], new byte[1]);
-            backup("create", "--to", backup, "--node", member.clientAddress());
+            backup("create", "--to", backup, "--at", member.clientAddress());
         }
         backup("restore", backup, "--to", folder.resolve("restored").toString(), "--cluster-id", "2", "--nodes", "1");
 

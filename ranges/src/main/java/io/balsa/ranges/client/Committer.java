@@ -46,7 +46,7 @@ final class Committer {
         static final Setback MOVED = of("its keys were moving");
         static final Setback TOO_LATE = new Setback("its commit came too late", null, 0, true);
         static final Setback NO_LEADER = of("a group had no leader");
-        static final Setback FORMAT_ONE = of("add and clear need this release on all hosts");
+        static final Setback FORMAT_ONE = of("add and clear need a command version that is not active yet");
 
         /** Returns whether the same reads and changes may commit a moment later, under another id. */
         boolean isPassing() {

@@ -106,7 +106,7 @@ final class Chores {
                 });
     }
 
-    /** Changes a range to format 2, unless it or the register still has a replica of an older release. Returns its format. */
+    /** Changes a range to format 2, unless it or the register still lacks the command version. Returns its format. */
     CompletableFuture<Long> identify(final int groupId) {
         return (register.storeId() == Format.NO_STORE ? register.horizon() : Futures.done())
                 .thenCompose(none -> register.storeId() == Format.NO_STORE

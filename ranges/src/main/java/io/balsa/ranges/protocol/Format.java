@@ -3,9 +3,9 @@ package io.balsa.ranges.protocol;
 /**
  * The version of the stored data. The register's snapshot and the head of each range begin with it.
  *
- * <p>Format 2 only appends fields to the records and messages of format 1, and a reader of format 1 ignores them. So clients and hosts of both
- * releases work together. A group changes to format 2 when it gets the <em>id of its store</em>, which needs {@link #COMMAND_VERSION}. The
- * register chooses that id, and the keepers pass it to the ranges. Until then, a group stores and answers exactly as the older release does.
+ * <p>Format 2 only appends fields to the records and messages of format 1, and a reader of format 1 ignores them. A new store also begins in
+ * format 1. A group changes to format 2 when it gets the <em>id of its store</em>, which needs {@link #COMMAND_VERSION}. The
+ * register chooses that id, and the keepers pass it to the ranges. Until then, a group stores and answers in format 1.
  *
  * <p>Format 3 keeps deleted keys and old values apart from the current ones, and knows whether a restore runs. A range of format 2 changes to
  * it by itself, after a command of {@link #THIRD_COMMAND_VERSION} that leaves no clear waiting.

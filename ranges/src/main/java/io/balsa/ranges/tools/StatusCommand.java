@@ -141,7 +141,7 @@ final class StatusCommand implements Runnable {
             final TextTable snapshots = new TextTable(List.of("snapshot", "seconds", "client"), NUMBERS);
             pins.forEach(pin -> snapshots.add(
                     pin.isOfFormatOne()
-                            ? cells(pin.id(), "?", "(older release)")
+                            ? cells(pin.id(), "?", "?")
                             : cells(pin.id(), TimeUnit.MILLISECONDS.toSeconds(pin.ageMs()), pin.client())));
             lines.add("");
             lines.addAll(snapshots.lines());

@@ -73,22 +73,6 @@ public final class OfflineDirectory {
         }
     }
 
-    /** Returns whether there are snapshots and all of them contain the limit for responses; changes nothing. */
-    boolean isResponseLimitKept() {
-        if (!disk.isDirectory(config.dataDirectory().resolve("snapshots"))) {
-            return false;
-        }
-        try {
-            final List<SnapshotReport> snapshots = snapshots();
-            return !snapshots.isEmpty()
-                    && snapshots.stream()
-                            .map(SnapshotReport::found)
-                            .allMatch(found -> found != null && found.head().maxResponseBytes() > 0);
-        } catch (final StorageException damaged) {
-            return false;
-        }
-    }
-
     /** Returns the damage between head and end of all snapshots except the newest, in the words of {@link #problems}; changes nothing. */
     List<String> problemsInOlderSnapshots() {
         final List<SnapshotReport> snapshots = snapshots();

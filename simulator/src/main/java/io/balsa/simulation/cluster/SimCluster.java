@@ -1,6 +1,5 @@
 package io.balsa.simulation.cluster;
 
-import io.balsa.network.ProtocolVersions;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.Moments;
 import io.balsa.simulation.RunTrace;
@@ -140,15 +139,6 @@ public final class SimCluster {
         settings.drawSlowness(random("slowness", 0));
         if (settings.queryNs() > 0) {
             clientNetwork.widen();
-        }
-    }
-
-    /** Makes all nodes start as nodes of the first release. */
-    public void beginOld() {
-        settings.beginOld();
-        for (final SimMachine machine : machines) {
-            settings.holdAt(machine.nodeId(), ProtocolVersions.FIRST);
-            machine.configure();
         }
     }
 

@@ -2,7 +2,6 @@ package io.balsa.simulation.cluster;
 
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.SteppedHost;
 import io.balsa.node.SteppedNode;
@@ -286,7 +285,7 @@ public final class SimMachine implements RegisterMachine.Listener {
 
     /** Draws new settings for the next process. */
     public void configure() {
-        config = cluster.settings().configOf(nodeId, random, directory().isResponseLimitKept());
+        config = cluster.settings().configOf(nodeId, random);
     }
 
     /** Shuts the node down normally, and starts it again with other settings. */
@@ -402,7 +401,7 @@ public final class SimMachine implements RegisterMachine.Listener {
             reboot(Survival.ALL);
         } else if (cause instanceof UnknownVersionException && mayBeTooOld()) {
             count(Effect.STOPPED_AS_TOO_OLD);
-            cluster.settings().holdAt(nodeId, ProtocolVersions.NONE);
+            cluster.settings().builds().upgrade(nodeId);
             configure();
             reboot(Survival.ALL);
         } else if (!ending.isStorageFailure() || !cluster.hosts().mend(this, reason)) {

@@ -69,8 +69,8 @@ final class WatchedTransport implements Transport {
             }
 
             @Override
-            public void onPeerDown(final int peerId, final int version) {
-                handler.onPeerDown(peerId, version);
+            public void onPeerDown(final int peerId) {
+                handler.onPeerDown(peerId);
             }
         };
     }

@@ -92,13 +92,13 @@ public enum FaultKind {
     /** All nodes restart at other addresses at once. Each one gets only its own new address, and that of the same other node. */
     RELOCATE_ALL,
     /**
-     * All nodes restart one after another, as in an upgrade. Nodes that acted like an older release stop doing so, and their state machines
-     * get a new build. Parameter: pause between two restarts, in microseconds.
+     * All nodes restart one after another, as in an upgrade. Their state machines get a new build.
+     * Parameter: pause between two restarts, in microseconds.
      */
     ROLLING_RESTART,
     /**
-     * A node restarts and acts like the first release from then on, as after a reverted upgrade. If it is too late for that, the node
-     * stops, and its operator upgrades the state machine again.
+     * A node restarts and has the first build of the state machine from then on, as after a reverted upgrade. If it is too late for that,
+     * the node stops, and its operator upgrades the state machine again.
      */
     DOWNGRADE,
     /** A process is killed, and the next one cannot read a page of a file. */

@@ -34,7 +34,7 @@ public final class FaultPlan {
     private int readers;
     private int callers;
     private boolean isHeavy;
-    private boolean beginsOld;
+    private boolean hasLateAlarms;
     private boolean leavesOutAMinority;
     private boolean fillsDisks;
     private boolean hasListeners;
@@ -86,8 +86,8 @@ public final class FaultPlan {
         return this;
     }
 
-    FaultPlan withOldNodes() {
-        beginsOld = true;
+    FaultPlan withLateAlarms() {
+        hasLateAlarms = true;
         return this;
     }
 
@@ -266,7 +266,7 @@ public final class FaultPlan {
         final FaultPlan plan = new FaultPlan(name, seconds, times);
         plan.perSecond.putAll(perSecond);
         plan.isHeavy = isHeavy;
-        plan.beginsOld = beginsOld;
+        plan.hasLateAlarms = hasLateAlarms;
         plan.leavesOutAMinority = leavesOutAMinority;
         plan.fillsDisks = fillsDisks;
         plan.hasListeners = hasListeners;
@@ -305,9 +305,9 @@ public final class FaultPlan {
         return hasIdleTimes;
     }
 
-    /** Returns whether all nodes start as nodes of an older release. */
-    public boolean beginsOld() {
-        return beginsOld;
+    /** Returns whether only the later builds of the state machine use timers and events. */
+    public boolean hasLateAlarms() {
+        return hasLateAlarms;
     }
 
     /** Returns whether only some nodes form the first cluster, and the others are added later. */
@@ -501,11 +501,7 @@ public final class FaultPlan {
             }
         }
         mixture.isHeavy = random.happens(0.2);
-        // Nodes of the first release cannot tell another node which entries it has lost.
-        final boolean mayBeOld =
-                mixture.perSecond.keySet().stream().noneMatch(aim -> FaultKind.LOSSES.contains(aim.kind()));
-        mixture.beginsOld = random.happens(0.2) && mayBeOld;
-        mixture.perSecond.keySet().removeIf(aim -> aim.kind() == FaultKind.DOWNGRADE && !mayBeOld);
+        mixture.hasLateAlarms = random.happens(0.2);
         mixture.beginsSmall = random.happens(0.1);
         return mixture.withReaders(random.below(3));
     }

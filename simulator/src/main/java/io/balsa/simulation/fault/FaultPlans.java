@@ -146,7 +146,7 @@ public final class FaultPlans {
                     .with(ISOLATE, 0.3)
                     .with(BREAK_CONNECTION, 0.4)
                     .with(SNAPSHOT, 0.3)
-                    .withOldNodes()
+                    .withLateAlarms()
                     .withReaders(1),
             storm(),
             new FaultPlan("ambush", 6)

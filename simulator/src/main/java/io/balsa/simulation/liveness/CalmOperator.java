@@ -3,7 +3,6 @@ package io.balsa.simulation.liveness;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.node.SteppedNode;
 import io.balsa.simulation.SimViolation;
 import io.balsa.simulation.cluster.SimCluster;
@@ -53,7 +52,7 @@ final class CalmOperator {
     /** The other nodes may meanwhile have activated a version of commands that this node does not support. */
     private void upgrade(final SimMachine machine) {
         if (cluster.settings().builds().isOutdated(machine.nodeId())) {
-            cluster.settings().holdAt(machine.nodeId(), ProtocolVersions.NONE);
+            cluster.settings().builds().upgrade(machine.nodeId());
             machine.restart(STEP_NS);
         }
     }

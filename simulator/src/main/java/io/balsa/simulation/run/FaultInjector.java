@@ -2,7 +2,6 @@ package io.balsa.simulation.run;
 
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.simulation.Moment;
 import io.balsa.simulation.SimClock;
 import io.balsa.simulation.cluster.ClientProcess;
@@ -114,13 +113,13 @@ public final class FaultInjector {
     void completeUpgrade() {
         for (final SimMachine machine : cluster.machines()) {
             if (cluster.settings().builds().of(machine.nodeId()) == 0) {
-                restartAs(machine.nodeId(), ProtocolVersions.NONE, LOOP_NS);
+                upgrade(machine.nodeId(), LOOP_NS);
                 cluster.scheduler().runUntil(cluster.scheduler().nowNs() + 4 * LOOP_NS);
             }
         }
     }
 
-    /** An operator upgrades the nodes that are too old according to the status of the cluster. No leader sends them a snapshot. */
+    /** An operator upgrades the nodes that are too old according to the status of the cluster. */
     private void upgradeTooOld() {
         final int inForce = cluster.machines().stream()
                 .mapToInt(SimMachine::commandVersion)
@@ -129,7 +128,7 @@ public final class FaultInjector {
         for (final SimMachine machine : cluster.machines()) {
             if (machine.commandVersion() < inForce
                     && cluster.settings().builds().isOutdated(machine.nodeId())) {
-                restartAs(machine.nodeId(), ProtocolVersions.NONE, LOOP_NS);
+                upgrade(machine.nodeId(), LOOP_NS);
             }
         }
     }
@@ -188,7 +187,10 @@ public final class FaultInjector {
                 cluster.settings().builds().release();
                 restartInTurn(fault, this::beforeTheCalm);
             }
-            case DOWNGRADE -> restartAs(fault.node(), ProtocolVersions.FIRST, fault.durationNs());
+            case DOWNGRADE -> {
+                cluster.settings().builds().goBack(fault.node());
+                machine(fault).restart(fault.durationNs());
+            }
             case BLOCKED_COMMAND -> machine(fault).commandTrouble().blockUntil(fault.atNs() + fault.durationNs());
             case OUT_OF_MEMORY -> machine(fault).commandTrouble().exhaustMemory();
             case ECHO -> cluster.network().echo(fault.node());
@@ -435,13 +437,12 @@ public final class FaultInjector {
         final long betweenNs = fault.durationNs() + fault.parameter() * MICRO_NS;
         for (int i = 0; i < count; i++) {
             final int next = 1 + (fault.node() - 1 + i) % count;
-            plan.accept(i * betweenNs, () -> restartAs(next, ProtocolVersions.NONE, fault.durationNs()));
+            plan.accept(i * betweenNs, () -> upgrade(next, fault.durationNs()));
         }
     }
 
-    /** @param heldAt newest protocol version that the node uses from then on; none for the newest available */
-    private void restartAs(final int nodeId, final int heldAt, final long downNs) {
-        cluster.settings().holdAt(nodeId, heldAt);
+    private void upgrade(final int nodeId, final long downNs) {
+        cluster.settings().builds().upgrade(nodeId);
         cluster.machine(nodeId).restart(downNs);
     }
 

@@ -94,8 +94,8 @@ final class Simulation {
         if (plan.isQuiet()) {
             cluster.drawSlowness();
         }
-        if (plan.beginsOld()) {
-            cluster.beginOld();
+        if (plan.hasLateAlarms()) {
+            cluster.settings().delayAlarms();
         }
         if (isUpgrade) {
             cluster.beginUpgrade();

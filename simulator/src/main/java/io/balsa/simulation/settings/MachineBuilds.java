@@ -27,7 +27,7 @@ public final class MachineBuilds {
     }
 
     /** The node will run the first build again from its next start on. */
-    void goBack(final int nodeId) {
+    public void goBack(final int nodeId) {
         builds[nodeId - 1] = 0;
     }
 

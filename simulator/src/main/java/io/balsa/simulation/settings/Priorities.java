@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 
 /**
  * The lists of preferred leaders in the settings of the nodes. In most runs, all nodes have the same one. In the others, a node gets any list
- * with each new configuration, even an empty one, like a node of the first release.
+ * with each new configuration, even an empty one.
  */
 public final class Priorities {
     private static final double DIFFERENT = 0.3;

@@ -2,7 +2,6 @@ package io.balsa.simulation.settings;
 
 import io.balsa.client.ReadMode;
 import io.balsa.codec.EntryFrame;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
@@ -86,8 +85,6 @@ public final class SimSettings {
 
     private final int nodeCount;
     private final Member[] members;
-    /** For each node, the maximum version of the peer protocol, if there is one. */
-    private final int[] heldAt;
 
     private final MachineBuilds builds;
 
@@ -109,7 +106,7 @@ public final class SimSettings {
     private boolean hasZones;
     private boolean sparesFollowers;
     private boolean hasWitnesses;
-    private boolean isOld;
+    private boolean hasLateAlarms;
     private boolean isTimed;
     private long commandNs;
     private long queryNs;
@@ -132,7 +129,6 @@ public final class SimSettings {
         this.load = load;
         members = new Member[nodeCount];
         founders = nodeCount;
-        heldAt = new int[nodeCount];
         builds = new MachineBuilds(nodeCount);
         for (int i = 0; i < nodeCount; i++) {
             members[i] = new Member(i + 1, hostOf(i + 1), FIRST_PEER_PORT + i, FIRST_CLIENT_PORT + i);
@@ -152,9 +148,9 @@ public final class SimSettings {
         return isTimed && service == null;
     }
 
-    /** Returns the command version since which they do so. Nodes of the first release cannot. */
+    /** Returns the command version since which they do so. */
     public int alarmsSince() {
-        return isOld ? 1 : 0;
+        return hasLateAlarms ? 1 : 0;
     }
 
     /**
@@ -317,9 +313,9 @@ public final class SimSettings {
         return founders == nodeCount;
     }
 
-    /** The cluster starts with nodes of the first release, whose log does not contain the limit for responses. */
-    public void beginOld() {
-        isOld = true;
+    /** The first build of the state machines uses neither the clock nor events. */
+    public void delayAlarms() {
+        hasLateAlarms = true;
     }
 
     /** Each node gets a leadership listener. This needs the same election timeout on all nodes. */
@@ -417,24 +413,10 @@ public final class SimSettings {
         hasExceptions = true;
     }
 
-    /** Returns how a command fails in the state machine. Nodes of the first release would stop at a failing command. */
+    /** Returns how a command fails in the state machine. */
     public Mishap mishap(final long operationId) {
-        final Mishap mishap = isOld ? Mishap.NONE : load.mishap(operationId);
+        final Mishap mishap = load.mishap(operationId);
         return mishap == Mishap.THROWN && !hasExceptions ? Mishap.ABANDONED : mishap;
-    }
-
-    /**
-     * Sets the maximum protocol version of a node for new settings; the node then also has the first state machine. With
-     * {@link ProtocolVersions#NONE}, it supports every version and has the newest state machine. A service changes its builds, but not the
-     * release of Balsa.
-     */
-    public void holdAt(final int nodeId, final int version) {
-        heldAt[nodeId - 1] = service == null ? version : ProtocolVersions.NONE;
-        if (version == ProtocolVersions.NONE) {
-            builds.upgrade(nodeId);
-        } else {
-            builds.goBack(nodeId);
-        }
     }
 
     public MachineBuilds builds() {
@@ -475,11 +457,6 @@ public final class SimSettings {
         return Path.of(DIRECTORIES + nodeId).toAbsolutePath();
     }
 
-    /** Returns the settings of a node. Settings that may differ between nodes or change at a restart are random. */
-    public NodeConfig configOf(final int nodeId, final SimRandom random) {
-        return configOf(nodeId, random, false);
-    }
-
     private long mostLogBytes(final int nodeId, final int newSegmentBytes) {
         if (areDisksSmall) {
             return Integer.MAX_VALUE;
@@ -487,9 +464,9 @@ public final class SimSettings {
         return areLogsShort ? newSegmentBytes : nodeId % 2 == 0 ? 2L * newSegmentBytes : 1 << 20;
     }
 
-    /** @param isResponseLimitKept whether the node's snapshots contain the limit for responses, so that the settings need not match */
-    public NodeConfig configOf(final int nodeId, final SimRandom random, final boolean isResponseLimitKept) {
-        final SizeLimits limits = SizeLimits.draw(load, random, !isOld || isResponseLimitKept);
+    /** Returns the settings of a node. Settings that may differ between nodes or change at a restart are random. */
+    public NodeConfig configOf(final int nodeId, final SimRandom random) {
+        final SizeLimits limits = SizeLimits.draw(load, random);
         segmentBytes = Math.max(segmentBytes, limits.segmentBytes());
         final NodeConfig.Builder config = NodeConfig.builder().members(membersKnownTo(nodeId));
         if (addresses != null) {
@@ -531,7 +508,6 @@ public final class SimSettings {
                 .set(NodeSetting.SNAPSHOT_FROM_FOLLOWERS, random.between(0, 1))
                 .set(NodeSetting.SYNC_STALL_MS, bearsSlowSyncs ? LONG_STALL_MS : random.between(20, 500))
                 .set(NodeSetting.MAPPED_SEGMENTS, MAPPED_SEGMENTS)
-                .set(NodeSetting.PEER_VERSION, heldAt[nodeId - 1])
                 .set(
                         NodeSetting.STATE_COMPARE_ENTRIES,
                         service == null

@@ -35,14 +35,14 @@ record SizeLimits(
     private static final int RECORDS_IN_A_RING = 16;
     private static final double LARGER = 0.2;
 
-    /** Draws the limits for a start. The limit for responses is the same on all nodes unless {@code isResponseLimitKept}. */
-    static SizeLimits draw(final SimLoad load, final SimRandom random, final boolean isResponseLimitKept) {
+    /** Draws the limits for a start. */
+    static SizeLimits draw(final SimLoad load, final SimRandom random) {
         final int responses = random.below(SimLoad.LIMITS);
         final int commandBytes = load.limit(random.below(SimLoad.LIMITS));
         final int holdingTwo = Math.max(LEAST_BYTES, 2 * commandBytes);
         return new SizeLimits(
                 commandBytes,
-                load.limit(isResponseLimitKept ? responses : 0),
+                load.limit(responses),
                 holdingTwo << (random.happens(LARGER) ? 1 : 0),
                 holdingTwo << (random.happens(LARGER) ? 1 : 0),
                 (int) random.between(LEAST_MESSAGE_BYTES, Math.max(4 * LEAST_MESSAGE_BYTES, 2 * load.limit(0))),

@@ -137,25 +137,6 @@ class FairShareTest {
     }
 
     @Test
-    void shouldNeitherDeferAnOldReaderNorStarveOthersBesideIt() {
-        final LoadedCaller old = start(Front.NODE, 1).get(0);
-        old.queries.mostOpen = 30;
-        old.queries.send(GREEDY, number -> SLOW_NS);
-        final long[] oldId = {0};
-        cluster.leader().replica().replica().applier().memory().useDeferrals(id -> {
-            oldId[0] = oldId[0] == 0 ? id : oldId[0];
-            return id != oldId[0];
-        });
-        cluster.run(1);
-        modest.queries.send(10, number -> SLOW_NS);
-
-        cluster.run(8);
-
-        assertThat(modest.queries.longestMs()).isLessThan(1000);
-        assertThat(longWaits(old.client.metrics())).isEmpty();
-    }
-
-    @Test
     void shouldNotStarveAGreedyClientBesideCallersThatWaitForEachAnswer() {
         final List<LoadedCaller> callers = start(Front.NODE, 40);
         callers.stream().skip(1).forEach(caller -> caller.commands.mostOpen = 1);

@@ -183,13 +183,17 @@ class FullConnectionTest {
         }
 
         @Override
-        public boolean onTakeSnapshot(final long connectionId, final long correlationId) {
+        public boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
             return true;
         }
 
         @Override
         public boolean onChangeCluster(
-                final long connectionId, final long correlationId, final int operation, final int nodeId) {
+                final long connectionId,
+                final long correlationId,
+                final int operation,
+                final int nodeId,
+                final byte[] credentials) {
             return true;
         }
     }

@@ -83,8 +83,7 @@ record ClusterPreference(Duration startTimeout, StoreUser user, PrintStream out)
     }
 
     /**
-     * Returns the profile with these preferred leaders. If there are none, removes the setting, because Balsa's first release does not
-     * know this setting.
+     * Returns the profile with these preferred leaders. If there are none, removes the setting.
      */
     private static NodeProfile preferring(final NodeProfile profile, final String value) {
         final Properties settings = new Properties();

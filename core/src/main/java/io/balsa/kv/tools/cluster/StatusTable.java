@@ -227,7 +227,7 @@ final class StatusTable {
             return List.of(
                     "",
                     "Command version " + newest + " is not active yet. These nodes are down, run an older release,"
-                            + " or are limited by max.command.version or peer.version: nodes=" + holding);
+                            + " or are limited by max.command.version: nodes=" + holding);
         }
         return List.of();
     }
@@ -242,7 +242,7 @@ final class StatusTable {
                         "",
                         "Command version " + highest(StatusReport::commandVersion)
                                 + " is already active, so no node can go back."
-                                + " Remove max.command.version or peer.version, which was set too late: nodes=" + ids);
+                                + " Remove max.command.version, which was set too late: nodes=" + ids);
     }
 
     private List<String> nodes(final Predicate<@Nullable StatusReport> which) {

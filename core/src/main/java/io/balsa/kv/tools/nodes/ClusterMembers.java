@@ -197,11 +197,11 @@ public final class ClusterMembers {
 
     /**
      * Checks whether the leader would accept another witness. Call this before the node is added as a learner. The check is skipped if
-     * there is no leader, or if the leader runs an older release.
+     * there is no leader.
      */
     public void checkRoomForWitness() {
         survey().reports().stream()
-                .filter(report -> report.role() == NodeRole.LEADER && report.voterCount() > 0)
+                .filter(report -> report.role() == NodeRole.LEADER)
                 .max(Comparator.comparingLong(StatusReport::term))
                 .ifPresent(ClusterMembers::checkRoomForWitness);
     }

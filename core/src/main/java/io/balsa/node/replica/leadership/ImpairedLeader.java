@@ -6,8 +6,8 @@ import io.balsa.consensus.Raft;
  * Asks another node to become leader if this leader cannot serve its clients well. There are two such cases: the node rejects writes
  * because its disk is full, or it is loading a received snapshot. For a slow state machine, see {@link ApplyLag}.
  *
- * <p>The leader asks the voters in turn, the {@linkplain Fitness fit} ones first. A voter may notice its own full disk only as leader, and
- * older releases do not report it. The leadership may return to this node while its disk is still full. The node then waits some minutes
+ * <p>The leader asks the voters in turn, the {@linkplain Fitness fit} ones first. A voter may notice its own full disk only as leader.
+ * The leadership may return to this node while its disk is still full. The node then waits some minutes
  * before it asks again. This keeps elections rare if all disks are full. When other nodes have space again, one of them becomes leader.
  *
  * <p>This node may also become leader again by an ordinary election, without a transfer. That does not show that the other disks are full.

@@ -14,8 +14,7 @@ import java.util.stream.IntStream;
  * Applies the two-zone rule to membership changes on the leader. With this rule, a commit needs voters in two zones; see
  * {@link Membership#needsTwoZones}.
  *
- * <p>The rule can be turned on only if all members have reported a zone. Older releases report no zone, so they never receive an entry that
- * they would misread.
+ * <p>The rule can be turned on only if all members have reported a zone.
  *
  * <p>An operator must be able to lift (turn off) the rule while a zone is unreachable. But the rule would block the commit of the entry
  * that lifts it, and of the entries before that entry. So the leader suspends the rule as long as it works on such a request. If the
@@ -88,7 +87,7 @@ final class ZoneRule {
 
     /**
      * Suspends the zone rule on this leader, and returns the membership change that turns it off for the cluster. If the rule is already
-     * off, returns a no-op change, which older releases can read.
+     * off, returns a no-op change.
      */
     MembershipChange suspend() {
         ignoreZones();

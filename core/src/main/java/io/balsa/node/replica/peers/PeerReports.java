@@ -5,7 +5,6 @@ import io.balsa.consensus.Origins;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.SyncPolicy;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.replica.turn.Part;
@@ -224,7 +223,7 @@ public final class PeerReports implements IndexReportHandler, Part {
     }
 
     private boolean isConnected(final Peer peer) {
-        return peers != null && peers.versionWith(peer.nodeId) != ProtocolVersions.NONE;
+        return peers != null && peers.isConnected(peer.nodeId);
     }
 
     private @Nullable Peer find(final int peerId) {

@@ -26,10 +26,6 @@ final class CapturingTransport implements Transport {
         isConnected = newIsConnected;
     }
 
-    void setVersion(final int newVersion) {
-        version = newVersion;
-    }
-
     void setFull(final boolean newIsFull) {
         isFull = newIsFull;
     }

@@ -96,7 +96,7 @@ class PeerDispatcherTest {
     }
 
     @Test
-    void shouldSkipUnknownFieldsFromVersion8On() {
+    void shouldSkipUnknownFields() {
         final UnsafeBuffer known = appendRequest(0, 5, 9);
         final int headLength = PeerPublisher.MAX_HEAD_LENGTH;
         final int bodyLength = known.capacity() - headLength;
@@ -106,12 +106,10 @@ class PeerDispatcherTest {
         grown.putBytes(headLength + 16, known, headLength, bodyLength);
         core.writingFrom(1);
 
-        for (final int version : new int[] {7, 8}) {
-            header(grown).blockLength(AppendRequestEncoder.BLOCK_LENGTH + 16).version(version);
-            WireFrame.seal(grown, 0, headLength + 16 - WireFrame.HEADER_LENGTH, bodyLength, checksum);
-            assertThat(isTaken(grown)).isEqualTo(version == 8);
-        }
+        header(grown).blockLength(AppendRequestEncoder.BLOCK_LENGTH + 16);
+        WireFrame.seal(grown, 0, headLength + 16 - WireFrame.HEADER_LENGTH, bodyLength, checksum);
 
+        assertThat(isTaken(grown)).isTrue();
         assertThat(log.lastIndex()).isEqualTo(leaderLog.lastIndex()).isPositive();
         assertSameEntries();
     }

@@ -16,7 +16,6 @@ import io.balsa.kv.KvStateMachine;
 import io.balsa.log.directory.DataDirectory;
 import io.balsa.log.format.LogConfig;
 import io.balsa.log.segment.SegmentedLog;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.replica.peers.LeaseLimits;
 import java.lang.reflect.Proxy;
@@ -32,9 +31,7 @@ class StateProofTest {
 
     private final Raft follower = new Raft(RaftConfig.builder(1).build(), RecoveredState.empty(MEMBERS));
     private final Transport connected = (Transport) Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {Transport.class},
-            (proxy, method, arguments) -> ProtocolVersions.SPOKEN.newest());
+            getClass().getClassLoader(), new Class<?>[] {Transport.class}, (proxy, method, arguments) -> true);
 
     @Test
     void shouldCoverAQueryOnlyWhenTheConfirmedIndexIsApplied() {

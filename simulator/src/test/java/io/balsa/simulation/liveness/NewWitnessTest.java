@@ -1,12 +1,10 @@
 package io.balsa.simulation.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
-import io.balsa.network.Feature;
 import io.balsa.simulation.RunTrace;
 import io.balsa.simulation.cluster.SimCluster;
 import io.balsa.simulation.cluster.SimMachine;
@@ -17,9 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A cluster with a witness has only members that know witnesses. The nodes 1 to 3 are full voters, and node 4 runs as a witness. */
+/** The nodes 1 to 3 are full voters, and node 4 runs as a witness. */
 @ExtendWith(QuietNodes.class)
-class WitnessUpgradeTest {
+class NewWitnessTest {
     private static final long SECOND_NS = 1_000_000_000L;
 
     private final SimCluster cluster = new SimCluster(7, 4, 1, 0, SimLoad.of(20_000_000), RunTrace.NONE);
@@ -33,34 +31,11 @@ class WitnessUpgradeTest {
     }
 
     @Test
-    void shouldRejectAWitnessWhileAMemberIsTooOld() {
-        makeOld(2);
-
-        assertThatThrownBy(() -> change(Operation.ADD_WITNESS, 4)).hasMessageContaining("reason=TOO_OLD, memberId=2");
-    }
-
-    @Test
-    void shouldRejectAWitnessWhileAMemberIsDown() {
+    void shouldAddAWitnessWhileAMemberIsDown() {
         cluster.machine(2).retire();
         pass(3);
 
-        assertThatThrownBy(() -> change(Operation.ADD_WITNESS, 4))
-                .hasMessageContaining("reason=NOT_CONNECTED, memberId=2");
-    }
-
-    @Test
-    void shouldRejectAnOldNodeWhenThereIsAWitness() {
         assertThat(change(Operation.ADD_WITNESS, 4).isWitness(4)).isTrue();
-        change(Operation.REMOVE, 2);
-        makeOld(2);
-
-        assertThatThrownBy(() -> change(Operation.ADD_VOTER, 2)).hasMessageContaining("reason=TOO_OLD, tooOldId=2");
-    }
-
-    private void makeOld(final int nodeId) {
-        cluster.settings().holdAt(nodeId, Feature.WITNESSES.sinceVersion() - 1);
-        cluster.machine(nodeId).restart(1);
-        pass(3);
     }
 
     private Membership change(final Operation operation, final int nodeId) {
