@@ -1,7 +1,5 @@
 package io.balsa.compare;
 
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -22,10 +20,6 @@ public final class Main {
     /** Runs the command and exits with its code. */
     public static void main(final String[] arguments) {
         Locale.setDefault(Locale.ROOT); // Format numbers in the same way on every machine.
-        if (System.getProperty("native.encoding", "").matches("ANSI_X3.4-1968|US-ASCII")) {
-            // Containers often have no locale. Java would then print a factor as "28? slower".
-            System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
-        }
         System.exit(run(commandLine(), arguments));
     }
 

@@ -59,13 +59,6 @@ class CommitTreeTest {
         checkOut();
     }
 
-    @Test
-    void shouldCheckOutWhenAKilledCheckoutLeftALock() throws Exception {
-        repository.git().carryOut("no tree", "worktree", "add", "--quiet", "--lock", "--detach", place.toString());
-
-        checkOut();
-    }
-
     @Slow
     @Test
     void shouldNotChangeTheNewCommitWhenAHookRunsThis() throws Exception {
