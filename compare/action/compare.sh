@@ -11,6 +11,14 @@ if [ "$GITHUB_EVENT_NAME" = pull_request_target ]; then
   exit 64
 fi
 
+# The image of a job in a container may lack a program.
+for program in git jq curl; do
+  command -v $program >/dev/null || { annotate error "a program is missing: name=$program; install it before actions/checkout" && exit 64; }
+done
+
+# In a container, the checkout belongs to another user, and git would refuse it. This job runs the programs in the checkout anyway.
+git() { command git -c 'safe.directory=*' "$@"; }
+
 # Each comparison of a pull request has its own comment and its own artifact. Other inputs do not count: an edit of them must replace the result.
 matrix=$(jq -Sc . <<<"$VERSUS_MATRIX")
 key=$(printf '%s\0' "${GITHUB_WORKFLOW:-}" "$VERSUS_NAME" "$matrix" | git hash-object --stdin | cut -c-12)
@@ -45,7 +53,8 @@ find_base() {
   esac
   base=${VERSUS_BASE:-$base}
   [ -n "$base" ] || refuse "this event has no base: found=$GITHUB_EVENT_NAME, expected=pull_request, merge_group or push; set the input base"
-  git rev-parse --git-dir >/dev/null 2>&1 || return 0 # Versus reports that.
+  git rev-parse --git-dir >/dev/null 2>"$work/error" ||
+    refuse "git cannot read the checkout: error=$(cat "$work/error"); run actions/checkout first, and install git before it"
   [ "$(git rev-parse --is-shallow-repository)" = false ] || fetch --unshallow origin HEAD
   local name=${base#origin/}
   has "$base" || { fetch -- origin "+refs/heads/$name:refs/remotes/origin/$name" 2>/dev/null && base=origin/$name; } ||

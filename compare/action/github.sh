@@ -60,10 +60,8 @@ write_comment() {
   # The token of a workflow has no user, and writes as a bot.
   if api GET user; then user=$(jq -r .login "$work/answer"); elif [ $? = $TRANSIENT ]; then return $TRANSIENT; fi
   list "$issues/$VERSUS_PULL/comments" || return
-  # Earlier versions of this action marked a comment with the name alone. Such a comment is taken over.
   id=$(jq -s --arg marker "$(head -n 1 "$work/comment")" --arg user "$user" '
-    map(select(.user.type == "Bot" or .user.login == $user))
-    | first((($marker, ($marker | sub(" \\w+ -->$"; " -->"))) as $start | .[] | select(.body | startswith($start))).id)' "$work/list")
+    first(.[] | select((.user.type == "Bot" or .user.login == $user) and (.body | startswith($marker))).id)' "$work/list")
   if [ -n "$id" ]; then request=(PATCH "$issues/comments/$id"); elif [ $# -gt 0 ]; then return 0; fi
   # GitHub limits a comment to 65,536 characters.
   jq -Rs '{body: (if length > 60000 then .[:60000] + "\n\nThe summary of the job has the rest." else . end)}' "$work/comment" >"$work/body"

@@ -68,6 +68,7 @@ class ActionTest {
             "github.event.pull_request.head.sha", "abc",
             "toJSON(matrix)", "null",
             "inputs.command", "sh ../versus"));
+    private final Map<String, String> variables = new HashMap<>();
     private String problems = "";
     private HttpServer github;
 
@@ -91,7 +92,6 @@ class ActionTest {
 
     @Test
     void shouldKeepOneCommentUpToDate() throws Exception {
-        comments.add("<!-- versus job -->\nof an earlier version");
         context.putAll(Map.of("inputs.arguments", "--margin=2", "inputs.benchmarks", "$(a) \"b\""));
 
         assertThat(run("0")).isZero();
@@ -222,6 +222,34 @@ class ActionTest {
     }
 
     @Test
+    void shouldFetchTheBaseWhenAnotherUserOwnsTheCheckout() throws Exception {
+        final String foreign = "GIT_TEST_ASSUME_DIFFERENT_OWNER";
+        shell("git -C checkout config remote.origin.uploadpack 'env -u " + foreign + " git upload-pack'");
+        variables.putAll(Map.of(foreign, "1", "GIT_CONFIG_GLOBAL", "/dev/null", "GIT_CONFIG_NOSYSTEM", "1"));
+        context.put("inputs.command", "env -u " + foreign + " sh ../versus");
+
+        assertThat(run("0")).isZero();
+        assertThat(comment()).contains("merge base: second");
+    }
+
+    @Test
+    void shouldSayWhyGitCannotReadTheCheckout() throws Exception {
+        shell("rm -rf checkout/.git");
+
+        assertThat(run("0")).isEqualTo(64);
+        assertThat(comment()).contains("INVALID", "not a git repository", "actions/checkout");
+    }
+
+    @Test
+    void shouldNameAProgramThatTheContainerLacks() throws Exception {
+        shell("for name in bash dirname mktemp git curl; do ln -s $(command -v $name) bin; done");
+        variables.put("PATH", folder.resolve("bin").toString());
+
+        assertThat(run("0")).isEqualTo(64);
+        assertThat(read("log")).contains("a program is missing: name=jq");
+    }
+
+    @Test
     void shouldRefuseTheEventThatChecksOutTheBase() throws Exception {
         context.put("github.event_name", "pull_request_target");
 
@@ -297,6 +325,7 @@ class ActionTest {
                 "GITHUB_STEP_SUMMARY",
                 Files.writeString(folder.resolve("summary"), "").toString()));
         environment.putAll(Map.of("RUNNER_TEMP", folder.toString(), "CODE", code, "PROBLEMS", problems));
+        environment.putAll(variables);
         return builder.directory(folder.resolve("checkout").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
@@ -345,8 +374,9 @@ class ActionTest {
 
     /** The first page is full of comments in which a person imitates the action. */
     private List<?> page(final boolean isFirst) {
-        final List<String> texts =
-                isFirst ? Collections.nCopies(100, "<!-- versus job -->") : new ArrayList<>(comments);
+        final List<String> texts = isFirst
+                ? Collections.nCopies(100, comments.isEmpty() ? "" : comments.get(0))
+                : new ArrayList<>(comments);
         return IntStream.range(0, texts.size())
                 .mapToObj(id -> Map.of(
                         "id",
