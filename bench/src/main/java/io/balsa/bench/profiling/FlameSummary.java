@@ -23,8 +23,13 @@ public final class FlameSummary {
     private static final Pattern KIND = Pattern.compile("_\\[\\w]$");
     /** Without access to the kernel's stacks, a sample in the kernel ends in the C library's function for the system call. */
     private static final Pattern KERNEL = Pattern.compile(
-            ".*_\\[k]|.*/libc[.-].*|_*(GI_+)?(libc_)?(p?(read|write)v?(64)?|(send|recv)(to|from|msg)?|epoll_\\w+|poll"
+            ".*_\\[k]|_*(GI_+)?(libc_|internal_)?(p?(read|write)v?(64)?|(send|recv)(to|from|msg)?|epoll_\\w+|poll"
                     + "|kevent|f?(data)?sync|msync|m(un)?map(64)?|madvise|fcntl|futex\\w*|pthread_cond_\\w+|psynch_\\w+|sched_yield|syscall\\w*|eventfd_\\w+)");
+
+    /** Without debug symbols, an inner function of the C library has the name of its file. It may make a system call, or only copy memory. */
+    private static final Pattern UNNAMED = Pattern.compile("(.*/)?(libc|libpthread|ld-musl)[.-].*");
+
+    private static final String IN_LIBRARY = "C library or kernel";
 
     private FlameSummary() {}
 
@@ -71,7 +76,8 @@ public final class FlameSummary {
                 + (service.isEmpty() ? "" : "|" + Pattern.quote(service.replace('.', '/')) + "[.$]"));
         final Map<String, Double> parts = shares(stacks.renamed(stack -> partOf(stack, machine)));
         final StringBuilder text =
-                new StringBuilder(Stream.of("kernel", "state machine", "Balsa", "JIT compiler", "other")
+                new StringBuilder(Stream.of("kernel", "state machine", "Balsa", "JIT compiler", IN_LIBRARY, "other")
+                        .filter(part -> !part.equals(IN_LIBRARY) || parts.containsKey(part))
                         .map(part -> part + " " + percent(parts.getOrDefault(part, 0.0)))
                         .collect(Collectors.joining(", ", title + ": ", "\n")));
         warnings.forEach(warning -> text.append("    ").append(warning).append('\n'));
@@ -81,7 +87,7 @@ public final class FlameSummary {
         return text.toString();
     }
 
-    /** Returns the methods whose own share has grown most from A to B, and those whose share has shrunk most. */
+    /** Returns the methods whose own share has grown most from the old build to the new one, and those whose share has shrunk most. */
     public static String difference(final Stacks stacksA, final Stacks stacksB, final ProfileEvent event) {
         final Map<String, Double> before = shares(code(stacksA, event).renamed(FlameSummary::methodOf));
         final Map<String, Double> after = shares(code(stacksB, event).renamed(FlameSummary::methodOf));
@@ -89,7 +95,8 @@ public final class FlameSummary {
         before.forEach((method, share) -> changes.merge(method, -share, Double::sum));
         final StringBuilder text = new StringBuilder();
         for (final int sign : new int[] {1, -1}) {
-            text.append(sign > 0 ? "gained" : "lost").append(" most, as a share of all samples of A and of B:\n");
+            text.append(sign > 0 ? "gained" : "lost")
+                    .append(" most, as a share of all samples of the old and of the new build:\n");
             largest(changes, sign)
                     .map(Map.Entry::getKey)
                     .forEach(method -> text.append("%10s -> %6s  %s\n"
@@ -109,18 +116,21 @@ public final class FlameSummary {
     }
 
     private static String partOf(final String stack, final Pattern machine) {
+        final String[] frames = stack.split(";", -1);
+        int named = frames.length - 1;
+        while (named > 0 && UNNAMED.matcher(frames[named]).matches()) {
+            named--;
+        }
         if (COMPILER.matcher(stack).find()) {
             return "JIT compiler";
-        } else if (isInKernel(stack)) {
+        } else if (KERNEL.matcher(frames[named]).matches()) {
             return "kernel";
+        } else if (UNNAMED.matcher(frames[frames.length - 1]).matches()) {
+            return IN_LIBRARY;
         } else if (machine.matcher(stack).find()) {
             return "state machine";
         }
         return stack.contains("io/balsa/") ? "Balsa" : "other";
-    }
-
-    private static boolean isInKernel(final String stack) {
-        return KERNEL.matcher(stack.substring(stack.lastIndexOf(';') + 1)).matches();
     }
 
     /** Returns the innermost Java method, which also answers for the native code that it calls. */

@@ -30,6 +30,20 @@ class FlameSummaryTest {
     }
 
     @Test
+    void shouldBlameTheKernelOnlyForAKnownSystemCall() throws IOException {
+        final Stacks stacks = Stacks.parse("""
+                io/balsa/Node.work_[j];Unsafe_SetMemory0;/usr/lib/x86_64-linux-gnu/libc.so.6 50
+                io/balsa/Node.work_[j];Unsafe_CopyMemory0;/lib/ld-musl-x86_64.so.1 10
+                io/balsa/Node.work_[j];write;/usr/lib/libc.so.6;/usr/lib/libc.so.6 20
+                io/balsa/Node.work_[j];/usr/lib/libc.so.6;futex_wait_[k] 5
+                /usr/lib/libc.so.6;io/balsa/Node.work_[j];__memset_avx2_unaligned_erms 15
+                """);
+
+        assertThat(FlameSummary.of("leader", stacks, ProfileEvent.CPU, "", List.of()))
+                .contains("kernel 25.0%, state", "Balsa 15.0%", "C library or kernel 60.0%");
+    }
+
+    @Test
     void shouldCountAnAllocationForItsMethod() throws IOException {
         final Stacks stacks = Stacks.parse("bank/Ledger.apply_[j];byte[]_[k] 3\nbank/Ledger.apply_[j];long[]_[i] 1");
 
