@@ -2,7 +2,6 @@ package io.balsa.compare.build;
 
 import io.balsa.compare.platform.Git;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,11 +18,13 @@ import java.util.stream.Collectors;
  * the local repository, and both builds would measure the same installed jar.
  */
 final class MavenReactor {
+    private static final Pom UNKNOWN = new Pom("", List.of(), List.of(), false);
+
     private MavenReactor() {}
 
     /** Returns a POM that has the project and its libraries as modules; empty if the project contains them all. */
     static Optional<Path> withLibraries(final Path project) throws IOException {
-        final Map<Path, String> poms = new TreeMap<>();
+        final Map<Path, Pom> poms = new TreeMap<>();
         final Git git = new Git(project);
         final String files =
                 git.ask("ls-files", "-z", "--recurse-submodules", ":/*pom.xml").orElse("")
@@ -34,17 +34,13 @@ final class MavenReactor {
         for (final String file : files.split("\0", -1)) {
             final Path pom = project.resolve(file).normalize();
             if (pom.endsWith("pom.xml") && !file.matches("(.*/)?src/(it|test|main)/.*") && Files.isRegularFile(pom)) {
-                poms.put(
-                        pom,
-                        without(
-                                "dependencyManagement|build|reporting|exclusions",
-                                new String(Files.readAllBytes(pom), StandardCharsets.UTF_8)
-                                        .replaceAll("(?s)<!--.*?-->", "")));
+                Pom.read(pom).ifPresent(content -> poms.put(pom, content));
             }
         }
         final List<Path> reached = new ArrayList<>(List.of(project.resolve("pom.xml")));
         for (int i = 0; i < reached.size(); i++) {
-            for (final String module : values("module", poms.getOrDefault(reached.get(i), ""))) {
+            for (final String module :
+                    poms.getOrDefault(reached.get(i), UNKNOWN).modules()) {
                 final Path pom = reached.get(i)
                         .resolveSibling(module)
                         .resolve(module.endsWith(".xml") ? "" : "pom.xml")
@@ -54,18 +50,19 @@ final class MavenReactor {
                 }
             }
         }
-        final Set<List<String>> built = reached.stream()
-                .map(pom -> name(poms.getOrDefault(pom, "")))
+        final Set<String> built = reached.stream()
+                .map(pom -> poms.getOrDefault(pom, UNKNOWN).name())
                 .collect(Collectors.toCollection(HashSet::new));
         final Path folder = project.resolve("target/versus");
         final StringBuilder libraries = new StringBuilder();
         for (int i = 0; i < reached.size(); i++) {
-            final List<String> needed = values("artifactId", poms.getOrDefault(reached.get(i), ""));
-            poms.forEach((pom, text) -> {
-                if (name(text).stream().anyMatch(needed::contains) && built.add(name(text))) {
+            final List<String> needed =
+                    poms.getOrDefault(reached.get(i), UNKNOWN).needs();
+            poms.forEach((pom, content) -> {
+                if (needed.contains(content.name()) && built.add(content.name())) {
                     reached.add(pom);
                     // A parent only passes its dependencies on. As a module, it would bring all its children.
-                    if (!values("packaging", text).contains("pom")) {
+                    if (!content.isParent()) {
                         libraries.append("<module><![CDATA[" + folder.relativize(pom) + "]]></module>");
                     }
                 }
@@ -78,21 +75,5 @@ final class MavenReactor {
                         "<project><modelVersion>4.0.0</modelVersion><groupId>versus</groupId><artifactId>reactor</artifactId><version>1</version>"
                                 + "<packaging>pom</packaging><modules>" + libraries
                                 + "<module>../..</module></modules></project>"));
-    }
-
-    private static List<String> name(final String pom) {
-        return values("artifactId", without("parent|dependencies|distributionManagement", pom));
-    }
-
-    private static String without(final String tags, final String xml) {
-        return xml.replaceAll("(?s)<(" + tags + ")>.*?</\\1>", "");
-    }
-
-    private static List<String> values(final String tag, final String xml) {
-        return Pattern.compile("<" + tag + ">([^<]*)<")
-                .matcher(xml)
-                .results()
-                .map(found -> found.group(1).strip())
-                .toList();
     }
 }

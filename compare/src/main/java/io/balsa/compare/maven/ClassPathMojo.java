@@ -23,6 +23,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.jspecify.annotations.Nullable;
 
 /** Describes how a module runs its benchmarks. The goal {@code compare} runs this goal automatically. */
@@ -31,8 +32,8 @@ public final class ClassPathMojo extends AbstractMojo {
     /** Name of the property that holds the path of the output file. */
     static final String FILE = Recipe.CLASS_PATH_FILE;
 
-    /** Matches a flag, apart from those for the class path. The value of a property is left out, because it may be a secret. */
-    private static final Pattern FLAG = Pattern.compile("(?<=[\\s>])-(?!cp\\b|classpath|jar\\b)[A-Za-z][^\\s<=]*");
+    /** Matches the start of a word that is a flag, apart from those for the class path. The value of a property may be a secret. */
+    private static final Pattern FLAG = Pattern.compile("^-(?!cp\\b|classpath|jar\\b)[A-Za-z][^=]*");
 
     private static final Object ONE_WRITER = new Object();
 
@@ -118,21 +119,32 @@ public final class ClassPathMojo extends AbstractMojo {
     /** Names a plugin and its flags, if it chooses a JDK or runs JMH. */
     private static Optional<String> forkSettings(final Plugin plugin) {
         final String name = plugin.getArtifactId();
-        final String settings = plugin.getConfiguration()
-                + plugin.getExecutions().stream()
-                        .map(PluginExecution::getConfiguration)
-                        .toList()
-                        .toString();
+        final List<String> words = Stream.concat(
+                        Stream.ofNullable(plugin.getConfiguration()),
+                        plugin.getExecutions().stream().map(PluginExecution::getConfiguration))
+                .filter(Xpp3Dom.class::isInstance)
+                .flatMap(configuration -> words((Xpp3Dom) configuration))
+                .toList();
         final boolean configuresForks = name.matches(".*jmh.*|maven-toolchains-plugin")
                 || (name.matches("exec-maven-plugin|maven-antrun-plugin")
-                        && settings.matches("(?is).*(jmh|benchmark).*"));
-        final List<String> flags = FLAG.matcher(settings)
-                .results()
+                        && words.stream().anyMatch(word -> word.matches("(?i).*(jmh|benchmark).*")));
+        final List<String> flags = words.stream()
+                .flatMap(word -> FLAG.matcher(word).results())
                 .map(MatchResult::group)
                 .distinct()
                 .toList();
         return configuresForks
                 ? Optional.of(flags.isEmpty() ? name : name + " (" + String.join(" ", flags) + ")")
                 : Optional.empty();
+    }
+
+    /** Returns the words in the text and the attributes of an element, and of all elements within it. */
+    private static Stream<String> words(final Xpp3Dom element) {
+        return Stream.concat(
+                Stream.concat(
+                                Stream.ofNullable(element.getValue()),
+                                Stream.of(element.getAttributeNames()).map(element::getAttribute))
+                        .flatMap(text -> Stream.of(text.split("\\s+", -1))),
+                Stream.of(element.getChildren()).flatMap(ClassPathMojo::words));
     }
 }
