@@ -41,6 +41,7 @@ final class BuildProcess {
                 .directory(project.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
+        MavenConfig.removeFrom(builder.environment());
         builder.environment().putAll(variables);
         final Process process = builder.start();
         process.getOutputStream().close();

@@ -1,6 +1,5 @@
 package io.balsa.compare.build;
 
-import io.balsa.compare.platform.ForeignText;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Offers the jar of this program to Maven as its plugin, without installing it. A small extension of Maven finds it there. */
@@ -26,36 +24,27 @@ public final class OwnPlugin {
     private static final String READER = "io.balsa.compare.maven.PluginReader";
 
     private static final String EXTENSIONS = "maven.ext.class.path=";
-    private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|[^\\s\"]+)+");
 
     private OwnPlugin() {}
 
     /** Returns the user's own class path of extensions. Each source overrules those before it, as in Maven. */
     static Optional<String> extensionsOf(
             final Path project, final Map<String, String> environment, final List<String> options) throws IOException {
-        final Path folder = Stream.iterate(project.toAbsolutePath(), Objects::nonNull, Path::getParent)
-                .map(parent -> parent.resolve(".mvn"))
-                .filter(Files::isDirectory)
+        final Path base = Stream.iterate(project.toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .filter(parent -> Files.isDirectory(parent.resolve(".mvn")))
                 .findFirst()
-                .orElse(project.resolve(".mvn"));
-        final String settings = String.join(
-                " ",
-                textOf(folder.resolve("jvm.config")),
-                environment.getOrDefault("MAVEN_OPTS", ""),
-                textOf(folder.resolve("maven.config")),
-                environment.getOrDefault("MAVEN_ARGS", ""));
-        return Stream.concat(
-                        WORD.matcher(settings).results().map(word -> word.group()
-                                .replace("\"", "")),
-                        options.stream())
+                .orElse(project);
+        return Stream.of(
+                        MavenConfig.read(base, "jvm.config"),
+                        MavenConfig.words(environment.getOrDefault("MAVEN_OPTS", "")),
+                        MavenConfig.read(base, "maven.config"),
+                        MavenConfig.words(environment.getOrDefault("MAVEN_ARGS", "")),
+                        options)
+                .flatMap(List::stream)
                 .map(word -> word.replaceFirst("^(-D|--define=)", ""))
                 .filter(word -> word.startsWith(EXTENSIONS))
                 .map(word -> word.substring(EXTENSIONS.length()))
                 .reduce((earlier, later) -> later);
-    }
-
-    private static String textOf(final Path file) throws IOException {
-        return Files.isRegularFile(file) ? ForeignText.read(file).replaceAll("(?m)^#.*", "") : "";
     }
 
     /** Writes the extension into a folder, and returns Maven's flags for it. They must follow the user's options. */

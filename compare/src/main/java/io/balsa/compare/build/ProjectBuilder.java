@@ -82,7 +82,7 @@ public final class ProjectBuilder {
 
         try (CommitTree tree = copying(() -> CommitTree.ofWorkTree(
                 top, Files.createDirectories(trees).toAbsolutePath().resolve(folder)))) {
-            copy(SourceFiles.ignoredResources(top), tree);
+            copy(ignoredInputs(), tree);
             return keep(name, tree.path(), project(tree), "this work tree", commit, dirty);
         } catch (final IOException e) {
             progress.accept(
@@ -104,7 +104,7 @@ public final class ProjectBuilder {
     public Build commit(final Commits.Base base) throws IOException, InterruptedException {
         final String commit = base.commit();
         final String label = base.label();
-        final List<Path> resources = SourceFiles.ignoredResources(top);
+        final List<Path> resources = ignoredInputs();
         final String name = commit
                 + recipe.suffix(resources.stream()
                         .map(file -> top.resolve(file).toFile())
@@ -127,6 +127,13 @@ public final class ProjectBuilder {
             return keep(
                     name, tree.path(), Files.exists(project(tree)) ? project(tree) : tree.path(), label, commit, false);
         }
+    }
+
+    /** Returns the files that git ignores, and that all builds get. */
+    private List<Path> ignoredInputs() throws IOException {
+        final List<Path> files = new ArrayList<>(SourceFiles.ignoredResources(top));
+        files.addAll(BuildFolder.ignoredConfiguration(root.toRealPath(), top.toRealPath()));
+        return files;
     }
 
     private <T> T copying(final Interruption.Work<T> work) throws IOException, InterruptedException {
@@ -157,13 +164,14 @@ public final class ProjectBuilder {
         try {
             final FileTime start = Files.getLastModifiedTime(scratch);
             final List<BenchmarkModule> modules = new ArrayList<>();
-            for (final BenchmarkModule module : recipe.build(project, scratch, progress)) {
+            final Path real = tree.toRealPath();
+            final BuildFolder place = new BuildFolder(root.toRealPath(), top.toRealPath(), real, project.toRealPath());
+            for (final BenchmarkModule module : recipe.build(place, scratch, progress)) {
                 // The tree moves after the build. Until a run places it, paths in settings lead to the work tree.
                 final Path folder = project.resolve(module.folder())
                         .toFile()
                         .getCanonicalFile()
                         .toPath();
-                final Path real = tree.toRealPath();
                 modules.add(module.with(
                                 BenchmarkModule.FOLDER,
                                 List.of((folder.startsWith(real) ? real.relativize(folder) : folder).toString()))

@@ -32,7 +32,7 @@ public final class Recipe {
 
     @FunctionalInterface
     private interface Steps {
-        List<BenchmarkModule> build(Path project, Path scratch, BuildProcess process)
+        List<BenchmarkModule> build(BuildFolder folder, Path scratch, BuildProcess process)
                 throws IOException, InterruptedException;
     }
 
@@ -58,17 +58,21 @@ public final class Recipe {
      * @param version the version of this plugin
      */
     public static Recipe ofMaven(final List<String> maven, final String version) {
-        return ofMaven(maven, version, (project, scratch) -> maven);
+        return ofMaven(
+                maven, version, (project, options, scratch) -> Stream.concat(Stream.of(maven.get(0)), options.stream())
+                        .toList());
     }
 
     /** Returns the recipe for a Maven project if Maven has not started this program. It uses the project's wrapper, and supplies the plugin. */
     public static Recipe ofOwnMaven(final List<String> options, final String version) {
         final String maven = OperatingSystem.CURRENT.maven();
         return ofMaven(
-                Stream.concat(Stream.of(maven), options.stream()).toList(), version, (project, scratch) -> Stream.of(
+                Stream.concat(Stream.of(maven), options.stream()).toList(),
+                version,
+                (project, words, scratch) -> Stream.of(
                                 List.of(wrapperOr(maven, project)),
-                                options,
-                                OwnPlugin.flags(project, options, scratch, version))
+                                words,
+                                OwnPlugin.flags(project, words, scratch, version))
                         .flatMap(List::stream)
                         .toList());
     }
@@ -86,7 +90,7 @@ public final class Recipe {
     /** Finds the first words of a command. */
     @FunctionalInterface
     private interface Launcher {
-        List<String> in(Path project, Path scratch) throws IOException;
+        List<String> in(Path project, List<String> options, Path scratch) throws IOException;
     }
 
     private static Recipe ofMaven(final List<String> maven, final String version, final Launcher launcher) {
@@ -95,8 +99,10 @@ public final class Recipe {
                 .filter(word -> !word.matches("-o|-Dversus\\..*"))
                 .sorted()
                 .toList();
-        return new Recipe(List.of("package", choices.toString()), (project, scratch, process) -> {
-            final List<String> command = new ArrayList<>(launcher.in(project, scratch));
+        return new Recipe(List.of("package", choices.toString()), (folder, scratch, process) -> {
+            final Path project = folder.project();
+            final List<String> command =
+                    new ArrayList<>(launcher.in(project, folder.translate(maven.subList(1, maven.size())), scratch));
             if (maven.stream().noneMatch(word -> word.matches("-pl|-f|--(projects|file).*"))) {
                 MavenReactor.withLibraries(project).ifPresent(pom -> command.addAll(List.of("-f", pom.toString())));
             }
@@ -112,13 +118,14 @@ public final class Recipe {
 
     /** Returns the recipe for a Gradle project. It uses the project's wrapper, if there is one. */
     public static Recipe ofGradle(final List<String> options) {
-        return new Recipe(List.of("gradle", options.toString()), (project, scratch, process) -> {
+        return new Recipe(List.of("gradle", options.toString()), (folder, scratch, process) -> {
             final Path script = scratch.resolve("versus.gradle");
             try (InputStream text = Objects.requireNonNull(Recipe.class.getResourceAsStream("versus.gradle"))) {
                 Files.copy(text, script);
             }
-            final List<String> command = new ArrayList<>(List.of(wrapperOr(OperatingSystem.CURRENT.gradle(), project)));
-            command.addAll(options);
+            final List<String> command =
+                    new ArrayList<>(List.of(wrapperOr(OperatingSystem.CURRENT.gradle(), folder.project())));
+            command.addAll(folder.translate(options));
             // A daemon would go on compiling itself beside the forks.
             command.addAll(List.of(
                     "--console=plain",
@@ -138,7 +145,8 @@ public final class Recipe {
      */
     public static Recipe ofJar(final List<String> command, final String jar) {
         final PathMatcher pattern = Path.of("").getFileSystem().getPathMatcher("glob:" + jar.replaceFirst("^\\./", ""));
-        return new Recipe(List.of(String.join(" ", command), jar), (project, scratch, process) -> {
+        return new Recipe(List.of(String.join(" ", command), jar), (folder, scratch, process) -> {
+            final Path project = folder.project();
             final long startMs = Files.getLastModifiedTime(scratch).toMillis();
             try {
                 process.run(command, withoutJmh(scratch));
@@ -181,9 +189,10 @@ public final class Recipe {
     }
 
     /** Builds a project, and returns its modules. The scratch folder must be new. */
-    List<BenchmarkModule> build(final Path project, final Path scratch, final Consumer<String> progress)
+    List<BenchmarkModule> build(final BuildFolder folder, final Path scratch, final Consumer<String> progress)
             throws IOException, InterruptedException {
-        return steps.build(project, scratch, new BuildProcess(project, scratch.resolve("build.log"), progress));
+        folder.isolate();
+        return steps.build(folder, scratch, new BuildProcess(folder.project(), scratch.resolve("build.log"), progress));
     }
 
     private static List<BenchmarkModule> modules(

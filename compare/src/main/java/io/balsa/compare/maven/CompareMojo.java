@@ -7,7 +7,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** Compares this work tree with another commit or a kept build. Fails the build if this work tree is slower. With only {@code benchmarks}, measures this work tree. */
+/** Compares this work tree with another commit or a kept build. Fails the build unless the result is PASS. With only {@code benchmarks}, measures this work tree. */
 @Mojo(name = "compare", aggregator = true)
 public final class CompareMojo extends ProjectMojo {
     /** Branch, tag or commit to compare with. A branch stands for its merge base. */
@@ -62,8 +62,16 @@ public final class CompareMojo extends ProjectMojo {
     @Parameter(property = "versus.newJvmArgs")
     private @Nullable String newJvmArgs;
 
+    /** What the result CANNOT TELL does: fail or warn. */
+    @Parameter(property = "versus.cannotTell", defaultValue = "fail")
+    private String cannotTell = "fail";
+
     @Override
     void run() throws IOException, InterruptedException, MojoFailureException {
+        final String doubt = typedOr("versus.cannotTell", cannotTell);
+        if (!doubt.matches("fail|warn")) {
+            throw new IllegalArgumentException("--cannot-tell: found=" + doubt + ", expected=fail or warn");
+        }
         option("base", base);
         option("baseline", baseline);
         option("save", save);
@@ -82,7 +90,11 @@ public final class CompareMojo extends ProjectMojo {
             throw new MojoFailureException(standing + ", see above");
         }
         if (standing == Standing.CANNOT_TELL) {
-            getLog().warn("CANNOT TELL whether this work tree is slower, see above");
+            final String message = "CANNOT TELL whether this work tree is slower, see above";
+            if (doubt.equals("fail")) {
+                throw new MojoFailureException(message + "; to accept this result, use -Dversus.cannotTell=warn");
+            }
+            getLog().warn(message);
         }
     }
 }

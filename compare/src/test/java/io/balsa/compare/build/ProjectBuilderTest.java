@@ -185,14 +185,18 @@ class ProjectBuilderTest {
     }
 
     @Test
-    void shouldFindALibraryWhosePomIsNotCommitted() throws Exception {
-        final Path project = Files.createDirectory(repository.path().resolve("jmh"));
-        Files.writeString(
-                project.resolve("pom.xml"),
-                "<artifactId>jmh</artifactId><dependencies><artifactId>lib</artifactId></dependencies>");
-        Files.writeString(repository.path().resolve("pom.xml"), "<artifactId>lib</artifactId>");
+    void shouldGiveACommitOnlyTheConfigurationThatGitIgnores() throws Exception {
+        Files.createDirectory(repository.path().resolve(".mvn"));
+        for (final String file : List.of(".mvn/maven.config", ".mvn/jvm.config", "gradle.properties")) {
+            Files.writeString(repository.path().resolve(file), "new");
+        }
+        Files.writeString(repository.path().resolve(".gitignore"), "jvm.config\ngradle.properties\n");
 
-        assertThat(MavenReactor.withLibraries(project)).isPresent();
+        final Path kept = BuildStore.onlyJar(build());
+
+        assertThat(kept.resolve(".mvn/jvm.config")).hasContent("new");
+        assertThat(kept.resolve("gradle.properties")).hasContent("new");
+        assertThat(kept.resolve(".mvn/maven.config")).doesNotExist();
     }
 
     private Build here(final String script) throws IOException, InterruptedException {
