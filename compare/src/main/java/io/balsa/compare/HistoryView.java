@@ -123,7 +123,8 @@ public final class HistoryView {
                 one.subject(),
                 one.dirty(),
                 one.figures(),
-                one.against());
+                one.against(),
+                one.lineage());
     }
 
     private static List<HistoryRecord> on(final String machine, final List<HistoryRecord> records) {

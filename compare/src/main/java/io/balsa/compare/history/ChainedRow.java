@@ -1,12 +1,14 @@
 package io.balsa.compare.history;
 
 import io.balsa.compare.history.CommitChain.Effect;
+import io.balsa.compare.verdict.Quantity;
 import io.balsa.compare.verdict.Question;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
@@ -45,10 +47,10 @@ record ChainedRow(List<Point> points, List<Step> steps) {
     /**
      * Creates the row of a figure.
      *
-     * @param question provides the margin, which a change must exceed to matter
+     * @param quantity what the figure measures
      * @param measured at least one point, in the order of the commits
      */
-    static ChainedRow of(final Question question, final List<Point> measured, final Ancestry ancestry) {
+    static ChainedRow of(final Quantity quantity, final List<Point> measured, final Ancestry ancestry) {
         final CommitChain chain = CommitChain.of(measured);
         final Map<String, Point> latest = new LinkedHashMap<>();
         for (final Point point : measured) {
@@ -60,19 +62,23 @@ record ChainedRow(List<Point> points, List<Step> steps) {
         final List<Step> steps = new ArrayList<>();
         for (int i = 0; i < commits.size(); i++) {
             final Map<String, Effect> others = chain.allAgainst(CommitChain.nameOf(commits.get(i)));
-            points.add(new Point(
-                    commits.get(i).record(),
-                    onTheLatestMachine(commits.get(i), commits, others),
-                    i == 0 || others.containsKey(CommitChain.nameOf(commits.get(i - 1)))));
-            for (int from = i - 1; from >= 0; from--) {
-                final Effect earlier = others.get(CommitChain.nameOf(commits.get(from)));
-                if (earlier != null
-                        && ancestry.mayPrecede(
-                                commits.get(from).record().commit(),
-                                commits.get(i).record().commit())) {
-                    steps.add(step(from, i, earlier, question));
-                    break;
-                }
+            final Point point = commits.get(i);
+            int from = i - 1;
+            while (from >= 0
+                    && !(others.containsKey(CommitChain.nameOf(commits.get(from)))
+                            && ancestry.precedes(
+                                    commits.get(from).record().commit(),
+                                    point.record().commit()))) {
+                from--;
+            }
+            points.add(new Point(point.record(), onTheLatestMachine(point, commits, others), from == i - 1));
+            if (from >= 0) {
+                final Effect earlier = Objects.requireNonNull(others.get(CommitChain.nameOf(commits.get(from))));
+                final boolean matters = Math.abs(earlier.effect())
+                                > quantity.ask(Question.DEFAULT).margin()
+                        && (!(quantity instanceof AllocatedBytes)
+                                || AllocatedBytes.differ(points.get(from), points.get(i)));
+                steps.add(new Step(from, i, p(earlier), matters));
             }
         }
         return new ChainedRow(List.copyOf(points), List.copyOf(steps));
@@ -90,10 +96,8 @@ record ChainedRow(List<Point> points, List<Step> steps) {
         return point.figure().atLog(latest.figure().log() - effect.effect());
     }
 
-    private static Step step(final int from, final int to, final Effect earlier, final Question question) {
-        final double size = Math.abs(earlier.effect());
-        final double errors = HALF_WIDTH * size / Math.max(LEAST_HALF_WIDTH, earlier.halfWidth());
-        return new Step(
-                from, to, 2 * NormalDistribution.of(0, 1).survivalProbability(errors), size > question.margin());
+    private static double p(final Effect effect) {
+        final double errors = HALF_WIDTH * Math.abs(effect.effect()) / Math.max(LEAST_HALF_WIDTH, effect.halfWidth());
+        return 2 * NormalDistribution.of(0, 1).survivalProbability(errors);
     }
 }

@@ -23,6 +23,9 @@ import java.util.PriorityQueue;
  * join two commits, the chain with the narrowest confidence interval is used.
  */
 final class CommitChain {
+    /** If a comparison has found no change, its interval reaches this many times its effect to each side. The effect then proves nothing. */
+    private static final double UNPROVEN_WIDTH = 2;
+
     /** The comparisons of each commit. */
     private final Map<String, List<Link>> links = new HashMap<>();
 
@@ -56,10 +59,13 @@ final class CommitChain {
                     ? null
                     : against.effects().get(point.figure().metric());
             if (against != null && estimate != null) {
+                final double doubt = against.unproven().contains(point.figure().metric())
+                        ? UNPROVEN_WIDTH * Math.abs(estimate.effect())
+                        : 0;
                 chain.add(
                         against.commit(),
                         nameOf(point),
-                        new Effect(estimate.effect(), (estimate.high() - estimate.low()) / 2));
+                        new Effect(estimate.effect(), Math.max(doubt, (estimate.high() - estimate.low()) / 2)));
             }
         }
         return chain;

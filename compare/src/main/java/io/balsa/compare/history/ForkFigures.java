@@ -1,8 +1,10 @@
 package io.balsa.compare.history;
 
+import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.fork.ScoreUnit;
 import io.balsa.compare.history.Figure.Better;
+import io.balsa.compare.history.HistoryRecord.Against;
 import io.balsa.compare.verdict.Estimate;
 import io.balsa.compare.verdict.ForkLatencies;
 import io.balsa.compare.verdict.ForkPairs;
@@ -53,12 +55,14 @@ public final class ForkFigures {
                 : Optional.empty();
     }
 
-    /** Returns how much arm B differs from arm A, keyed by the name of the figure. The forks must have run alternately. */
-    public static Map<String, Estimate> effects(final List<ForkRecord> forks, final String armA, final String armB) {
+    /** Returns how much the new build differs from the old one in each figure. The forks must have run alternately. */
+    static Against against(final ComparisonRecord found, final List<ForkRecord> forks) {
         final Map<String, Estimate> effects = new LinkedHashMap<>();
+        final List<String> unproven = new ArrayList<>();
         final boolean areStarts = Starts.areIn(forks);
         final int fewest = areStarts ? Starts.FEWEST_PAIRS : StoppingRule.FORKS.fewestPairs();
-        for (final ForkPairs pairs : ForkPairs.of(forks, armA, armB)) {
+        for (final ForkPairs pairs :
+                ForkPairs.of(forks, found.armA().name(), found.armB().name())) {
             if (pairs.armA().size() < fewest) {
                 continue;
             }
@@ -66,13 +70,30 @@ public final class ForkFigures {
                     ? List.of(LoadFigure.values())
                     : quantities(pairs.armB().get(0).scoreUnit())) {
                 if (quantity.isIn(pairs.armA()) && quantity.isIn(pairs.armB())) {
-                    effects.put(
-                            PREFIX + pairs.key() + "." + quantity.figure(),
-                            quantity.paired(pairs, Question.CONFIDENCE));
+                    final String metric = PREFIX + pairs.key() + "." + quantity.figure();
+                    effects.put(metric, quantity.paired(pairs, Question.CONFIDENCE));
+                    if (!hasChanged(found, pairs.key(), quantity)) {
+                        unproven.add(metric);
+                    }
                 }
             }
         }
-        return effects;
+        return new Against(found.armA().environment().commit(), effects, unproven);
+    }
+
+    /** Returns whether the comparison has found a change. It judges the processor time only of code that never waits. */
+    private static boolean hasChanged(final ComparisonRecord found, final String key, final Quantity quantity) {
+        if (quantity instanceof AllocatedBytes) {
+            return found.allocations().stream()
+                    .anyMatch(one -> one.key().equals(key) && one.outcome().isChange());
+        }
+        final String judged = quantity instanceof LoadFigure figure
+                ? figure.keyIn(key)
+                : quantity instanceof Percentile ? key + " " + quantity : key;
+        return found.verdicts().stream()
+                .anyMatch(verdict -> verdict.key().equals(judged)
+                        && verdict.outcome().isChange()
+                        && (quantity != Metric.PROCESSOR_TIME || verdict.metric() == Metric.PROCESSOR_TIME));
     }
 
     /** Returns the figures of each benchmark. Failed forks are ignored. */

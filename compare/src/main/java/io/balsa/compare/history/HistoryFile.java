@@ -135,10 +135,12 @@ public final class HistoryFile {
                 .toList();
     }
 
-    /** Adds the field {@code against} to lines that an earlier version of this program wrote without it. */
+    /** Adds the fields that old lines lack. */
     private static void fillIn(final ObjectNode line) {
-        if (!line.has("against")) {
-            line.putNull("against");
+        line.putIfAbsent("against", line.nullNode());
+        line.putIfAbsent("lineage", line.nullNode());
+        if (line.get("against") instanceof ObjectNode against) {
+            against.putIfAbsent("unproven", line.arrayNode());
         }
     }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param figures all measured figures
  * @param against the other commit in the same comparison; {@code null} if there was none, or if an earlier version of this program wrote
  *     the line
+ * @param lineage the commits before this one; {@code null} if git did not know the commit, or in old lines
  */
 public record HistoryRecord(
         int schemaVersion,
@@ -37,7 +38,8 @@ public record HistoryRecord(
         String subject,
         boolean dirty,
         List<Figure> figures,
-        @Nullable Against against) {
+        @Nullable Against against,
+        @Nullable Lineage lineage) {
     /** The version of this format. */
     public static final int SCHEMA_VERSION = 1;
 
@@ -57,15 +59,24 @@ public record HistoryRecord(
      * @param commit full hash of the other commit
      * @param effects differences between the two commits, keyed by the name of the metric. Allocated bytes are compared with one byte added
      *     to both
+     * @param unproven the metrics in which the comparison has found no change; empty in old lines
      */
-    public record Against(String commit, Map<String, Estimate> effects) {}
+    public record Against(String commit, Map<String, Estimate> effects, List<String> unproven) {}
+
+    /**
+     * The place of a commit among the others. A clone can lack the commit later, as after a rebase.
+     *
+     * @param parents full hashes
+     * @param ancestors the commit with which this one was compared, if it is an ancestor, and the latest commits since then
+     */
+    public record Lineage(List<String> parents, List<String> ancestors) {}
 
     /** Returns the first seven digits of the commit. */
     public String commit7() {
         return commit.length() > 7 ? commit.substring(0, 7) : commit;
     }
 
-    /** Returns the commit time, by which commits are sorted. If the commit time is unknown, returns the time of the measurement. */
+    /** Returns the commit time, which sorts commits if none is an ancestor of the other. If the commit time is unknown, returns the time of the measurement. */
     String orderedBy() {
         return Character.isDigit(committedAt.charAt(0)) ? committedAt : measuredAt;
     }

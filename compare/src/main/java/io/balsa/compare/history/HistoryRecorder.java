@@ -7,6 +7,7 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.history.HistoryRecord.Against;
 import io.balsa.compare.history.HistoryRecord.Kind;
+import io.balsa.compare.history.HistoryRecord.Lineage;
 import io.balsa.compare.platform.Git;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds the results of runs, baselines and comparisons to the history. The caller must check that the results are valid. */
 public final class HistoryRecorder {
+    /** Limits the length of a line. */
+    private static final int MOST_ANCESTORS = 200;
+
     private final Path home;
     private final Path results;
     private final HistoryFile file;
@@ -99,10 +103,7 @@ public final class HistoryRecorder {
                         || found.kind() == ComparisonRecord.Kind.BASELINE
                         || other.commit().equals(found.armB().environment().commit())
                 ? null
-                : new Against(
-                        other.commit(),
-                        ForkFigures.effects(
-                                forks, found.armA().name(), found.armB().name()));
+                : ForkFigures.against(found, forks);
     }
 
     /** Adds one measurement, and returns the history file. {@link HistoryRecord} describes the arguments. */
@@ -128,7 +129,8 @@ public final class HistoryRecorder {
                 show(environment.commit(), "%s").orElse(Environment.UNKNOWN),
                 environment.dirty(),
                 figures,
-                against));
+                against,
+                lineage(environment.commit(), against)));
         return file.path();
     }
 
@@ -143,6 +145,32 @@ public final class HistoryRecorder {
         final Path all = results.toRealPath();
         final Path name = real.startsWith(all) ? all.relativize(real) : real.getFileName();
         return name.toString().replace('\\', '/');
+    }
+
+    /** In a shallow clone, only the text of a commit still names its parents. */
+    private @Nullable Lineage lineage(final String commit, final @Nullable Against against) {
+        final Git git = new Git(home);
+        final List<String> ancestors = new ArrayList<>();
+        if (against != null
+                && git.ask("merge-base", "--is-ancestor", against.commit(), commit)
+                        .isPresent()) {
+            ancestors.add(against.commit());
+            git.ask(
+                            "rev-list",
+                            "--first-parent",
+                            "--skip=1",
+                            "--max-count=" + MOST_ANCESTORS,
+                            against.commit() + ".." + commit)
+                    .ifPresent(commits -> ancestors.addAll(commits.lines().toList()));
+        }
+        return git.ask("cat-file", "commit", commit)
+                .map(text -> text.lines()
+                        .takeWhile(line -> !line.isEmpty())
+                        .filter(line -> line.startsWith("parent "))
+                        .map(line -> line.substring("parent ".length()))
+                        .toList())
+                .map(parents -> new Lineage(parents, ancestors))
+                .orElse(null);
     }
 
     private String committedAt(final String commit) {

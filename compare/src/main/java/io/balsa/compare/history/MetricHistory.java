@@ -4,7 +4,6 @@ import io.balsa.compare.history.ChainedRow.Step;
 import io.balsa.compare.history.Figure.Better;
 import io.balsa.compare.verdict.ChangePoints;
 import io.balsa.compare.verdict.Holm;
-import io.balsa.compare.verdict.Question;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -92,16 +91,15 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
      *
      * @param records measurements, in any order
      * @param wanted selects metrics by name
-     * @param ancestry the order of the commits; a commit is compared only with its ancestors
+     * @param known what the repository knows about the order of the commits; a commit is compared only with its ancestors
      * @return the rows, sorted by machine and then by the order in which the metrics first appear
      */
     public static List<MetricHistory> of(
-            final List<HistoryRecord> records, final Predicate<String> wanted, final Ancestry ancestry) {
-        final Comparator<HistoryRecord> order = Comparator.comparing(HistoryRecord::orderedBy)
-                .thenComparingInt(record -> ancestry.depth(record.commit()))
-                .thenComparing(HistoryRecord::measuredAt);
+            final List<HistoryRecord> records, final Predicate<String> wanted, final Ancestry known) {
+        final Ancestry ancestry = known.with(records);
         final Map<Key, List<Point>> rows = new LinkedHashMap<>();
-        for (final HistoryRecord record : records.stream().sorted(order).toList()) {
+        for (final HistoryRecord record :
+                records.stream().sorted(ancestry.order()).toList()) {
             for (final Figure figure : record.figures()) {
                 if (wanted.test(figure.metric())) {
                     rows.computeIfAbsent(Key.of(record, figure), none -> new ArrayList<>())
@@ -111,8 +109,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
         }
         final Map<Key, ChainedRow> chained = new LinkedHashMap<>();
         rows.forEach((key, points) -> ForkFigures.quantityOf(key.metric(), key.unit())
-                .ifPresent(
-                        quantity -> chained.put(key, ChainedRow.of(quantity.ask(Question.DEFAULT), points, ancestry))));
+                .ifPresent(quantity -> chained.put(key, ChainedRow.of(quantity, points, ancestry))));
         final Set<Step> certain = certain(chained.values());
         return rows.entrySet().stream()
                 .sorted(Comparator.comparing(row -> row.getKey().fingerprint()))
@@ -145,7 +142,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
                 .map(step -> {
                     final Point from = row.points().get(step.from());
                     final Point to = row.points().get(step.to());
-                    final boolean isNext = ancestry.mayBeParent(
+                    final boolean isNext = ancestry.isParent(
                             from.record().commit(), to.record().commit());
                     return new Change(
                             step.to(),

@@ -14,7 +14,7 @@
  * <p><b>Finding the commit.</b> The speed of a machine differs from day to day. So a commit is blamed for a change only if it was compared
  * directly with another commit. {@link io.balsa.compare.history.CommitChain} links the results of these comparisons. Such direct
  * comparisons do not depend on changes in the machine's speed. A commit is blamed only if the change exceeds the margin, in either
- * direction. A comparison ignores changes below this margin. The change must also be significant after Holm's adjustment over all figures.
+ * direction. A difference that its own comparison did not call a change proves nothing here either. The change must also be significant after Holm's adjustment over all figures.
  * If the code did not change, the probability that any commit is blamed is at most 5%. {@code BlameTest} checks this. A commit is compared
  * only with its ancestors, never with another branch ({@link io.balsa.compare.history.Ancestry}).
  *

@@ -2,6 +2,8 @@ package io.balsa.compare.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.SampleEnvironment;
 import io.balsa.compare.history.Figure.Better;
 import io.balsa.compare.history.HistoryRecord.Against;
 import io.balsa.compare.history.HistoryRecord.Kind;
@@ -27,6 +29,7 @@ class AncestryTest {
     private final List<HistoryRecord> records = new ArrayList<>();
     private SampleRepository repository;
     private String base;
+    private Instant committedAt = START;
 
     @BeforeEach
     void create(@TempDir final Path folder) throws IOException, InterruptedException {
@@ -83,6 +86,57 @@ class AncestryTest {
                                 .doesNotContain(".."));
     }
 
+    @Test
+    void shouldSortAChildAfterItsParentWhenItsClockWasBehind() throws Exception {
+        final String slow = repository.commit("slow");
+        add(base, 100, null);
+        committedAt = START.minusSeconds(3600);
+        add(slow, 200, against(2));
+
+        assertThat(blamed()).containsExactly(slow);
+    }
+
+    @Test
+    void shouldRelateOnlyComparedCommitsWhenTheCloneLacksThoseOfOldLines() {
+        base = "a".repeat(40);
+        compare("b".repeat(40), 4);
+        compare("c".repeat(40), 1);
+
+        assertThat(blamed()).containsExactly("b".repeat(40));
+        assertThat(history().changes().get(0).rangeStart()).isEqualTo("aaaaaaa");
+        assertThat(history().points()).extracting(Point::isJoined).containsExactly(true, true, false);
+    }
+
+    @Test
+    void shouldKeepTheOrderWhenTheCloneHasLostTheCommits(@TempDir final Path results) throws Exception {
+        final String before = repository.commit("before");
+        final String slow = repository.commit("slow");
+        repository.commit("unmeasured");
+        final String after = repository.commit("after");
+        repository.git().carryOut("no branch", "checkout", "--quiet", "--detach", base);
+        final String other = repository.commit("other");
+        for (final String commit : List.of(after, slow, other, before)) {
+            compare(commit, commit.equals(after) || commit.equals(slow) ? 2 : 1);
+        }
+        final HistoryRecorder recorder = new HistoryRecorder(repository.path(), results);
+        for (final HistoryRecord one : records) {
+            final Environment environment =
+                    SampleEnvironment.of("AMD EPYC", "17").of(one.commit(), List.of(), false);
+            recorder.append(one.kind(), results, one.measuredAt(), null, environment, one.figures(), one.against());
+        }
+
+        final MetricHistory history = MetricHistory.of(new HistoryFile(results).read(), TIME::equals, Ancestry.UNKNOWN)
+                .get(0);
+
+        assertThat(history.points())
+                .extracting(point -> point.record().commit())
+                .containsSubsequence(base, before, slow, after);
+        assertThat(history.changes()).singleElement().satisfies(change -> {
+            assertThat(history.points().get(change.at()).record().commit()).isEqualTo(slow);
+            assertThat(change.rangeStart()).isNull();
+        });
+    }
+
     private MetricHistory history() {
         return MetricHistory.of(records, TIME::equals, Ancestry.of(repository.git(), records))
                 .get(0);
@@ -97,10 +151,14 @@ class AncestryTest {
 
     /** Adds a comparison with the base. */
     private void compare(final String commit, final double factor) {
+        add(base, 100, null);
+        add(commit, 100 * factor, against(factor));
+    }
+
+    private Against against(final double factor) {
         final double effect = Math.log(factor);
         final Estimate estimate = new Estimate(effect, effect - 0.01, effect + 0.01, 0.95, 0.001, 16);
-        add(base, 100, null);
-        add(commit, 100 * factor, new Against(base, Map.of(TIME, estimate)));
+        return new Against(base, Map.of(TIME, estimate), List.of());
     }
 
     private void add(final String commit, final double ns, final @Nullable Against against) {
@@ -113,10 +171,11 @@ class AncestryTest {
                 "machine",
                 "17.0.15+6",
                 commit,
-                START.toString(),
+                committedAt.toString(),
                 "subject",
                 false,
                 List.of(new Figure(TIME, "ns/op", Better.LESS, ns, 1.0, 16)),
-                against));
+                against,
+                null));
     }
 }

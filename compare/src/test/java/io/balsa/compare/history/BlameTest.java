@@ -2,10 +2,15 @@ package io.balsa.compare.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.comparison.ComparisonRecord;
+import io.balsa.compare.comparison.Judgement;
+import io.balsa.compare.comparison.SampleForks;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.history.HistoryRecord.Against;
 import io.balsa.compare.history.HistoryRecord.Kind;
+import io.balsa.compare.history.HistoryRecord.Lineage;
 import io.balsa.compare.history.MetricHistory.Change;
+import io.balsa.compare.verdict.NoiseHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,8 +124,11 @@ class BlameTest {
         }
         final String directory = "comparisons/" + records.size();
         records.add(record(directory, from, jvm, arm(forks, "A"), null));
+        final Against found = ForkFigures.against(
+                Judgement.of(SampleForks.begun(ComparisonRecord.Kind.BRANCHES, PAIRS), forks, NoiseHistory.NONE),
+                forks);
         records.add(record(
-                directory, to, jvm, arm(forks, "B"), new Against(commit(from), ForkFigures.effects(forks, "A", "B"))));
+                directory, to, jvm, arm(forks, "B"), new Against(commit(from), found.effects(), found.unproven())));
     }
 
     private static double level(final int commit, final String benchmark) {
@@ -152,7 +160,8 @@ class BlameTest {
                 "Change " + commit,
                 false,
                 ForkFigures.of(forks),
-                against);
+                against,
+                new Lineage(List.of(commit(commit - 1)), List.of()));
     }
 
     private static ForkRecord fork(final int block, final String arm, final String benchmark, final double log) {

@@ -48,6 +48,17 @@ class HistoryFileTest {
     }
 
     @Test
+    void shouldReadALineWithoutLineage() throws IOException {
+        file.append(RECORDS.get(3));
+        Files.writeString(file.path(), Files.readString(file.path()).replaceFirst(",\"unproven\".*", "}}"));
+
+        assertThat(file.read()).singleElement().satisfies(line -> {
+            assertThat(line.against()).isNotNull().isEqualTo(RECORDS.get(3).against());
+            assertThat(line.lineage()).isNull();
+        });
+    }
+
+    @Test
     void shouldReadSharedLinesOnceAndNeverWriteThem() throws IOException {
         file.append(RECORDS.get(0));
         file.append(RECORDS.get(1));

@@ -3,6 +3,7 @@ package io.balsa.compare.history;
 import io.balsa.compare.history.Figure.Better;
 import io.balsa.compare.history.HistoryRecord.Against;
 import io.balsa.compare.history.HistoryRecord.Kind;
+import io.balsa.compare.history.HistoryRecord.Lineage;
 import io.balsa.compare.verdict.Estimate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,7 +95,9 @@ public final class SampleHistory {
                         hash(commit - 1),
                         Map.of(
                                 TIME, estimate((commit == SLOWER ? Math.log(1.15) : 0) + 0.005 * random.nextGaussian()),
-                                ALLOCATED, estimate(commit == ALLOCATING ? Math.log1p(24) : 0))));
+                                ALLOCATED, estimate(commit == ALLOCATING ? Math.log1p(24) : 0)),
+                        List.of()),
+                alone.lineage());
     }
 
     private static Estimate estimate(final double effect) {
@@ -119,6 +122,7 @@ public final class SampleHistory {
                 commit == SLOWER ? "Copy <twice> & \"check\"" : "Change " + commit,
                 dirty,
                 figures,
-                null);
+                null,
+                new Lineage(commit == 0 ? List.of() : List.of(hash(commit - 1)), List.of()));
     }
 }
