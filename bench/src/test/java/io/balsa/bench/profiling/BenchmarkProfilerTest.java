@@ -67,7 +67,7 @@ class BenchmarkProfilerTest {
     void shouldSayWhyInOneLineWhenTheBenchmarkThrows() {
         assertThatThrownBy(() -> profile("ThrowingBenchmark.fail"))
                 .isInstanceOf(IOException.class)
-                .hasMessage("a benchmark cannot be profiled: benchmark=ThrowingBenchmark.fail, arm=this work tree,"
+                .hasMessage("a benchmark cannot be profiled: benchmark=ThrowingBenchmark.fail, build=this work tree,"
                         + " event=cpu, cause=java.lang.IllegalStateException: broken on purpose");
     }
 

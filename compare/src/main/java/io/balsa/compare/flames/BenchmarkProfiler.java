@@ -107,7 +107,7 @@ public final class BenchmarkProfiler {
                     StackProfiler.class.getName());
             if (fork.failure() != null) {
                 throw new IOException(ProfileFailure.explain(
-                        "a benchmark cannot be profiled: benchmark=" + plan.key() + ", arm=" + arm.label(),
+                        "a benchmark cannot be profiled: benchmark=" + plan.key() + ", build=" + arm.label(),
                         event,
                         fork.failure(),
                         ForeignText.read(runner.log())));
