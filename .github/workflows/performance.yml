@@ -62,7 +62,7 @@ jobs:
         if: ${{ !cancelled() }} # so that a failure above replaces an earlier PASS
         with:
           command: scripts/bench
-          arguments: ${{ matrix.part == 'clusters' && '--load' || '' }}
+          arguments: ${{ matrix.part == 'clusters' && '--load' || '--minutes 30' }}
           cannot-tell: warn
 
   # The check to require. No label accepts its own steps. GitHub counts a skipped job as passed, so it also runs after a failure.

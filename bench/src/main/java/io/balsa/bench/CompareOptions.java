@@ -21,8 +21,6 @@ import picocli.CommandLine.ParameterException;
 
 /** The options of Versus, with defaults from a profile. */
 final class CompareOptions extends SharedOptions {
-    private static final double MOST_MINUTES = 1_440;
-
     @Option(
             names = "--profile",
             paramLabel = "NAME",
@@ -37,6 +35,9 @@ final class CompareOptions extends SharedOptions {
             description = "Create the directory of this comparison here. Default: results/comparisons.")
     private @Nullable Path output;
 
+    /** Whether the command compares the benchmarks of two builds, so that their difference can choose among all benchmarks. */
+    boolean followsChange;
+
     /** Removes the options that choose the two sides from a command that chooses them itself, except for the kept ones. */
     static void withoutSides(final CommandSpec command, final String... kept) {
         Stream.of(
@@ -44,6 +45,7 @@ final class CompareOptions extends SharedOptions {
                         "--baseline",
                         "--save",
                         "--list",
+                        "--all",
                         "--resume",
                         "--flames",
                         "--new-benchmarks",
@@ -77,19 +79,15 @@ final class CompareOptions extends SharedOptions {
         settings = given(settings, "--iterations", BenchSetting.COMPARE_ITERATIONS, iterations);
         settings = given(settings, "--iteration-ms", BenchSetting.COMPARE_ITERATION_MS, iterationMs);
         final WantedBenchmarks known = new WantedBenchmarks(spec.commandLine());
-        final List<String> found = wanted.isEmpty() ? known.of(settings) : known.find(wanted);
+        final List<String> unnamed = followsChange ? known.candidates(settings) : known.of(settings);
+        final List<String> found = wanted.isEmpty() ? unnamed : known.find(wanted);
         settings = with(settings, "--benchmarks", BenchSetting.COMPARE_BENCHMARKS, String.join(";", found));
         if (!unwanted.isEmpty()) {
             settings = settings.with(
                     BenchSetting.COMPARE_BENCHMARKS,
                     known.without(ComparisonPlans.of(settings).benchmarks(), unwanted));
         }
-        // A pattern may select more benchmarks than the profile has time for.
-        final double needed =
-                Math.min(MOST_MINUTES, Math.ceil(ComparisonPlans.of(settings).ampleSeconds() / 60));
-        return minutes == null && namesBenchmarks() && needed > settings.seconds(BenchSetting.COMPARE_MINUTES)
-                ? settings.with(BenchSetting.COMPARE_MINUTES, Double.toString(needed))
-                : settings;
+        return minutes == null && namesBenchmarks() ? Comparisons.withAmpleTime(settings) : settings;
     }
 
     /** Adds the benchmarks that the command line names without an option. */

@@ -7,6 +7,7 @@ import io.balsa.bench.compare.LoadComparison;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
 import io.balsa.bench.profile.Profile;
+import io.balsa.compare.CommonBenchmarks;
 import io.balsa.compare.SharedOptions;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.build.Commits;
@@ -16,11 +17,19 @@ import io.balsa.compare.comparison.ComparisonPlan;
 import io.balsa.compare.comparison.ComparisonRecord;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.BenchmarkLister;
 import io.balsa.compare.fork.BenchmarkModule;
+import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.fork.ForkRunner;
+import io.balsa.compare.fork.JmhBenchmark;
+import io.balsa.compare.platform.ScratchFolder;
+import io.balsa.compare.reach.Request;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Connects the commands to the engine of Versus. It supplies Balsa's builds, the settings of a profile, and the folder {@code results}.
@@ -30,8 +39,10 @@ import java.util.List;
  * @param options the options that have no setting in a profile
  */
 record Comparisons(Suite suite, Profile profile, Path folder, SharedOptions options) {
+    private static final double MOST_MINUTES = 1_440;
+
     ArmBuilder builder() {
-        return new ArmBuilder(suite, System.out::println);
+        return new ArmBuilder(suite, (options.lists ? System.err : System.out)::println);
     }
 
     ComparisonPlan plan() {
@@ -55,9 +66,58 @@ record Comparisons(Suite suite, Profile profile, Path folder, SharedOptions opti
             all.addAll(SameBytes.remarks(
                     armA, BenchmarkModule.of(armA.jar()), armB, BenchmarkModule.of(armB.jar()), hasEdits));
         }
+        return choosing(armA, armB, all).compare(ComparisonRecord.Kind.BRANCHES, words, armA, armB, all);
+    }
+
+    /**
+     * Prepares a comparison of the benchmarks that the options name, or else of those that run changed code.
+     *
+     * @param remarks receives the benchmarks that only one build has
+     */
+    SideBySide choosing(final Arm armA, final Arm armB, final List<String> remarks)
+            throws IOException, InterruptedException {
+        final List<ForkPlan> wanted = plan().benchmarks();
+        final List<ForkPlan> common = options.wanted.isEmpty() ? common(wanted, armA, armB, remarks) : wanted;
+        final int total = options.wanted.isEmpty()
+                ? wanted.size()
+                : ForkPlan.distinct(
+                                Stream.concat(WantedBenchmarks.typical(profile.settings()).stream(), wanted.stream())
+                                        .toList())
+                        .size();
         final Edits edits = new Commits(suite.home()).edits(armA, armB, options.allowsIdentical);
         return sides().knowing(edits.withoutOtherCopies())
-                .compare(ComparisonRecord.Kind.BRANCHES, words, armA, armB, all);
+                .choosing(new Request(common, total, common.size() == wanted.size(), options.demand()), this::planOf);
+    }
+
+    private List<ForkPlan> common(
+            final List<ForkPlan> wanted, final Arm armA, final Arm armB, final List<String> remarks)
+            throws IOException, InterruptedException {
+        try (ScratchFolder scratch = ScratchFolder.create(folder)) {
+            final ForkRunner runner = new ForkRunner(suite.jar(), scratch.path());
+            final List<JmhBenchmark> today = runner.benchmarks(armB);
+            return CommonBenchmarks.of(
+                    CommonBenchmarks.of(wanted, today, BenchmarkLister.here(), remarks),
+                    runner.benchmarks(armA),
+                    today,
+                    remarks);
+        }
+    }
+
+    private ComparisonPlan planOf(final List<ForkPlan> chosen) {
+        final BenchSettings settings = profile.settings()
+                .with(
+                        BenchSetting.COMPARE_BENCHMARKS,
+                        chosen.stream().map(ForkPlan::text).collect(Collectors.joining(";")));
+        return ComparisonPlans.of(options.minutes == null ? withAmpleTime(settings) : settings, options.recorded());
+    }
+
+    /** Raises the time limit of a profile, if its benchmarks are too many for it. */
+    static BenchSettings withAmpleTime(final BenchSettings settings) {
+        final double needed =
+                Math.min(MOST_MINUTES, Math.ceil(ComparisonPlans.of(settings).ampleSeconds() / 60));
+        return needed > settings.seconds(BenchSetting.COMPARE_MINUTES)
+                ? settings.with(BenchSetting.COMPARE_MINUTES, Double.toString(needed))
+                : settings;
     }
 
     LoadArm cluster(final Arm build) throws IOException {

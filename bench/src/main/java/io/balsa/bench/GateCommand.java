@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "gate",
         description = {
-            "Checks this work tree in four steps, in up to 25 minutes. 1: the messages, copies and syncs of a request"
+            "Checks this work tree in four steps. 1: the messages, copies and syncs of a request"
                     + " must match results/counters.txt (scripts/counters). 2: the commit path must not allocate (bench"
                     + " alloc). 3: no benchmark may be slower than on the target branch (bench compare)."
                     + " 4: nor may a cluster under load (bench compare --load); --loads '' skips this step.",
@@ -61,6 +61,7 @@ final class GateCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "no such branch or commit: " + base + "; git branch -a lists all branches");
         }
+        options.followsChange = true;
         final Profile profile = loads.applyTo(options.profile(home));
         final BenchSettings settings = spec.commandLine().getParseResult().hasMatchedOption("--minutes")
                 ? Comparisons.sharingTime(profile.settings())

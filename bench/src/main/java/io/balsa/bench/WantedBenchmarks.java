@@ -6,10 +6,14 @@ import io.balsa.compare.fork.BenchmarkChoice;
 import io.balsa.compare.fork.BenchmarkLister;
 import io.balsa.compare.fork.ForkEffort;
 import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.fork.JmhBenchmark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -50,6 +54,39 @@ final class WantedBenchmarks {
     /** Returns the benchmarks that the settings name for comparisons, as {@link #find} does. */
     List<String> of(final BenchSettings settings) {
         return find(List.of(settings.text(BenchSetting.COMPARE_BENCHMARKS).split(";", -1)));
+    }
+
+    /** Returns the benchmarks among which a change chooses: all with their typical parameters, unless the settings name others than the default. */
+    List<String> candidates(final BenchSettings settings) {
+        final List<String> listed = of(settings);
+        if (!listed.equals(
+                find(List.of(BenchSetting.COMPARE_BENCHMARKS.defaultValue().split(";", -1))))) {
+            return listed;
+        }
+        final List<ForkPlan> named = listed.stream()
+                .flatMap(one -> choice.find(one, ANY_EFFORT).stream())
+                .toList();
+        return ForkPlan.distinct(Stream.concat(named.stream(), typical(settings).stream())
+                        .toList())
+                .stream()
+                .map(ForkPlan::text)
+                .toList();
+    }
+
+    /** Returns all benchmarks, with the typical values of their parameters. */
+    static List<ForkPlan> typical(final BenchSettings settings) {
+        final Map<String, List<String>> typical = settings.lists(BenchSetting.COMPARE_PARAMETERS);
+        final List<ForkPlan> plans = new ArrayList<>();
+        final List<JmhBenchmark> all = BenchmarkLister.here();
+        for (final JmhBenchmark benchmark : all) {
+            final Map<String, String> held = new TreeMap<>();
+            benchmark.parameters().forEach((name, declared) -> typical.getOrDefault(name, List.of()).stream()
+                    .filter(declared::contains)
+                    .findFirst()
+                    .ifPresent(value -> held.put(name, value)));
+            plans.addAll(new BenchmarkChoice(all).find(benchmark.name() + (held.isEmpty() ? "" : held), ANY_EFFORT));
+        }
+        return plans;
     }
 
     /** Returns the benchmarks that are not excluded, in the form of the setting. */

@@ -38,7 +38,7 @@ class MainTest {
         assertThat(run("bisect")).isEqualTo(Main.EXIT_USAGE);
 
         assertThat(said.toString())
-                .contains("Missing required parameter: 'A';", "Missing required parameter: 'GOOD';")
+                .contains("Missing required parameter: 'OLD';", "Missing required parameter: 'GOOD';")
                 .doesNotContain("'B'", "'BAD'");
     }
 

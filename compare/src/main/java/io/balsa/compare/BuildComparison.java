@@ -28,6 +28,7 @@ import io.balsa.compare.fork.JmhBenchmark;
 import io.balsa.compare.fork.JvmChoice;
 import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.platform.ScratchFolder;
+import io.balsa.compare.reach.Request;
 import io.balsa.compare.report.FlameLinks;
 import io.balsa.compare.report.comparison.ComparisonReport;
 import io.balsa.compare.report.comparison.Standing;
@@ -99,7 +100,12 @@ final class BuildComparison {
     Standing compare(final Build then, final Build now, final List<String> remarks)
             throws IOException, InterruptedException {
         return with(then, now, remarks, pair -> {
-            final SideBySide.Found found = measure(pair, "ab");
+            final SideBySide sides = sides(pair).choosing(pair.request(), this::plan);
+            if (options.lists) {
+                sides.list(pair.armA(), pair.armB(), pair.remarks());
+                return Standing.PASS;
+            }
+            final SideBySide.Found found = measure(sides, pair, "ab");
             if (options.explains) {
                 RegressionFlames.draw(
                         found.directory(), found.record(), pair.suite(), pair.armA(), pair.armB(), pair.benchmarks());
@@ -156,7 +162,7 @@ final class BuildComparison {
                 throw new IllegalArgumentException("name exactly one benchmark: found="
                         + pair.benchmarks().stream().map(ForkPlan::key).toList());
             }
-            return measure(pair, "bisect-" + pair.armB().commit7()).record();
+            return measure(sides(pair), pair, "bisect-" + pair.armB().commit7()).record();
         };
         return SlowdownSearch.run(
                 new Commits(root),
@@ -166,19 +172,27 @@ final class BuildComparison {
     }
 
     /** Two builds that are ready to run, and the chosen benchmarks that both have. */
-    private record Pair(
-            Suite suite, Arm armA, Arm armB, List<ForkPlan> benchmarks, Edits edits, List<String> remarks) {}
+    private record Pair(Suite suite, Arm armA, Arm armB, Request request, Edits edits, List<String> remarks) {
+        List<ForkPlan> benchmarks() {
+            return request.candidates();
+        }
+    }
 
     @FunctionalInterface
     private interface Work<T> {
         T on(Pair pair) throws IOException, InterruptedException;
     }
 
-    private SideBySide.Found measure(final Pair pair, final String words) throws IOException, InterruptedException {
-        final SideBySide.Found found = new SideBySide(pair.suite(), plan(pair.benchmarks()), place.comparisons())
+    private SideBySide sides(final Pair pair) throws IOException {
+        return new SideBySide(pair.suite(), plan(pair.benchmarks()), place.comparisons())
                 .resuming(options.resumes)
-                .knowing(pair.edits())
-                .compare(ComparisonRecord.Kind.BRANCHES, words, pair.armA(), pair.armB(), pair.remarks());
+                .knowing(pair.edits());
+    }
+
+    private SideBySide.Found measure(final SideBySide sides, final Pair pair, final String words)
+            throws IOException, InterruptedException {
+        final SideBySide.Found found =
+                sides.compare(ComparisonRecord.Kind.BRANCHES, words, pair.armA(), pair.armB(), pair.remarks());
         // The history would blame a commit for the difference between two JVMs, or two versions of a benchmark.
         if (found.record().problems().isEmpty()
                 && !found.record().verdicts().isEmpty()
@@ -203,7 +217,7 @@ final class BuildComparison {
                     place.folder(), ForkHelpers.jar(), EnvironmentReader.read(root, place.folder(), List.of()));
             final ForkRunner runner = new ForkRunner(suite.jar(), scratch.path());
             final List<String> remarks = new ArrayList<>(known);
-            System.out.println("preparing the files of both sides");
+            (options.lists ? System.err : System.out).println("preparing the files of both builds");
             final Sites sites = new Sites(root, place, scratch.path());
             final Arm armB = sites.ofNew(newJvm.applyTo(now.arm("B", jvmArguments)));
             final List<ForkPlan> chosen = choose(runner.benchmarks(armB));
@@ -216,7 +230,7 @@ final class BuildComparison {
             final List<ForkPlan> benchmarks = options.sharesBenchmarks
                     ? chosen
                     : declared(
-                            common(chosen, runner.benchmarks(armA), runner.benchmarks(armB), remarks),
+                            CommonBenchmarks.of(chosen, runner.benchmarks(armA), runner.benchmarks(armB), remarks),
                             runner.benchmarks(armA));
             for (final String one : wanted()) {
                 new BenchmarkChoice(runner.benchmarks(armA))
@@ -236,8 +250,21 @@ final class BuildComparison {
                         !edits.files().isEmpty() && !edits.mayIncludeData()));
             }
             remarks.addAll(ignoredSettings(runner, armB, benchmarks));
-            return work.on(new Pair(suite, armA, armB, benchmarks, edits, remarks));
+            final int total =
+                    options.wanted.isEmpty() ? chosen.size() : Math.max(chosen.size(), count(runner.benchmarks(armB)));
+            final Request request =
+                    new Request(benchmarks, total, benchmarks.size() == chosen.size(), options.demand());
+            return work.on(new Pair(suite, armA, armB, request, edits, remarks));
         }
+    }
+
+    /** Each combination of parameters counts. */
+    private static int count(final List<JmhBenchmark> all) {
+        return all.stream()
+                .mapToInt(one -> one.parameters().values().stream()
+                        .mapToInt(values -> Math.max(1, values.size()))
+                        .reduce(1, Math::multiplyExact))
+                .sum();
     }
 
     private static List<BenchmarkModule> modules(final ForkRunner runner, final Arm arm, final List<ForkPlan> plans)
@@ -287,50 +314,6 @@ final class BuildComparison {
         return options.setsWarmup()
                 ? plans
                 : plans.stream().map(plan -> plan.declaredIn(listed)).toList();
-    }
-
-    /**
-     * Returns the chosen benchmarks that the older build can run in the same way. JMH ignores an unknown parameter, so the names must be equal. A
-     * newly declared value must be a number, because the older build may not know an enum constant or a text.
-     */
-    static List<ForkPlan> common(
-            final List<ForkPlan> chosen,
-            final List<JmhBenchmark> earlier,
-            final List<JmhBenchmark> today,
-            final List<String> remarks) {
-        final List<ForkPlan> common = new ArrayList<>();
-        final Set<String> added = new LinkedHashSet<>();
-        for (final ForkPlan plan : chosen) {
-            if (earlier.stream()
-                    .noneMatch(one -> one.isCalled(plan.benchmark())
-                            && one.parameters()
-                                    .keySet()
-                                    .equals(plan.parameters().keySet()))) {
-                added.add(plan.benchmark());
-            } else if (plan.parameters().entrySet().stream()
-                    .anyMatch(value -> !value.getValue().matches("-?[\\d.]+")
-                            && declares(today, plan, value)
-                            && !declares(earlier, plan, value))) {
-                added.add(plan.key());
-            } else {
-                common.add(plan);
-            }
-        }
-
-        if (!added.isEmpty()) {
-            remarks.add("these benchmarks were " + ComparisonRecord.NOT_COMPARED
-                    + "they are new or their parameters differ: " + String.join(", ", added));
-        }
-        return common;
-    }
-
-    private static boolean declares(
-            final List<JmhBenchmark> all, final ForkPlan plan, final Map.Entry<String, String> value) {
-        return all.stream()
-                .anyMatch(one -> one.isCalled(plan.benchmark())
-                        && one.parameters()
-                                .getOrDefault(value.getKey(), List.of())
-                                .contains(value.getValue()));
     }
 
     ComparisonPlan plan(final List<ForkPlan> benchmarks) {

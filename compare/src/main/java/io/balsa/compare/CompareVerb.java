@@ -46,6 +46,8 @@ import picocli.CommandLine.Parameters;
             "",
             "OLD and NEW are jars, branches or commits. '.' is this work tree, the default for NEW.",
             "",
+            "Without a REGEX, Versus measures the benchmarks that run changed code.",
+            "",
             "REGEX selects benchmarks as in JMH. A benchmark's name, such as Parser.parse, selects only that"
                     + " benchmark. Append {size=64} to the name to use only one value of a parameter."
                     + " Append @sample to compare percentiles as well.",
@@ -148,7 +150,8 @@ public final class CompareVerb implements Callable<Integer> {
         final String there = ".then-" + ProcessHandle.current().pid();
         try {
             final List<String> remarks = new ArrayList<>();
-            final Pending older = options.lists ? null : older(place, there, builds, remarks);
+            final Pending older =
+                    options.lists && !options.wanted.isEmpty() ? null : older(place, there, builds, remarks);
             // The new build comes first, because it may download snapshots that the old one must use, too.
             final Build now = keep(place, here, builds.get(builds.size() - 1));
             final Build then = older == null ? null : older.build();
@@ -157,7 +160,7 @@ public final class CompareVerb implements Callable<Integer> {
                 final Standing measured = comparison.alone(now);
                 // A build is a baseline even if one of its benchmarks fails.
                 standing = options.save == null ? measured : Standing.PASS;
-            } else if (verb.equals("flame")) {
+            } else if (verb.equals("flame") && !options.lists) {
                 comparison.flames(then, now, remarks, event);
             } else {
                 standing = comparison.compare(then, now, remarks);

@@ -12,18 +12,34 @@ import io.balsa.compare.comparison.ComparisonRecord.Kind;
 import io.balsa.compare.comparison.RecordedArms;
 import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
+import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.platform.Interruption;
 import io.balsa.compare.platform.Progress;
+import io.balsa.compare.platform.ScratchFolder;
 import io.balsa.compare.platform.Terminal;
+import io.balsa.compare.reach.Request;
+import io.balsa.compare.reach.Scope;
+import io.balsa.compare.reach.Survey;
+import io.balsa.compare.reach.TrialRuns;
 import io.balsa.compare.report.comparison.ComparisonReport;
 import io.balsa.compare.report.comparison.PlanText;
 import io.balsa.compare.verdict.NoiseHistory;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares two builds by running their benchmarks alternately. All commands for such comparisons use this class.
@@ -33,8 +49,10 @@ import java.util.Locale;
 public final class SideBySide {
     private final Suite suite;
     private final NoiseHistory noise;
-    private final ComparisonPlan plan;
     private final Path comparisons;
+    private ComparisonPlan plan;
+    private @Nullable Request request;
+    private Function<List<ForkPlan>, ComparisonPlan> planner = chosen -> plan;
     private boolean resumes;
     private Edits edits = Edits.UNKNOWN;
 
@@ -63,6 +81,52 @@ public final class SideBySide {
         return this;
     }
 
+    /**
+     * Lets the change choose among the benchmarks, and makes the verdict say what it covers.
+     *
+     * @param plans returns the plan for the chosen benchmarks
+     */
+    public SideBySide choosing(final Request wanted, final Function<List<ForkPlan>, ComparisonPlan> plans) {
+        request = wanted;
+        planner = plans;
+        return this;
+    }
+
+    /** Prints each benchmark that {@link #compare} would measure, a tab, and the reason. All other lines go to the error stream. */
+    public void list(final Arm armA, final Arm armB, final List<String> remarks)
+            throws IOException, InterruptedException {
+        final Scope scope = survey(Objects.requireNonNull(request), armA, armB, System.err);
+        narrow(scope);
+        plan.benchmarks()
+                .forEach(one ->
+                        System.out.println(one.text() + "\t" + scope.chosen().get(one.key())));
+        Stream.concat(scope.preview().stream(), remarks.stream()).forEach(System.err::println);
+    }
+
+    private Scope survey(final Request wanted, final Arm armA, final Arm armB, final PrintStream out)
+            throws IOException, InterruptedException {
+        try (ScratchFolder scratch = ScratchFolder.create(Files.createDirectories(comparisons))) {
+            return Survey.of(armA, armB, edits, wanted, new TrialRuns(suite.jar(), scratch.path(), out::println));
+        }
+    }
+
+    /** The settings still name all candidates, so that {@code --resume} finds the comparison without another survey. */
+    private void narrow(final Scope scope) {
+        final Map<String, ForkPlan> candidates =
+                plan.benchmarks().stream().collect(Collectors.toMap(ForkPlan::key, one -> one));
+        final List<ForkPlan> chosen =
+                scope.chosen().keySet().stream().map(candidates::get).toList();
+        if (chosen.isEmpty()) {
+            plan = new ComparisonPlan(chosen, 0, plan.question(), plan.settings());
+            return;
+        }
+        final ComparisonPlan timed = planner.apply(chosen);
+        final Map<String, String> settings = new LinkedHashMap<>(timed.settings());
+        settings.computeIfPresent(
+                "compare.benchmarks", (key, some) -> plan.settings().get(key));
+        plan = new ComparisonPlan(chosen, timed.seconds(), timed.question(), settings);
+    }
+
     /** The result of a comparison, and the directory that holds its files. */
     public record Found(ComparisonDirectory directory, ComparisonRecord record) {}
 
@@ -81,8 +145,14 @@ public final class SideBySide {
             final ComparisonDirectory earlier = ComparisonDirectory.latest(comparisons, builds, plan.settings())
                     .orElseThrow(() -> new IOException("nothing to resume: these two builds were never compared with"
                             + " these settings: directory=" + comparisons + "; run the command without --resume"));
+            Optional.ofNullable(earlier.read().scope()).ifPresent(this::narrow);
             final Begun again = begin(earlier, "continued: " + what, plan.secondsAtMost());
             return again.finish(() -> again.comparison().resume(armA, armB, again.progress()));
+        }
+        final Scope scope = request == null ? null : survey(request, armA, armB, System.out);
+        if (scope != null) {
+            narrow(scope);
+            scope.preview().forEach(System.out::println);
         }
         final Begun begun = begin(words, what, plan.secondsAtMost());
         begun.directory().writeBuilds(builds);
@@ -96,7 +166,7 @@ public final class SideBySide {
         plan.cuts(2).forEach(System.out::println);
         final List<String> all = new ArrayList<>(remarks);
         all.addAll(BenchmarkCode.edits(armA, armB, plan.benchmarks()));
-        return begun.finish(() -> begun.comparison().run(kind, armA, armB, all, begun.progress()));
+        return begun.finish(() -> begun.comparison().run(kind, armA, armB, all, scope, begun.progress()));
     }
 
     /**
@@ -129,8 +199,10 @@ public final class SideBySide {
     }
 
     private Begun begin(final ComparisonDirectory directory, final String what, final double seconds) {
-        System.out.print(PlanText.of(plan));
-        System.out.printf(Locale.ROOT, "%s; takes up to %.0f s; results in %s%n", what, seconds, directory.path());
+        if (!plan.benchmarks().isEmpty()) {
+            System.out.print(PlanText.of(plan));
+            System.out.printf(Locale.ROOT, "%s; takes up to %.0f s; results in %s%n", what, seconds, directory.path());
+        }
         return new Begun(
                 directory,
                 new Comparison(directory, suite, Instant.now(), noise, plan, edits),

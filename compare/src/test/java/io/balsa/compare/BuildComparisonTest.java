@@ -40,7 +40,7 @@ class BuildComparisonTest {
                 benchmark("a.Log.append", sizes), benchmark("a.Log.read", Map.of()), benchmark("a.Log.sync", sizes));
         final List<String> remarks = new ArrayList<>();
 
-        assertThat(BuildComparison.common(
+        assertThat(CommonBenchmarks.of(
                         chosen, earlier, List.of(benchmark("a.Log.append", Map.of("size", List.of("64")))), remarks))
                 .containsExactly(chosen.get(0));
         assertThat(remarks)

@@ -126,7 +126,8 @@ public enum BenchSetting {
     JMH_ITERATION_MS("jmh.iteration.ms", Kind.COUNT, "300"),
     /**
      * Benchmarks of a comparison, separated by {@code ;}. Each benchmark has the form {@code Class.method}, followed by optional parameters
-     * in braces. With {@code @sample} at the end, the comparison also covers percentiles of single operations.
+     * in braces. With {@code @sample} at the end, the comparison also covers percentiles of single operations. With the default, a
+     * comparison of two builds chooses among all benchmarks; see {@link #COMPARE_PARAMETERS}.
      */
     COMPARE_BENCHMARKS(
             "compare.benchmarks",
@@ -136,6 +137,16 @@ public enum BenchSetting {
                     + "ReplicatedEntryBenchmark.entry{shape=3x256Bx16};"
                     + "TransportBenchmark.roundTrip{carrier=TCP, payloadBytes=1024, batch=16};"
                     + "WholeClusterBenchmark.commit{size=3, payloadBytes=256, batch=16}@sample"),
+    /**
+     * The typical values of parameters, as {@code name=value, value; name=value}. In a comparison without names, a benchmark gets the first
+     * value that it declares. It gets all values of the other parameters.
+     */
+    COMPARE_PARAMETERS(
+            "compare.parameters",
+            Kind.LISTS,
+            "batch=16, 256; bytes=128; entries=100000; heartbeatTicks=1; logLength=100000; mebibytes=8; members=3+1;"
+                    + " outstanding=256; payloadBytes=256, 1024; payloadLength=256, 1024; pending=1000; replyBytes=256; round=16;"
+                    + " segments=4; sessionCount=1000; shape=3x256Bx16; size=3; syncBytes=4096; voters=3"),
     /**
      * Minimum number of unmeasured iterations in each fork (benchmark JVM) of a comparison. The warm-up goes on until compilation and speed
      * have settled in both arms, at most 24 times as long.

@@ -48,6 +48,9 @@ final class BuildContent {
     /** The real paths of the elements of each module's class path. */
     final Map<List<String>, Set<Path>> classPaths = new HashMap<>();
 
+    /** The options of each module with benchmarks, such as its JVM flags. */
+    final Set<List<String>> settings = new HashSet<>();
+
     private final List<Versions> compiledTogether = new ArrayList<>();
     private final Map<String, Versions> known = new HashMap<>();
     private final int javaVersion;
@@ -86,6 +89,9 @@ final class BuildContent {
                 ? Integer.parseInt(version.group(1))
                 : Runtime.version().feature();
         for (final BenchmarkModule module : modules) {
+            if (module.hasBenchmarks()) {
+                settings.add(module.options());
+            }
             for (final Path element : BuildStore.complete(module.classPath())) {
                 add(module, element.toRealPath());
             }
@@ -142,11 +148,23 @@ final class BuildContent {
 
     /** Returns whether these bytes are the only version of a file in this build. */
     boolean hasOnly(final String name, final byte[] bytes) {
+        return versions(name).equals(Set.of(checksum(bytes)));
+    }
+
+    /** Returns whether each version of a file in this build is among these. */
+    boolean isCovered(final String name, final List<byte[]> copies) {
+        return copies.stream().map(BuildContent::checksum).toList().containsAll(versions(name));
+    }
+
+    private Set<Long> versions(final String name) {
+        return Stream.concat(packaged.of(name).stream(), compiled.of(name).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static long checksum(final byte[] bytes) {
         final CRC32 sum = new CRC32();
         sum.update(bytes);
-        return Stream.concat(packaged.of(name).stream(), compiled.of(name).stream())
-                .collect(Collectors.toSet())
-                .equals(Set.of(sum.getValue()));
+        return sum.getValue();
     }
 
     static boolean isClass(final String name) {

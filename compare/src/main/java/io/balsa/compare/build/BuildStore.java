@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   NAME.jar             the manifest contains the class path, the label and the commit; an entry lists the modules
  *   NAME-TIME/0, 1, ...  copies of what may change: class directories, and jars that Maven did not download as releases
+ *   NAME-TIME/traces     which methods each benchmark calls; written again if missing
  *   NAME-TIME/tree       the {@link BuiltTree}, unless the build is a plain jar
  * </pre>
  */
@@ -253,6 +254,15 @@ public final class BuildStore {
         final String copies = attributes(build.jar()).getValue(COPIES);
         // Earlier versions stored such a jar directly under the name of the build.
         return copies == null ? build.jar() : build.jar().resolveSibling(copies).resolve("0");
+    }
+
+    /** Returns the folder that lives as long as a kept build, for its {@link Build#jar} or its {@link #onlyJar}; empty for any other jar. */
+    public static Optional<Path> folderOf(final Path jar) throws IOException {
+        final Optional<Path> copies = jar.endsWith("0")
+                ? Optional.ofNullable(jar.getParent())
+                : Optional.ofNullable(Files.isRegularFile(jar) ? attributes(jar).getValue(COPIES) : null)
+                        .map(jar::resolveSibling);
+        return copies.filter(folder -> !folder.toFile().getName().startsWith("."));
     }
 
     /** Returns the names of all builds that were named by a user. */

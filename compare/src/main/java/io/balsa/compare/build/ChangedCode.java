@@ -1,14 +1,16 @@
 package io.balsa.compare.build;
 
 import io.balsa.compare.build.BuildContent.Versions;
+import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.ClassLog.Load;
+import io.balsa.compare.platform.Names;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,14 +64,18 @@ public final class ChangedCode {
     /** The changed resources on the class path of each module. */
     private final Map<List<String>, Set<String>> seen = new HashMap<>();
 
-    /** The edited sources, by the files that they may be compiled to. */
-    private final Map<String, String> sources = new HashMap<>();
-
-    /** For a changed class that is not known to be the project's own, its jar. In a jar with benchmarks, its first two packages. */
-    private final Map<String, String> libraries = new HashMap<>();
-
-    /** For a class with a changed constant, the changed classes that name it. A compiler names a class whose constants it has copied. */
-    private final Map<String, Set<String>> users = new HashMap<>();
+    /**
+     * A class that differs.
+     *
+     * @param name as in {@code demo/Parser}
+     * @param before its copies in the old build
+     * @param after its copies in the new build
+     * @param isExact whether a fork loads one of these copies; otherwise it may load a stale one
+     * @param isListed false for a test, and for the original of a relocated class
+     * @param isStray whether it is new, and no other changed class names it
+     */
+    public record ChangedClass(
+            String name, List<byte[]> before, List<byte[]> after, boolean isExact, boolean isListed, boolean isStray) {}
 
     private ChangedCode(final Arm armA, final Arm armB, final Edits edits) throws IOException {
         this.armA = armA;
@@ -90,8 +96,6 @@ public final class ChangedCode {
             try (ClassFiles old = new ClassFiles(BenchmarkModule.of(armA.jar()));
                     ClassFiles young = new ClassFiles(BenchmarkModule.of(armB.jar()))) {
                 code.findMoved(old, young);
-                code.findLibraries(young);
-                code.findConstants(old, young);
             }
         }
         return code;
@@ -142,62 +146,89 @@ public final class ChangedCode {
         }
     }
 
-    private void findLibraries(final ClassFiles young) throws IOException {
-        final Map<Path, String> origins = BuildStore.origins(armB.jar());
-        final Set<Path> shaded = young.homes.entrySet().stream()
-                .filter(home -> BenchmarkCode.isGenerated(home.getKey()))
-                .map(Map.Entry::getValue)
+    /** Returns the changed classes that a benchmark could load. Those that the project has compiled come first. */
+    public List<ChangedClass> changedClasses() throws IOException {
+        final List<String> files = Stream.concat(classes.stream(), borrowed.keySet().stream())
+                .filter(file -> isPackaged(file) || !(then.tests.has(file) || now.tests.has(file)))
+                .distinct()
+                .sorted(Comparator.comparing((String file) -> !now.compiled.has(file))
+                        .thenComparing(file -> file))
+                .toList();
+        final Set<String> relocated = files.stream()
+                .filter(file -> now.packaged.has(file) && !now.compiled.has(file))
+                .map(ChangedCode::simpleName)
                 .collect(Collectors.toSet());
-        for (final String file : classes) {
-            final Path jar = young.homes.get(file);
-            if (jar != null
-                    && Files.isRegularFile(jar)
-                    && !now.compiled.has(file)
-                    && source(file).isEmpty()) {
-                final Path real = jar.toRealPath();
-                final boolean isShaded = shaded.contains(jar);
-                final String packages =
-                        file.replaceFirst("^((?:[^/]+/){0,2}).*", "$1*").replace('/', '.');
-                libraries.put(
-                        file, isShaded ? packages : new File(origins.getOrDefault(real, real.toString())).getName());
+        final List<ChangedClass> changed = new ArrayList<>();
+        try (ClassFiles old = new ClassFiles(BenchmarkModule.of(armA.jar()));
+                ClassFiles young = new ClassFiles(BenchmarkModule.of(armB.jar()))) {
+            final Set<String> named = new HashSet<>();
+            for (final String file : files) {
+                young.texts(file).stream()
+                        .map(text -> text + ".class")
+                        .filter(used -> !used.equals(file))
+                        .forEach(named::add);
+            }
+            for (final String file : files) {
+                final List<byte[]> before = old.readAll(file);
+                final List<byte[]> after = young.readAll(file);
+                final boolean isStale = borrowed.containsKey(file)
+                        || (isPackaged(file) && then.packaged.of(file).equals(now.packaged.of(file)));
+                changed.add(new ChangedClass(
+                        file.replaceFirst("\\.class$", ""),
+                        before,
+                        after,
+                        !isStale && then.isCovered(file, before) && now.isCovered(file, after),
+                        !now.tests.has(file) && (isPackaged(file) || !relocated.contains(simpleName(file))),
+                        before.isEmpty() && isPackaged(file) && !named.contains(file)));
             }
         }
+        return changed;
     }
 
-    private void findConstants(final ClassFiles old, final ClassFiles young) throws IOException {
-        for (final String user : classes) {
-            final List<String> texts;
-            try {
-                texts = young.texts(user);
-            } catch (final IOException e) {
-                continue; // A project may have a damaged class as test data. It uses no constants.
-            }
-            texts.stream()
-                    .map(text -> text + ".class")
-                    .filter(file -> classes.contains(file) && !file.equals(user))
-                    .forEach(file ->
-                            users.computeIfAbsent(file, none -> new HashSet<>()).add(user));
+    private boolean isPackaged(final String file) {
+        return then.packaged.has(file) || now.packaged.has(file);
+    }
+
+    /** Returns the differences that can affect any benchmark, each as the end of a sentence. */
+    public List<String> unknowns() throws IOException {
+        final List<String> causes = new ArrayList<>();
+        if (!armA.javaHome().equals(armB.javaHome())) {
+            causes.add("the JDKs differ");
         }
-        for (final String file : List.copyOf(users.keySet())) {
-            if (old.constants(file).equals(young.constants(file))) {
-                users.remove(file);
+        if (!armA.addedArguments().equals(armB.addedArguments())
+                || !armA.jvmArguments().equals(armB.jvmArguments())) {
+            causes.add("the JVM flags differ");
+        }
+        if (!then.settings.equals(now.settings)) {
+            causes.add("the builds start JMH with different settings");
+        }
+        if (!resources.isEmpty()) {
+            causes.add("these resources differ: " + Names.few(resources));
+        }
+        final List<String> data = data();
+        if (!data.isEmpty()) {
+            causes.add("these files differ: " + Names.few(data));
+        }
+        if (classes.isEmpty() && armB.commit().equals(Environment.UNKNOWN)) {
+            causes.add("no class differs, and the sources are unknown");
+        }
+        return causes;
+    }
+
+    private List<String> data() throws IOException {
+        final List<String> files =
+                DataFiles.differences(armA.site().root(), armB.site().root());
+        final Set<String> texts = new HashSet<>();
+        if (!files.isEmpty()) {
+            try (ClassFiles young = new ClassFiles(BenchmarkModule.of(armB.jar()))) {
+                for (final String file : now.compiled.sums().keySet()) {
+                    texts.addAll(now.packaged.has(file) ? young.literals(file) : List.of());
+                }
             }
         }
-    }
-
-    /** Returns the edited source of a class; empty if none is known. */
-    Optional<String> source(final String file) {
-        return Optional.ofNullable(sources.get(file.replaceFirst("\\$[^/]*$", ".class")));
-    }
-
-    /** Returns the dependency that has a changed class; empty for a class of the project. */
-    Optional<String> library(final String file) {
-        return Optional.ofNullable(libraries.get(file));
-    }
-
-    /** Returns whether a class has a changed constant, and one of the loaded classes uses the class. */
-    boolean hasConstantsIn(final String file, final Set<String> loaded) {
-        return users.getOrDefault(file, Set.of()).stream().anyMatch(loaded::contains);
+        return files.stream()
+                .filter(file -> DataFiles.isData(file) || texts.stream().anyMatch(text -> DataFiles.names(text, file)))
+                .toList();
     }
 
     /** Looks for the effect of an edited source. */
@@ -210,7 +241,6 @@ public final class ChangedCode {
         final List<String> files = (isCode ? Stream.of(stem + ".class", stem + "Kt.class") : Stream.of(source))
                 .flatMap(ChangedCode::ends)
                 .toList();
-        files.forEach(file -> sources.put(file, source));
         final boolean hasEffect = files.stream().anyMatch(this::differs);
         final boolean isDropped = !now.compiled.sums().isEmpty()
                 && files.stream().anyMatch(file -> then.compiled.has(file) && !now.compiled.has(file));
@@ -237,18 +267,6 @@ public final class ChangedCode {
         return IntStream.range(0, path.length())
                 .filter(at -> at == 0 || path.charAt(at - 1) == '/')
                 .mapToObj(path::substring);
-    }
-
-    /** Returns the changed classes of the new build that are no tests, nor among the loaded ones, nor relocated to one of them. */
-    List<String> unloaded(final Set<String> loaded) {
-        final Set<String> relocated = loaded.stream()
-                .filter(file -> !now.compiled.has(file))
-                .map(ChangedCode::simpleName)
-                .collect(Collectors.toSet());
-        return classes.stream()
-                .filter(file -> !loaded.contains(file) && !now.tests.has(file))
-                .filter(file -> now.compiled.has(file) ? !relocated.contains(simpleName(file)) : now.packaged.has(file))
-                .toList();
     }
 
     private static String simpleName(final String file) {

@@ -8,26 +8,32 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The files on a class path. */
-final class ClassFiles implements AutoCloseable {
+public final class ClassFiles implements AutoCloseable {
     /** Length of each kind of constant in a class file, by its tag; see section 4.4 of the JVM specification. */
     private static final int[] CONSTANT_BYTES = {0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2};
+
+    private static final int TEXT = 1;
+    private static final int LITERAL = 8;
 
     /** The first element of the class path that contains each file. */
     final Map<String, Path> homes = new TreeMap<>();
 
     private final URLClassLoader loader;
 
-    ClassFiles(final List<BenchmarkModule> modules) throws IOException {
+    /** Opens the class paths of all modules. */
+    public ClassFiles(final List<BenchmarkModule> modules) throws IOException {
         final List<URL> urls = new ArrayList<>();
         for (final Path element : BuildStore.complete(modules.stream()
                 .flatMap(module -> module.classPath().stream())
@@ -39,8 +45,26 @@ final class ClassFiles implements AutoCloseable {
         loader = new URLClassLoader(urls.toArray(URL[]::new), null);
     }
 
+    /** Returns the names of all class files. */
+    public List<String> classes() {
+        return homes.keySet().stream().filter(BuildContent::isClass).toList();
+    }
+
+    /** Returns the content of each copy of a file. */
+    List<byte[]> readAll(final String file) throws IOException {
+        final List<byte[]> copies = new ArrayList<>();
+        for (final URL url : Collections.list(loader.findResources(file))) {
+            final URLConnection connection = url.openConnection();
+            connection.setUseCaches(false); // A cached jar would stay open.
+            try (InputStream bytes = connection.getInputStream()) {
+                copies.add(bytes.readAllBytes());
+            }
+        }
+        return copies;
+    }
+
     /** Returns the content of a file; empty if the file does not exist. */
-    byte[] read(final String file) throws IOException {
+    public byte[] read(final String file) throws IOException {
         try (InputStream bytes = loader.getResourceAsStream(file)) {
             return bytes == null ? new byte[0] : bytes.readAllBytes();
         }
@@ -58,30 +82,13 @@ final class ClassFiles implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the fields of a class whose values a compiler copies into other classes, by name; see section 4.7.2. */
-    Map<Object, Object> constants(final String file) throws IOException {
-        final DataInputStream in = new DataInputStream(new ByteArrayInputStream(read(file)));
-        final List<Object> pool = pool(in, file);
-        final Map<Object, Object> constants = new HashMap<>();
-        if (in.skipBytes(3 * Short.BYTES) == 0) { // flags, class and superclass
-            return constants;
-        }
-        in.skipNBytes((long) Short.BYTES * in.readUnsignedShort()); // interfaces
-        for (int fields = in.readUnsignedShort(); fields > 0; fields--) {
-            in.skipNBytes(Short.BYTES); // flags
-            final Object name = pool.get(in.readUnsignedShort());
-            in.skipNBytes(Short.BYTES); // type
-            for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-                final Object kind = pool.get(in.readUnsignedShort());
-                final ByteBuffer content = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-                if (kind.equals("ConstantValue")) {
-                    final ByteBuffer value = (ByteBuffer) pool.get(content.getChar(0));
-                    // A string is the index of its text.
-                    constants.put(name, value.limit() == Short.BYTES ? pool.get(value.getChar(0)) : value);
-                }
-            }
-        }
-        return constants;
+    /** Returns the string literals of a class file. */
+    List<String> literals(final String file) throws IOException {
+        final List<Object> pool = pool(new DataInputStream(new ByteArrayInputStream(read(file))), file);
+        return pool.stream()
+                .flatMap(entry ->
+                        entry instanceof Integer index ? Stream.of(String.valueOf(pool.get(index))) : Stream.empty())
+                .toList();
     }
 
     /** Returns whether two files are equal, apart from the line numbers of a class. */
@@ -127,7 +134,7 @@ final class ClassFiles implements AutoCloseable {
         }
     }
 
-    /** Reads the constant pool, by index. An entry is a text, or else a buffer. */
+    /** Reads the constant pool, by index. An entry is a text, for a string literal the index of its text, or else a buffer. */
     private static List<Object> pool(final DataInputStream in, final String file) throws IOException {
         final ByteBuffer unused = ByteBuffer.allocate(0);
         final List<Object> pool = new ArrayList<>(List.of(unused));
@@ -137,7 +144,12 @@ final class ClassFiles implements AutoCloseable {
             if (tag >= CONSTANT_BYTES.length) {
                 throw new IOException("not a class: file=" + file);
             }
-            pool.add(tag == 1 ? in.readUTF() : ByteBuffer.wrap(in.readNBytes(CONSTANT_BYTES[tag])));
+            pool.add(
+                    switch (tag) {
+                        case TEXT -> in.readUTF();
+                        case LITERAL -> in.readUnsignedShort();
+                        default -> ByteBuffer.wrap(in.readNBytes(CONSTANT_BYTES[tag]));
+                    });
             if (CONSTANT_BYTES[tag] == Long.BYTES) {
                 pool.add(unused);
             }

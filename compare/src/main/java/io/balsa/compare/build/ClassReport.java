@@ -5,6 +5,7 @@ import io.balsa.compare.fork.BenchmarkModule;
 import io.balsa.compare.fork.ClassLog;
 import io.balsa.compare.fork.ForkHelpers;
 import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.platform.Names;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,30 +13,25 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Reports which changed classes the benchmarks have loaded, and from where. A stale copy ends the comparison; see {@link ChangedCode}.
+ * Checks from where the benchmarks load the changed classes. A stale copy ends the comparison; see {@link ChangedCode}.
  *
- * <p>The remarks are short. A file has all lines, with tabs between class, arm, checksum and source. A continued comparison adds to it.
+ * <p>A file lists these classes, with tabs between class, arm, checksum and source. A continued comparison adds to it.
  *
  * <p>Threading: one thread.
  */
 public final class ClassReport implements ClassLog.Listener {
-    /** The start of the remark that lists changed code which no benchmark has loaded. */
+    /** The start of the remark that lists changes which no build or no benchmark has used. */
     public static final String NOT_MEASURED = "not measured";
 
-    private static final String LOADED = "changed classes that each side loaded from its own build: ";
-    private static final String RESOURCES = "changed resources: ";
     private static final String UNCHECKED = "this JVM does not log its classes, so their sources were not checked";
     private static final int TOLD_NAMES = 8;
     private static final int SOURCE_COLUMN = 3;
@@ -60,11 +56,6 @@ public final class ClassReport implements ClassLog.Listener {
                     .filter(line -> line.split("\t", -1).length > SOURCE_COLUMN)
                     .forEach(lines::add);
         }
-    }
-
-    /** Returns whether the {@link #remarks} of a continued comparison replace this one. */
-    public static boolean isOwn(final String remark) {
-        return Stream.of(NOT_MEASURED, LOADED, Unmeasured.CONSTANTS).anyMatch(remark::startsWith);
     }
 
     @Override
@@ -98,10 +89,7 @@ public final class ClassReport implements ClassLog.Listener {
             }
         }
         if (lines.size() > known || Files.notExists(file)) {
-            Files.write(
-                    file,
-                    Stream.concat(lines.stream(), unmeasured().names.stream().map(name -> name + "\t" + NOT_MEASURED))
-                            .toList());
+            Files.write(file, lines);
         }
     }
 
@@ -129,68 +117,18 @@ public final class ClassReport implements ClassLog.Listener {
         warnings.add(NOT_MEASURED + ", because a benchmark ran another copy: " + name(missed));
     }
 
-    /** Returns the classes that the arms have loaded in different versions, each with its source in the last arm. */
-    private Map<String, String> measured() {
-        final Map<String, String> sources = new TreeMap<>();
-        final Map<String, Map<String, Set<String>>> versions = new HashMap<>();
-        for (final String line : lines) {
-            final String[] cells = line.split("\t", SOURCE_COLUMN + 1);
-            sources.put(cells[0], cells[SOURCE_COLUMN]);
-            versions.computeIfAbsent(cells[0], name -> new HashMap<>())
-                    .computeIfAbsent(cells[1], arm -> new HashSet<>())
-                    .add(cells[SOURCE_COLUMN - 1]);
-        }
-        versions.forEach((name, byArm) -> {
-            if (byArm.size() > 1 && Set.copyOf(byArm.values()).size() == 1) {
-                sources.remove(name);
-            }
-        });
-        return sources;
-    }
-
     /** Returns what the reader of the verdicts must know. */
     public List<String> remarks() {
-        final Map<String, List<String>> bySource = new TreeMap<>();
-        measured().forEach((name, source) -> bySource.computeIfAbsent(
-                        new File(source).getName(), unused -> new ArrayList<>())
-                .add(name));
         final List<String> remarks = new ArrayList<>();
-        add(
-                remarks,
-                LOADED,
-                bySource.entrySet().stream()
-                        .map(one -> few(one.getValue(), ", ") + placeOf(one.getKey()))
-                        .toList(),
-                "; ");
-        remarks.addAll(unmeasured().remarks());
-        add(remarks, RESOURCES, changes.resources, ", ");
+        add(remarks, NOT_MEASURED + ", because these edits changed no built file: ", changes.unbuilt);
         warnings.stream().limit(TOLD_NAMES).forEach(remarks::add);
         return remarks;
     }
 
-    /** A kept copy has a number as its name, which tells the reader nothing; see {@link BuildStore#onlyJar}. */
-    private static String placeOf(final String source) {
-        return source.matches("\\d+") ? "" : " in " + source;
-    }
-
-    private Unmeasured unmeasured() {
-        final Set<String> loaded = measured().keySet().stream()
-                .map(name -> name.replace('.', '/') + ".class")
-                .collect(Collectors.toSet());
-        // Without a log, any class may have been loaded.
-        return new Unmeasured(changes, warnings.contains(UNCHECKED) ? changes.classes : loaded);
-    }
-
-    static void add(
-            final List<String> remarks, final String start, final Collection<String> names, final String separator) {
+    static void add(final List<String> remarks, final String start, final Collection<String> names) {
         if (!names.isEmpty()) {
-            remarks.add(start + few(names, separator));
+            remarks.add(start + Names.few(names));
         }
-    }
-
-    static String few(final Collection<String> names, final String separator) {
-        return names.stream().limit(TOLD_NAMES).collect(Collectors.joining(separator))
-                + (names.size() > TOLD_NAMES ? " and " + (names.size() - TOLD_NAMES) + " more" : "");
     }
 
     static String name(final String file) {

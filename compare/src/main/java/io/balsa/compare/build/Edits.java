@@ -46,7 +46,8 @@ public record Edits(List<String> files, Function<String, Kind> kinds, boolean al
     }
 
     static boolean mayBeData(final String file) {
-        return !file.matches("\\..*|.*\\.(java|kt|scala|md|adoc)");
+        return !file.matches(
+                "\\..*|.*\\.(java|kt|scala|md|adoc)|(.*/)?(README|LICEN[CS]E|NOTICE|CHANGELOG)(\\.\\w+)?|docs/.*");
     }
 
     static boolean hasSameCode(final String one, final String other) {

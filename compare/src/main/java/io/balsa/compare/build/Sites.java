@@ -77,15 +77,14 @@ public final class Sites {
                 .orElse(module));
         lent.removeAll(List.of("name", "ignored", BenchmarkModule.FOLDER));
         if (!lent.isEmpty()) {
-            remarks.add("both sides got these settings of the new build, because the old one has not recorded them: "
+            remarks.add("both builds got these settings of the new build, because the old one has not recorded them: "
                     + String.join(", ", lent));
         }
         final List<String> shared = trees.isEmpty() ? List.of() : SourceFiles.newData(top);
         ClassReport.add(
                 remarks,
-                "both sides got these untracked files; to measure them as a change, add them to git: ",
-                shared,
-                ", ");
+                "both builds got these untracked files; to measure them as a change, add them to git: ",
+                shared);
         return placed;
     }
 

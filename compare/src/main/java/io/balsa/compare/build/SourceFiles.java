@@ -144,6 +144,13 @@ final class SourceFiles {
         }
     }
 
+    /** Returns whether a path lies in one of the usual folders for output. */
+    static boolean isInOutput(final String file) {
+        return Stream.of(file.split("/", -1))
+                .takeWhile(part -> !part.equals("src"))
+                .anyMatch(OUTPUT::contains);
+    }
+
     /** Below {@code src}, such a name belongs to a package. */
     private boolean isOutput(final Path path) {
         return OUTPUT.contains(path.getFileName().toString())

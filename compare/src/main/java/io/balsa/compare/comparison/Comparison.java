@@ -15,6 +15,7 @@ import io.balsa.compare.fork.ForkRunner;
 import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.Progress;
+import io.balsa.compare.reach.Scope;
 import io.balsa.compare.verdict.NoiseHistory;
 import io.balsa.compare.verdict.StoppingRule;
 import java.io.IOException;
@@ -73,12 +74,21 @@ public final class Comparison {
      * Runs the forks of two arms in turns and judges them. The comparison ends early if more forks would not change the result.
      *
      * @param remarks notes that the report shows with the verdicts, one per line
+     * @param scope what the comparison covers; null if that is unknown
      */
     public ComparisonRecord run(
-            final Kind kind, final Arm armA, final Arm armB, final List<String> remarks, final Progress progress)
+            final Kind kind,
+            final Arm armA,
+            final Arm armB,
+            final List<String> remarks,
+            final @Nullable Scope scope,
+            final Progress progress)
             throws IOException, InterruptedException {
         final int fewest = StoppingRule.FORKS.fewestPairs();
-        return measure(new Continuation(begin(kind, of(armA), of(armB), fewest, remarks), plan), armA, armB, progress);
+        final ComparisonRecord begun =
+                begin(kind, of(armA), of(armB), fewest, remarks).covering(scope);
+        directory.write(begun);
+        return measure(new Continuation(begun, plan), armA, armB, progress);
     }
 
     /**
@@ -103,7 +113,7 @@ public final class Comparison {
         session.run(schedule(armA, armB), needs, plan);
         progress.finish();
         final ComparisonRecord whole = needs.completed(judge(needs.record(), session.forks()), session.forks())
-                .remarking(ClassReport::isOwn, classes.remarks());
+                .remarking(classes.remarks());
         directory.write(whole);
         return whole;
     }

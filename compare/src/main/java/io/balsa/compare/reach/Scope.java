@@ -28,9 +28,20 @@ public record Scope(
      * @param ran number of benchmarks that have a fork; a comparison can end before all chosen ones have run
      */
     public List<String> lines(final int ran) {
-        final List<String> lines = new ArrayList<>();
-        lines.add(ran + " of " + benchmarks + (benchmarks == 1 ? " benchmark ran; " : " benchmarks ran; ")
-                + (ran == chosen.size() ? "" : chosen.size() + " were chosen; ") + basis);
+        return lines(count(ran) + " ran; " + (ran == chosen.size() ? "" : chosen.size() + " were planned; ") + basis);
+    }
+
+    /** Returns the same sentences before the first fork. */
+    public List<String> preview() {
+        return lines(count(chosen.size()) + " to measure; " + basis);
+    }
+
+    private String count(final int some) {
+        return some + " of " + benchmarks + (benchmarks == 1 ? " benchmark" : " benchmarks");
+    }
+
+    private List<String> lines(final String first) {
+        final List<String> lines = new ArrayList<>(List.of(first));
         if (!uncalled.isEmpty()) {
             lines.add("not measured, because none of them called these changed methods: " + Names.few(uncalled));
         }

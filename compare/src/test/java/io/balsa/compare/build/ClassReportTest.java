@@ -33,36 +33,18 @@ class ClassReportTest {
     private String compiledIn = "target/classes/";
 
     @Test
-    void shouldTellLoadedFromUnmeasuredClasses() throws IOException {
-        final Arm then = arm(
-                "A", "a/Used.class=1 a/Other.class=1 a/Same.class=1 a/Gone.class=1 a/OtherTest.class=1 a.txt=1", "");
-        final Arm now =
-                arm("B", "a/Used.class=2 a/Other.class=2 a/Same.class=1 a/New.class=1 a/OtherTest.class=2 a.txt=2", "");
+    void shouldListTheChangedClassesThatForksHaveLoaded() throws IOException {
+        final Arm then = arm("A", "a/Used.class=1 a/Other.class=1 a/Same.class=1", "");
+        final Arm now = arm("B", "a/Used.class=2 a/Other.class=2 a/Same.class=1 a/New.class=1", "");
         final ClassReport report = report(then, now);
 
         load(report, now, "a/Used.class", "a/Same.class");
+        load(report(then, now), now, "a/New.class");
 
-        assertThat(report.remarks())
-                .containsExactly(
-                        "changed classes that each side loaded from its own build: a.Used in B.classes",
-                        "not measured, because no benchmark loaded these changed classes: a.New, a.Other, a.OtherTest",
-                        "changed resources: a.txt");
-        final ClassReport continued = report(then, now);
-        load(continued, now, "a/New.class");
-        assertThat(continued.remarks()).anyMatch(one -> one.endsWith(": a.New, a.Used in B.classes"));
-        assertThat(folder.resolve("classes.tsv")).content().contains("a.Used\tB\t", "a.Other\tnot measured");
-    }
-
-    @Test
-    void shouldNotNameTheNumberOfAKeptCopy() throws IOException {
-        final Arm now = new BuildStore(folder)
-                .keep("B", List.of(files("0", "a/Used.class=2")), "B", "B", false)
-                .arm("B", List.of());
-        final ClassReport report = report(arm("A", "a/Used.class=1", ""), now);
-
-        load(report, now, "a/Used.class");
-
-        assertThat(report.remarks()).singleElement().asString().endsWith("own build: a.Used");
+        assertThat(report.remarks()).isEmpty();
+        assertThat(Files.readAllLines(folder.resolve("classes.tsv")))
+                .map(line -> line.replaceFirst("\t\\w+\t/.*/", " "))
+                .containsExactly("a.New\tB B.classes", "a.Used\tB B.classes");
     }
 
     @Slow
@@ -95,15 +77,19 @@ class ClassReportTest {
     void shouldRefuseAPackagedCopyThatLacksTheChange(
             final String copy, final String old, final String young, final boolean isStale) throws IOException {
         final Arm now = arm("B", "L.class=" + young, "L.class=2");
-        final ClassReport report = report(arm("A", "L.class=" + old, "L.class=1"), now);
+        final Arm then = arm("A", "L.class=" + old, "L.class=1");
+        final ClassReport report = report(then, now);
 
         if (isStale) {
             assertThatThrownBy(() -> load(report, now, "L.class"))
                     .hasMessageContainingAll("loaded L from", "B.classes", "Bench.work");
         } else {
             load(report, now, "L.class");
-            assertThat(report.remarks()).singleElement().asString().contains("build: L in");
+            assertThat(folder.resolve("classes.tsv")).content().startsWith("L\tB\t");
         }
+        assertThat(ChangedCode.between(then, now, edits).changedClasses())
+                .singleElement()
+                .matches(one -> one.isExact() != isStale);
     }
 
     @ParameterizedTest
@@ -146,69 +132,19 @@ class ClassReportTest {
                 .allMatch(one -> one.startsWith("not measured"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', B.jar", "x/jmh_generated/B_jmhTest.class=1, org.lib.*"})
-    void shouldNameEditedSourcesBeforeEachDependency(final String benchmark, final String library) throws IOException {
-        edits = new Edits(
-                List.of("src/z/Half.java", "src/z/Own.java", "other/Far.java"), file -> Edits.Kind.CODE, false);
-        final String own = "z/Half.class=# z/Half$In.class=# z/Own.class=# z/Own$1.class=# z/Generated.class=#";
-        final List<Arm> arms = new ArrayList<>();
-        for (final String name : List.of("A", "B")) {
-            final Path jar = folder.resolve(name + "-lib").resolve(name + ".jar");
-            Files.createDirectory(jar.getParent());
-            run(
-                    "jar",
-                    "cf",
-                    jar,
-                    "-C",
-                    files(name + ".lib", "org/lib/a/X.class=# org/lib/Y.class=# ".replace("#", name) + benchmark),
-                    ".");
-            arms.add(with(
-                    arm(name, own.replace("#", name), ""), name + 2, new BenchmarkModule(List.of(jar), List.of())));
-        }
-        final ClassReport report = report(arms.get(0), arms.get(1));
+    @Test
+    void shouldPutTheProjectsClassesBeforeThoseOfDependencies() throws IOException {
+        final Arm then = arm("A", "org/Lib.class=1 z/Own.class=1", "z/Own.class=1");
+        final Arm now = arm("B", "org/Lib.class=2 z/Own.class=2", "z/Own.class=2");
 
-        load(report, arms.get(1), "z/Half.class");
-
-        assertThat(report.remarks())
-                .endsWith(
-                        "not measured, because no benchmark loaded these edits: src/z/Own.java, src/z/Half.java (only Half$In)",
-                        "not measured, because these edits changed no built file: other/Far.java",
-                        "not measured, because no benchmark loaded these changed classes: z.Generated",
-                        "not measured, because no benchmark loaded these changed classes of " + library
-                                + ": org.lib.Y, org.lib.a.X");
+        assertThat(listed(then, now)).containsExactly("z/Own", "org/Lib");
     }
 
-    @Slow
-    @Test
-    void shouldFollowAConstantIntoTheClassesThatCopyIt() throws IOException {
-        final String source = """
-                class Count { static final long N = #; }
-                interface Text extends Cloneable { double D = 0.5; String S = "#"; }
-                class Unused { static final int N = #; }
-                class Method { static final int N = 7; int work() { return #; } }
-                class User { Object[] all = {Count.N, Text.S, Method.N}; }
-                """;
-        final List<Arm> arms = new ArrayList<>();
-        for (final String name : List.of("1", "2")) {
-            run(
-                    "javac",
-                    "-proc:none",
-                    "-cp",
-                    folder,
-                    "-d",
-                    folder.resolve(name),
-                    Files.writeString(folder.resolve("All.java"), source.replace("#", name)));
-            arms.add(new Arm(name, name, name, folder.resolve(name), List.of(), false));
-        }
-        final ClassReport report = report(arms.get(0), arms.get(1));
-
-        load(report, arms.get(1), "User.class");
-
-        assertThat(report.remarks())
-                .endsWith(
-                        "not measured, because no benchmark loaded these changed classes: Method, Unused",
-                        "not loaded, but loaded classes have copies of their constants: Count, Text");
+    private List<String> listed(final Arm then, final Arm now) throws IOException {
+        return ChangedCode.between(then, now, edits).changedClasses().stream()
+                .filter(ChangedCode.ChangedClass::isListed)
+                .map(ChangedCode.ChangedClass::name)
+                .toList();
     }
 
     @Test
@@ -229,14 +165,13 @@ class ClassReportTest {
     }
 
     @Test
-    void shouldCountARelocatedClassAsLoaded() throws IOException {
+    void shouldListOnlyTheRelocatedCopyOfAClass() throws IOException {
         final Arm now = arm("B", "shaded/L.class=2r BOOT-INF/classes/a/L.class=2", "a/L.class=2");
-        final ClassReport report =
-                report(arm("A", "shaded/L.class=1r BOOT-INF/classes/a/L.class=1", "a/L.class=1"), now);
+        final Arm then = arm("A", "shaded/L.class=1r BOOT-INF/classes/a/L.class=1", "a/L.class=1");
 
-        load(report, now, "shaded/L.class");
+        load(report(then, now), now, "shaded/L.class");
 
-        assertThat(report.remarks()).singleElement().asString().contains("build: shaded.L in");
+        assertThat(listed(then, now)).containsExactly("shaded/L");
     }
 
     @Test
@@ -252,7 +187,7 @@ class ClassReportTest {
     }
 
     @Test
-    void shouldNotCallAClassMeasuredWhenBothArmsLoadTheSameVariant() throws IOException {
+    void shouldAcceptAVariantOfAClassThatThisJdkDoesNotLoad() throws IOException {
         final Arm then = arm("A", "L.class=1 META-INF/versions/99/L.class=1", "L.class=1");
         final Arm now = arm("B", "L.class=1 META-INF/versions/99/L.class=2", "L.class=1");
         final Arm withVariant = with(
@@ -262,8 +197,8 @@ class ClassReportTest {
         load(report, then, "L.class");
         load(report, withVariant, "L.class");
 
-        assertThat(report.remarks())
-                .containsExactly("not measured, because no benchmark loaded these changed classes: L");
+        assertThat(report.remarks()).isEmpty();
+        assertThat(listed(then, withVariant)).containsExactly("L");
     }
 
     @ParameterizedTest
@@ -294,8 +229,7 @@ class ClassReportTest {
             report.onFork(arm, PLAN, module(arm), List.of(new Load("Jdk.class", "jrt:/java.xml")));
         }
 
-        assertThat(report.remarks())
-                .containsExactly("not measured, because no benchmark loaded these changed classes: Jdk");
+        assertThat(listed(then, now)).containsExactly("Jdk");
     }
 
     @Test
