@@ -1,7 +1,9 @@
 package io.balsa.bench;
 
 import io.balsa.bench.compare.ComparisonPlans;
+import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.Profile;
 import io.balsa.compare.SideBySide;
 import io.balsa.compare.SlowdownSearch;
 import io.balsa.compare.build.Commits;
@@ -25,9 +27,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Finds the commit between GOOD and BAD that made one benchmark slower. Each step compares a commit with"
                     + " GOOD. If several commits made the benchmark slower, the search finds the commit that caused"
-                    + " most of the slowdown.",
-            "Exit codes: 1 if the commit was found; 2 if BAD is not clearly slower, or a step was inconclusive; 3 if"
-                    + " a step was invalid; 64 for a usage error."
+                    + " most of the slowdown. It steps around commits that do not build or run.",
+            "Exit codes: 1 if the commit was found; 2 if BAD is not clearly slower, or several commits are left; 3 if"
+                    + " GOOD or BAD does not build or run; 64 for a usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -64,23 +66,30 @@ final class BisectCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "name exactly one benchmark with --benchmarks: found=" + benchmarks);
         }
-        final Comparisons comparisons = options.open(home, options.profile(home));
+        final Profile profile = options.profile(home);
+        final Comparisons comparisons = options.open(home, profile);
         final Commits commits = new Commits(home);
         if (commits.resolve(bad).equals(comparisons.suite().environment().commit())) {
             options.checkBenchmarks(settings);
         }
 
-        return SlowdownSearch.run(commits, good, bad, (start, commit) -> {
-                    final Arm armA = comparisons.builder().build("A", start);
-                    final Arm armB = comparisons.builder().build("B", commit);
-                    final SideBySide.Found found =
-                            comparisons.ofBenchmarks(Comparisons.words("bisect", armA, armB), armA, armB, List.of());
-                    if (found.record().problems().isEmpty()) {
-                        ComparisonOutcome.remember(home, 0, () -> new HistoryRecorder(home)
-                                .addComparison(found.directory(), found.record()));
-                    }
-                    return found.record();
-                })
+        final SlowdownSearch.Step step = (start, commit, marginPercent) -> {
+            final Profile asked = new Profile(
+                    profile.name(),
+                    settings.with(BenchSetting.COMPARE_MARGIN, Double.toString(marginPercent)),
+                    profile.nodes());
+            final Arm armA = comparisons.builder().build("A", start);
+            final Arm armB = comparisons.builder().build("B", commit);
+            final SideBySide.Found found = options.open(home, asked)
+                    .ofBenchmarks(Comparisons.words("bisect", armA, armB), armA, armB, List.of());
+            if (found.record().problems().isEmpty()) {
+                ComparisonOutcome.remember(
+                        home, 0, () -> new HistoryRecorder(home).addComparison(found.directory(), found.record()));
+            }
+            return found.record();
+        };
+        return new SlowdownSearch(commits, commit -> comparisons.builder().build("B", commit), step)
+                .run(good, bad, settings.seconds(BenchSetting.COMPARE_MARGIN))
                 .exitCode();
     }
 }

@@ -164,11 +164,14 @@ final class BuildComparison {
             }
             return measure(sides(pair), pair, "bisect-" + pair.armB().commit7()).record();
         };
-        return SlowdownSearch.run(
-                new Commits(root),
-                good,
-                bad,
-                (start, commit) -> with(builder.commit(start), builder.commit(commit), List.of(), step));
+        return new SlowdownSearch(
+                        new Commits(root),
+                        commit -> builder.commit(commit).arm("", List.of()),
+                        (start, commit, marginPercent) -> {
+                            options.margin = marginPercent;
+                            return with(builder.commit(start), builder.commit(commit), List.of(), step);
+                        })
+                .run(good, bad, options.margin);
     }
 
     /** Two builds that are ready to run, and the chosen benchmarks that both have. */

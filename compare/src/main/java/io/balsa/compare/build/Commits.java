@@ -100,6 +100,25 @@ public final class Commits {
                 isKnown ? changes(then, now) : List.of(), file -> kind(text(then, file), text(now, file)), allowsStale);
     }
 
+    /**
+     * What the build of a commit consists of. It stays usable after the build has been deleted.
+     *
+     * @param hasFiles whether its benchmarks can read the files of their project
+     */
+    public record Content(Arm arm, String digest, boolean hasFiles) {}
+
+    /** Returns what a kept build consists of. */
+    public Content content(final Arm arm) throws IOException {
+        return new Content(
+                arm, BuildDigest.of(arm.jar()), BuildStore.tree(arm.jar()).isPresent());
+    }
+
+    /** Returns whether the builds of two commits have the same bytes, and differ in no file that a benchmark may read. */
+    public boolean runsSame(final Content one, final Content other) {
+        return one.digest().equals(other.digest())
+                && !(one.hasFiles() && edits(one.arm(), other.arm(), false).mayIncludeData());
+    }
+
     /** A file of a submodule has no text in either commit. */
     private static Edits.Kind kind(final Optional<String> old, final Optional<String> young) {
         if (old.isPresent() && young.isEmpty()) {

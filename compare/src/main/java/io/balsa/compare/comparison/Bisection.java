@@ -1,75 +1,78 @@
 package io.balsa.compare.comparison;
 
-import io.balsa.compare.verdict.Outcome;
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /**
  * Finds the first slow commit in a series, by bisection.
  *
- * <p>Each step compares one commit with the good commit, which precedes the series. If a comparison has no clear result, the search stops
- * and returns the commits that may still be the cause.
+ * <p>Each step compares one commit with the good commit, which precedes the series. The search steps around a commit without an answer. It
+ * returns the commits that may still be the cause.
  */
 public final class Bisection {
-    private final List<String> commits;
-    private final Question question;
+    /** An unclear step takes the whole time limit, and its cause is seldom that one commit. So the search ends with this many. */
+    private static final int MOST_UNCLEAR = 3;
 
-    /**
-     * Creates a search.
-     *
-     * @param commits at least one commit, oldest first; the list starts after the good commit, and ends with the bad one
-     * @param question decides whether a commit is slow
-     */
-    public Bisection(final List<String> commits, final Question question) {
-        if (commits.isEmpty()) {
-            throw new IllegalArgumentException("no commits to search: commits=0");
-        }
-        this.commits = List.copyOf(commits);
-        this.question = question;
+    private Bisection() {}
+
+    /** What a step has shown about a commit. */
+    public enum Side {
+        /** It does not have the slowdown. */
+        FAST,
+        /** It has the slowdown. */
+        SLOW,
+        /** It was measured, without a clear result. */
+        UNCLEAR,
+        /** It does not build, or its benchmark does not run. */
+        BROKEN
     }
 
     /** Compares a commit with the commit that is known to be good. */
     @FunctionalInterface
     public interface Question {
         /**
-         * Returns the verdict on a commit.
+         * Returns the side of a commit.
          *
          * @param left number of commits that may still be the cause
          */
-        Outcome ask(String commit, int left) throws IOException, InterruptedException;
+        Side ask(String commit, int left) throws IOException, InterruptedException;
     }
 
     /**
-     * The commits that may have caused the slowdown.
+     * Runs the search, and returns the commits that may have caused the slowdown, oldest first. The last of them has the slowdown.
      *
-     * @param first the earliest of them
-     * @param last the latest; equal to {@code first} if the search has narrowed the cause to one commit
-     * @param undecided the commit whose comparison had no clear result, or {@code null}
+     * @param commits oldest first; the list starts after the good commit, and ends with one that is known to be slow
      */
-    public record Range(String first, String last, @Nullable String undecided) {
-        /** Returns whether the search has narrowed the cause to one commit. */
-        public boolean isFound() {
-            return first.equals(last);
+    public static List<String> run(final List<String> commits, final Question question)
+            throws IOException, InterruptedException {
+        // The first position is the latest fast commit, and the last one is the earliest slow commit. Those between
+        // gave no answer.
+        final NavigableSet<Integer> asked = new TreeSet<>(List.of(-1, commits.size() - 1));
+        int unclear = 0;
+        while (asked.size() <= asked.last() - asked.first() && unclear < MOST_UNCLEAR) {
+            final int next = middleOfWidestGap(asked);
+            final Side side = question.ask(commits.get(next), asked.last() - asked.first());
+            asked.add(next);
+            asked.removeIf(other -> (side == Side.FAST && other < next) || (side == Side.SLOW && other > next));
+            unclear += side == Side.UNCLEAR ? 1 : 0;
         }
+        return List.copyOf(commits.subList(asked.first() + 1, asked.last() + 1));
     }
 
-    /** Runs the search. The caller must know that the last commit is slower than the good commit. */
-    public Range run() throws IOException, InterruptedException {
-        int low = 0;
-        int high = commits.size() - 1;
-        while (low < high) {
-            final int middle = low + (high - low) / 2;
-            final Outcome outcome = question.ask(commits.get(middle), high - low + 1);
-            switch (outcome) {
-                case REGRESSED -> high = middle;
-                case EQUIVALENT, IMPROVED -> low = middle + 1;
-                case INCONCLUSIVE, UNSTABLE -> {
-                    return new Range(commits.get(low), commits.get(high), commits.get(middle));
-                }
-                default -> throw new IllegalStateException("no such outcome: outcome=" + outcome);
+    /** The neighbours of a broken commit are often broken, too. So the next step keeps its distance. */
+    private static int middleOfWidestGap(final NavigableSet<Integer> positions) {
+        int from = positions.first();
+        int width = 0;
+        int previous = from;
+        for (final int position : positions) {
+            if (position - previous > width) {
+                from = previous;
+                width = position - previous;
             }
+            previous = position;
         }
-        return new Range(commits.get(low), commits.get(high), null);
+        return from + width / 2;
     }
 }
