@@ -2,6 +2,7 @@ package io.balsa.bench.jmh;
 
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.history.HistoryLimits;
+import io.balsa.kv.protocol.KvHistory;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -43,7 +44,7 @@ public class KvHistoryBenchmark {
             puts.useRevisions();
         }
         if (history.equals("recent")) {
-            puts.limitHistory(machine, HistoryLimits.RECENT);
+            puts.command(machine, KvHistory.limit(HistoryLimits.RECENT));
         }
         for (int i = 0; i < entries + HistoryLimits.RECENT.bytes() / KvPuts.VALUE_LENGTH; i++) {
             puts.apply(machine, i % entries);

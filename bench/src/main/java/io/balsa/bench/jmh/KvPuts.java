@@ -1,10 +1,9 @@
 package io.balsa.bench.jmh;
 
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.history.HistoryLimits;
-import io.balsa.kv.protocol.KvHistory;
 import io.balsa.kv.protocol.KvRequestEncoder;
 import io.balsa.kv.protocol.KvRequestLayout;
+import io.balsa.kv.protocol.KvResponses;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import java.nio.ByteBuffer;
@@ -13,7 +12,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Applies puts to a store without a log. Each value has {@value #VALUE_LENGTH} bytes. Each key has eight bytes, and the keys are spread
+ * Applies puts and other requests to a store without a log. In its own puts, each value has {@value #VALUE_LENGTH} bytes. Each key has eight bytes, and the keys are spread
  * over the whole key space.
  */
 final class KvPuts implements CommittedCommand {
@@ -28,7 +27,8 @@ final class KvPuts implements CommittedCommand {
     private int version;
 
     private static final class Response implements ResponseWriter {
-        private final UnsafeBuffer memory = direct(VALUE_LENGTH);
+        private final UnsafeBuffer memory = direct(64 << 10);
+        private int length;
 
         @Override
         public MutableDirectBuffer buffer() {
@@ -42,7 +42,7 @@ final class KvPuts implements CommittedCommand {
 
         @Override
         public void length(final int responseLength) {
-            // The answer is not used.
+            length = responseLength;
         }
     }
 
@@ -61,12 +61,24 @@ final class KvPuts implements CommittedCommand {
         version = KvRequestLayout.COMMAND_VERSION;
     }
 
-    void limitHistory(final KvStateMachine machine, final HistoryLimits limits) {
-        final byte[] command = KvHistory.limit(limits);
+    void command(final KvStateMachine machine, final byte[] command) {
         request.putBytes(0, command);
         index++;
         length = command.length;
         machine.apply(this, response);
+        machine.onBatchEnd(index);
+    }
+
+    void query(final KvStateMachine machine, final byte[] query) {
+        request.putBytes(0, query);
+        machine.query(request, 0, query.length, response);
+    }
+
+    /** Throws an exception if the store has rejected the last request. */
+    void checkResponse() {
+        final byte[] bytes = new byte[response.length];
+        response.memory.getBytes(0, bytes);
+        KvResponses.revision(bytes);
     }
 
     @Override

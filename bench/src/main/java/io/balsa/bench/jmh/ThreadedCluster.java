@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
@@ -53,26 +54,35 @@ final class ThreadedCluster implements AutoCloseable {
     ThreadedCluster(
             final TemporaryFolder folder, final int size, final int commandBytes, final Supplier<StateMachine> machines)
             throws IOException {
-        EVENTS.setLevel(Level.WARNING);
         this.folder = folder;
+        members = members(size);
+        configs(folder, members, commandBytes).forEach(config -> nodes.add(RaftNode.launch(config, machines.get())));
+    }
+
+    /** Returns members with free ports. */
+    static Member[] members(final int size) throws IOException {
         final List<Integer> ports = FreePorts.find(FIRST_PORT, 2 * size);
-        members = IntStream.range(0, size)
+        return IntStream.range(0, size)
                 .mapToObj(i -> new Member(i + 1, HOST, ports.get(2 * i), ports.get(2 * i + 1)))
                 .toArray(Member[]::new);
-        for (final Member member : members) {
-            final NodeConfig config = NodeConfig.builder()
-                    .clusterId(1)
-                    .nodeId(member.nodeId())
-                    .members(members)
-                    .dataDirectory(folder.path().resolve("node-" + member.nodeId()))
-                    .set(NodeSetting.MAX_CONNECTIONS, MOST_CLIENTS)
-                    .set(NodeSetting.SESSION_REPLY_BYTES, SESSION_BYTES)
-                    .set(NodeSetting.SNAPSHOT_ENTRIES, 4 * SEGMENT_BYTES / EntryFrame.alignedLength(commandBytes))
-                    .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
-                    .set(NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
-                    .build();
-            nodes.add(RaftNode.launch(config, machines.get()));
-        }
+    }
+
+    /** Returns the settings of each member, and limits their output to warnings. */
+    static List<NodeConfig> configs(final TemporaryFolder folder, final Member[] members, final int commandBytes) {
+        EVENTS.setLevel(Level.WARNING);
+        return Stream.of(members)
+                .map(member -> NodeConfig.builder()
+                        .clusterId(1)
+                        .nodeId(member.nodeId())
+                        .members(members)
+                        .dataDirectory(folder.path().resolve("node-" + member.nodeId()))
+                        .set(NodeSetting.MAX_CONNECTIONS, MOST_CLIENTS)
+                        .set(NodeSetting.SESSION_REPLY_BYTES, SESSION_BYTES)
+                        .set(NodeSetting.SNAPSHOT_ENTRIES, 4 * SEGMENT_BYTES / EntryFrame.alignedLength(commandBytes))
+                        .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
+                        .set(NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
+                        .build())
+                .toList();
     }
 
     /** Returns the settings of a client. The caller may change them. */

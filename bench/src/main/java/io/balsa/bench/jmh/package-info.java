@@ -21,6 +21,7 @@
  *   RingBenchmark.egress     writes a reply to the ring and reads it                       io.balsa.client
  *   WholeClusterBenchmark    runs all stages, from the ring to the answer                  io.balsa.node
  *   SubmitBenchmark          runs all stages with a client, through memory or a socket
+ *   GroupsBenchmark          runs all stages for many groups, with their shared log
  * </pre>
  *
  * <p>Benchmarks outside the path of a command, and counterparts of other projects' benchmarks:
@@ -33,6 +34,7 @@
  *   EventBenchmark           sends events of the state machine to 1,000 clients
  *   ElectionBenchmark        elects a leader, for several cluster sizes and log lengths
  *   IdleGroupBenchmark       runs the ticks and heartbeats of an idle group
+ *   KvRequestBenchmark       applies reads, watches, transactions and leases               io.balsa.kv
  *   KvHistoryBenchmark       compares puts with and without revisions and history          io.balsa.kv
  *   KvSnapshotBenchmark      reads, writes and loads a snapshot of the store               io.balsa.kv, io.balsa.snapshot
  *   LogRecoveryBenchmark     opens logs of several lengths                                 io.balsa.log

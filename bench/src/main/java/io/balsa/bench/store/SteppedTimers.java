@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.agrona.collections.LongLongConsumer;
 
 /** Timers whose clock moves only on request. Threading: one thread. */
-final class SteppedTimers implements Timers {
+public final class SteppedTimers implements Timers {
     private final Map<Long, Long> expiries = new TreeMap<>();
     private final TreeSet<Long> queue =
             new TreeSet<>(Comparator.comparingLong(this::expiryMs).thenComparingLong(id -> id));
