@@ -15,6 +15,7 @@ import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.platform.Interruption;
 import io.balsa.compare.platform.Progress;
+import io.balsa.compare.platform.RunningTime;
 import io.balsa.compare.platform.ScratchFolder;
 import io.balsa.compare.platform.Terminal;
 import io.balsa.compare.reach.Request;
@@ -206,6 +207,6 @@ public final class SideBySide {
         return new Begun(
                 directory,
                 new Comparison(directory, suite, Instant.now(), noise, plan, edits),
-                new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds));
+                new Progress(System.out, Terminal.isStandardOutput(), RunningTime.OWN::nowNs, seconds));
     }
 }
