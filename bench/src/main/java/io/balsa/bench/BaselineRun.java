@@ -23,6 +23,7 @@ import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.history.HistoryFile;
 import io.balsa.compare.history.HistoryRecorder;
 import io.balsa.compare.platform.Progress;
+import io.balsa.compare.platform.RunningTime;
 import io.balsa.compare.platform.Terminal;
 import io.balsa.compare.report.comparison.PlanText;
 import io.balsa.compare.verdict.ForkPairs;
@@ -130,7 +131,11 @@ final class BaselineRun {
                         "WARNING: the environment has changed since the baseline was saved: " + difference));
         final Optional<Arm> earlier = builds.find(then, "A");
         if (earlier.isPresent()) {
-            return () -> inTurns(comparisons, earlier.get());
+            final BenchSettings candidates = settings.with(
+                    BenchSetting.COMPARE_BENCHMARKS,
+                    String.join(";", new WantedBenchmarks(command).candidates(settings)));
+            final Profile choosing = new Profile(profile.name(), candidates, profile.nodes());
+            return () -> inTurns(new Comparisons(suite, choosing, comparisons.folder(), options), earlier.get());
         }
         if (resumes) {
             throw new IOException("nothing to resume: the build of this baseline no longer exists: name=" + baseline
@@ -158,9 +163,7 @@ final class BaselineRun {
         final int load = comparisons.checkClusters(earlier);
         // The first verdict has scrolled out of the terminal by now.
         System.out.println("against baseline " + baseline + ": " + ComparisonOutcome.words(time, load, settings));
-        return ComparisonOutcome.worse(
-                ComparisonOutcome.worse(time, load),
-                save(comparisons, found.directory().readForks()));
+        return ComparisonOutcome.worse(ComparisonOutcome.worse(time, load), save(comparisons, found));
     }
 
     /** Runs the current build alone. If there is a baseline, compares the results with the baseline's saved results. */
@@ -178,7 +181,8 @@ final class BaselineRun {
         final double seconds = plan.longestSecondsOf(count);
         System.out.print(PlanText.of(plan));
         System.out.printf("%d forks per benchmark, up to %.0f s, results in %s%n", count, seconds, directory.path());
-        final Progress progress = new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, seconds);
+        final Progress progress =
+                new Progress(System.out, Terminal.isStandardOutput(), RunningTime.OWN::nowNs, seconds);
         final ComparisonRecord begun = then == null ? null : comparison.begin(then, arm, count);
         final List<ForkRecord> forks = comparison.run(arm, count, progress);
         final int remembered = forks.stream().allMatch(ForkPairs::measured)
@@ -206,6 +210,15 @@ final class BaselineRun {
 
     /** Saves the forks of arm B and the current build as a baseline, if the user gave a name with {@code --save}. */
     int save(final Comparisons comparisons, final List<ForkRecord> forks) {
+        return save(comparisons, forks, true);
+    }
+
+    /** Saves the new build of a comparison. If that needed no fork, the baseline has a build and no times. */
+    int save(final Comparisons comparisons, final SideBySide.Found found) throws IOException {
+        return save(comparisons, found.directory().readForks(), !found.record().needsNoFork());
+    }
+
+    private int save(final Comparisons comparisons, final List<ForkRecord> forks, final boolean needsForks) {
         if (save == null) {
             return 0;
         }
@@ -214,7 +227,7 @@ final class BaselineRun {
                 save,
                 suite.environment(),
                 forks.stream().filter(fork -> fork.arm().equals("B")).toList());
-        if (made.forks().isEmpty()) {
+        if (needsForks && made.forks().isEmpty()) {
             System.err.println(
                     "not saved as a baseline, because no fork ended in time: name=" + save + "; raise --minutes");
             return Main.EXIT_INVALID;
