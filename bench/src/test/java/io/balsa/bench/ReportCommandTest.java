@@ -84,8 +84,9 @@ class ReportCommandTest {
     @Test
     void shouldPassAgainWhenTheChangeNeededNoFork() throws IOException {
         final ComparisonDirectory directory = killed(List.of());
-        directory.write(
-                directory.read().covering(new Scope(48, Map.of(), "no code has changed", List.of(), List.of(), true)));
+        directory.write(directory
+                .read()
+                .covering(new Scope(48, Map.of(), "the builds have the same code", List.of(), List.of(), true)));
 
         assertThat(Main.commandLine().execute("report", directory.path().toString()))
                 .isZero();

@@ -200,7 +200,7 @@ class ChosenBenchmarksTest {
         assertThat(found.needsNoFork()).isTrue();
         assertThat(project.latest(".").readForks()).isEmpty();
         assertThat(output)
-                .contains("PASS", "0 of 5 benchmarks ran; no code has changed")
+                .contains("PASS", "0 of 5 benchmarks ran; the builds have the same code")
                 .doesNotContain("trial run");
     }
 

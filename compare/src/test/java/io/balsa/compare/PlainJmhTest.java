@@ -102,7 +102,13 @@ class PlainJmhTest {
         }
 
         if (layout.refusal().isEmpty()) {
+            options.add("--all");
             final ComparisonRecord found = project.compare(layout.start(), options);
+            assertThat(found.scope().chosen())
+                    .as("the benchmarks that the change alone would not have chosen")
+                    .allSatisfy((key, reason) -> assertThat(
+                                    reason.equals("all were requested") ? referee.get(key) : Outcome.EQUIVALENT)
+                            .isEqualTo(Outcome.EQUIVALENT));
             assertThat(found.verdicts().stream()
                             .filter(verdict ->
                                     !PERCENTILE.matcher(verdict.key()).find())

@@ -71,16 +71,16 @@ final class Choice {
 
     /** Returns the choice among the candidates of a request, and what it leaves unmeasured. */
     Scope scope(final Request request) {
-        final Optional<String> forAll = request.demand().or(() -> change.unknowns().stream()
-                .findFirst()
-                .map(cause -> "any benchmark may be affected, because " + cause));
+        final Optional<String> unknown =
+                change.unknowns().stream().findFirst().map(cause -> "any benchmark may be affected, because " + cause);
         final Map<String, Double> rates = new LinkedHashMap<>();
         request.candidates().forEach(plan -> rates.put(plan.key(), rate(trace(plan.key()))));
         final Map<String, String> chosen = new LinkedHashMap<>();
         rates.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .map(Map.Entry::getKey)
-                .forEach(key -> reason(key).or(() -> forAll).ifPresent(why -> chosen.put(key, why)));
+                .forEach(key ->
+                        reason(key).or(() -> unknown).or(request::demand).ifPresent(why -> chosen.put(key, why)));
         final Set<String> called = new HashSet<>();
         final Set<String> timed = new HashSet<>();
         final Set<String> opaque = new HashSet<>();
@@ -95,7 +95,7 @@ final class Choice {
         return new Scope(
                 request.total(),
                 chosen,
-                forAll.orElse(basis(chosen.isEmpty())),
+                request.demand().or(() -> unknown).orElse(basis(chosen.isEmpty())),
                 names(isUntimed.and(method -> !called.contains(method))),
                 names(isUntimed.and(called::contains)),
                 chosen.isEmpty() && !request.candidates().isEmpty() && isProven);
@@ -103,7 +103,7 @@ final class Choice {
 
     private String basis(final boolean isNoneChosen) {
         if (!change.hasCode()) {
-            return "no code has changed";
+            return "the builds have the same code";
         }
         return isNoneChosen ? "none runs the changed code" : "chosen because they run the changed code";
     }

@@ -71,11 +71,12 @@ class ChoiceTest {
     void shouldChooseAllWhenTheEffectIsUnknownOrTheUserAsks() {
         calls("B.one", Map.of());
         assertThat(scope().needsNoFork()).isTrue();
-        assertThat(scope().lines(0)).containsExactly("0 of 1 benchmark ran; no code has changed");
+        assertThat(scope().lines(0)).containsExactly("0 of 1 benchmark ran; the builds have the same code");
 
         change.unknowns().add("the JDKs differ");
         assertThat(scope().chosen()).containsValue("any benchmark may be affected, because the JDKs differ");
 
+        change.unknowns().clear();
         demand = Optional.of("chosen by name");
         assertThat(scope().chosen()).containsValue("chosen by name");
         assertThat(scope().needsNoFork()).isFalse();

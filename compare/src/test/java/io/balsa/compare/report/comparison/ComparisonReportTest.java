@@ -213,11 +213,11 @@ class ComparisonReportTest {
         Files.createFile(folder.resolve(ForkFile.NAME));
 
         final SavedComparison comparison = saved(SampleForks.begun(Kind.BRANCHES, PAIRS)
-                .covering(new Scope(48, Map.of(), "no code has changed", List.of(), List.of(), needsNoFork)));
+                .covering(new Scope(48, Map.of(), "the builds have the same code", List.of(), List.of(), needsNoFork)));
 
         assertThat(Summary.of(comparison).standing()).isEqualTo(expected);
         assertThat(Summary.of(comparison).next().isEmpty()).isEqualTo(needsNoFork);
-        assertThat(reports(comparison)).allMatch(text -> text.contains("no code has changed"));
+        assertThat(reports(comparison)).allMatch(text -> text.contains("the builds have the same code"));
     }
 
     private static void assertAgreement(final SavedComparison comparison) throws IOException {
