@@ -66,6 +66,7 @@ final class BisectCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "name exactly one benchmark with --benchmarks: found=" + benchmarks);
         }
+        options.measuresAll = true; // Each step needs a verdict, even if a profile has named the benchmark.
         final Profile profile = options.profile(home);
         final Comparisons comparisons = options.open(home, profile);
         final Commits commits = new Commits(home);
