@@ -96,6 +96,14 @@ class NodeConfigTest {
                 .hasMessageContaining("; use ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "10"})
+    void shouldNameTheStepWhenThePeerVersionIsTooOld(final String version) {
+        assertThatThrownBy(() -> with("peer.version", version))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("peer.version=" + version, "oldest=11", "remove the setting", "1f54746");
+    }
+
     @Test
     void shouldIgnoreTheSyncThreadsOfAnOldClusterFolder() {
         assertThat(with("sync.threads", "2").toProperties())
