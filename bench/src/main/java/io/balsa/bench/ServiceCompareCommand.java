@@ -71,8 +71,7 @@ final class ServiceCompareCommand implements Callable<Integer> {
     @Option(
             names = "--build-arg",
             paramLabel = "ARG",
-            description =
-                    "An option for Maven or Gradle in the builds of both sides, such as --build-arg=-Pfast. Repeatable.")
+            description = "An option for Maven or Gradle in both builds, such as --build-arg=-Pfast. Repeatable.")
     private List<String> buildArguments = new ArrayList<>();
 
     @Mixin

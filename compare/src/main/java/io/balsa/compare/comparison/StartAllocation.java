@@ -23,13 +23,13 @@ import org.apache.commons.statistics.inference.TTest;
  * The rule also subtracts what a node allocates in each turn at any rate, such as its answers to status requests.
  *
  * <p>But the turns of a start share their compiled code, and the compiler may remove an allocation in only some starts. So the starts must
- * prove the change, too. They are too few for a rank test, so Student's t judges their medians.
+ * prove a change, too, and also that there is none. They are too few for a rank test, so Student's t judges their medians.
  */
 public final class StartAllocation {
     /** The detail that marks a start in which a node has not counted its bytes. */
     public static final String UNCOUNTED = "allocationUncounted";
 
-    /** The starts are tested after each pair, so each test gets only this share of the error rate. */
+    /** The starts are tested after each pair, so a test for a change gets only this share of the error rate. */
     private static final double SHARE_OF_TEST = 0.1;
 
     private StartAllocation() {}
@@ -51,10 +51,10 @@ public final class StartAllocation {
                                 + (isUncounted(load.armB()) ? "new" : "old") + " build does not count it: load="
                                 + load.key() + (fails ? "; to judge only the times, use --allocation report" : ""));
             } else if (!load.armA().isEmpty()) {
-                final AllocationChange change =
-                        of(load, margin, found.question().alpha() / loads.size());
+                final double alpha = found.question().alpha() / loads.size();
+                final AllocationChange change = of(load, margin, alpha);
                 changes.add(change);
-                if (fails && needsPairs(change, load, margin)) {
+                if (fails && needsPairs(change, load, margin, alpha)) {
                     verdicts.replaceAll(verdict -> doubted(verdict, load));
                 }
             }
@@ -69,27 +69,40 @@ public final class StartAllocation {
     private static AllocationChange of(final ForkPairs load, final double margin, final double alpha) {
         final AllocationChange ofTurns = AllocationChange.of(
                 load.key(), turns(load.armA()), turns(load.armB()), margin, 1 - alpha, new ArrayList<>());
-        final boolean isHigher = ofTurns.bytesB() > ofTurns.bytesA();
-        final boolean isProven = load.armA().size() >= Starts.FEWEST_PAIRS
-                && TTest.withDefaults()
-                        .with(DataDispersion.HOMOSCEDASTIC)
-                        .with(AlternativeHypothesis.GREATER_THAN)
-                        .withMu(AllocationChange.enough(margin, ofTurns.bytesA()))
-                        .test(
-                                medians(isHigher ? load.armB() : load.armA()),
-                                medians(isHigher ? load.armA() : load.armB()))
-                        .reject(SHARE_OF_TEST * alpha);
-        return isProven || !ofTurns.outcome().isChange()
+        final double enough = AllocationChange.enough(margin, ofTurns.bytesA());
+        final boolean isProven =
+                switch (ofTurns.outcome()) {
+                    case REGRESSED -> exceeds(load.armB(), load.armA(), enough, SHARE_OF_TEST * alpha);
+                    case IMPROVED -> exceeds(load.armA(), load.armB(), enough, SHARE_OF_TEST * alpha);
+                    default -> isWithin(load, enough, alpha);
+                };
+        return isProven
                 ? ofTurns
                 : new AllocationChange(load.key(), ofTurns.bytesA(), ofTurns.bytesB(), Outcome.INCONCLUSIVE);
     }
 
-    /** Returns whether the new build seems to allocate more, and has had fewer pairs than a benchmark gets to prove that. */
-    private static boolean needsPairs(final AllocationChange change, final ForkPairs load, final double margin) {
+    /** Returns whether the starts prove that the new build has added fewer than these bytes. */
+    private static boolean isWithin(final ForkPairs load, final double bytes, final double alpha) {
+        return exceeds(load.armA(), load.armB(), -bytes, alpha);
+    }
+
+    private static boolean exceeds(
+            final List<ForkRecord> more, final List<ForkRecord> less, final double bytes, final double alpha) {
+        return more.size() >= Starts.FEWEST_PAIRS
+                && TTest.withDefaults()
+                        .with(DataDispersion.HOMOSCEDASTIC)
+                        .with(AlternativeHypothesis.GREATER_THAN)
+                        .withMu(bytes)
+                        .test(medians(more), medians(less))
+                        .reject(alpha);
+    }
+
+    /** Returns whether the new build may allocate more, and has had fewer pairs than a benchmark needs to pass. */
+    private static boolean needsPairs(
+            final AllocationChange change, final ForkPairs load, final double margin, final double alpha) {
         return change.outcome() == Outcome.INCONCLUSIVE
-                && change.bytesB() > change.bytesA()
                 && load.armA().size() < ComparisonPlan.FEWEST_TO_PASS
-                && AllocationChange.looksChanged(load, margin);
+                && !isWithin(load, AllocationChange.enough(margin, change.bytesA()), alpha);
     }
 
     /** Only verdicts can leave a comparison undecided, so the verdict on the costs of the load carries the doubt. */

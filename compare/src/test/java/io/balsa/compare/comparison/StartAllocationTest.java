@@ -70,6 +70,18 @@ class StartAllocationTest {
         assertThat(Standing.of(SampleStarts.judged(starts, REPORT))).isEqualTo(Standing.PASS);
     }
 
+    /** Cold code allocates more, so its starts can differ by more than the margin. */
+    @Test
+    void shouldNotPassEqualMediansThatCouldHideAnIncrease() {
+        final Bytes cold = (pair, turn) -> 1_300 + 100 * (pair % 2);
+        final Bytes warm = (pair, turn) -> 1_300 + 2 * (pair % 2);
+
+        assertThat(outcome(2, 1, cold, cold)).isEqualTo(Outcome.INCONCLUSIVE);
+        assertThat(standing(2, cold)).isEqualTo(Standing.CANNOT_TELL);
+        assertThat(standing(ComparisonPlan.FEWEST_TO_PASS, cold)).isEqualTo(Standing.PASS);
+        assertThat(standing(2, warm)).isEqualTo(Standing.PASS);
+    }
+
     @Test
     void shouldProveNothingWithOnePair() {
         assertThat(outcome(1, 1, NOTHING, (pair, turn) -> 16)).isEqualTo(Outcome.INCONCLUSIVE);
@@ -105,6 +117,10 @@ class StartAllocationTest {
         }
 
         assertThat(blamed).as("of the seeds 0 to 299").isLessThanOrEqualTo(1);
+    }
+
+    private static Standing standing(final int pairs, final Bytes both) {
+        return Standing.of(SampleStarts.judged(SampleStarts.pairs(pairs, 1, both, both), Map.of()));
     }
 
     private static Outcome outcome(final int pairs, final double slowdown, final Bytes old, final Bytes young) {
