@@ -92,7 +92,7 @@ class ServiceCompareCommandTest {
         plant("last = new Object();");
         git("commit", "-am", "Allocate");
         git("checkout", "main");
-        final AllocationChange more = regressed("compare", "main", "garbage", "--margin", "90")
+        final AllocationChange more = regressed("compare", "main", "garbage", "--margin", "90", "--minutes", "2")
                 .allocations()
                 .get(0);
 
@@ -107,7 +107,7 @@ class ServiceCompareCommandTest {
         write(
                 "measurements/profiles/default/bench.properties",
                 "warmup.seconds=0.5\ncluster.nodes=1\ncompare.minutes=0.4");
-        write("measurements/profiles/default/node.properties", "segment.bytes=4m\nsnapshot.entries=200000");
+        write("measurements/profiles/default/node.properties", "segment.bytes=4m\nsnapshot.entries=400000");
         write(
                 "measurements/profiles/default/jvm.args",
                 "-XX:+UseSerialGC\n-Xmx256m\n-XX:MaxDirectMemorySize=4g\n-XX:TieredStopAtLevel=1");

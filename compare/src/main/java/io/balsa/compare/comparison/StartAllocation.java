@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.commons.statistics.descriptive.Median;
 import org.apache.commons.statistics.inference.AlternativeHypothesis;
 import org.apache.commons.statistics.inference.DataDispersion;
 import org.apache.commons.statistics.inference.TTest;
@@ -23,7 +22,7 @@ import org.apache.commons.statistics.inference.TTest;
  * The rule also subtracts what a node allocates in each turn at any rate, such as its answers to status requests.
  *
  * <p>But the turns of a start share their compiled code, and the compiler may remove an allocation in only some starts. So the starts must
- * prove a change, too, and also that there is none. They are too few for a rank test, so Student's t judges their medians.
+ * prove a change, too, and also that there is none. They are too few for a rank test, so Student's t judges them.
  */
 public final class StartAllocation {
     /** The detail that marks a start in which a node has not counted its bytes. */
@@ -93,7 +92,7 @@ public final class StartAllocation {
                         .with(DataDispersion.HOMOSCEDASTIC)
                         .with(AlternativeHypothesis.GREATER_THAN)
                         .withMu(bytes)
-                        .test(medians(more), medians(less))
+                        .test(steadyBytes(more), steadyBytes(less))
                         .reject(alpha);
     }
 
@@ -114,12 +113,13 @@ public final class StartAllocation {
                 : verdict;
     }
 
-    private static double[] medians(final List<ForkRecord> starts) {
+    /** Returns the lower quartile of each start. It may have few turns, and a snapshot in half of them would raise their median. */
+    private static double[] steadyBytes(final List<ForkRecord> starts) {
         return starts.stream()
-                .mapToDouble(start -> Median.withDefaults()
-                        .evaluate(start.iterations().stream()
-                                .mapToDouble(ForkRecord.Iteration::allocatedBytes)
-                                .toArray()))
+                .mapToDouble(start -> start.iterations().stream()
+                        .mapToDouble(ForkRecord.Iteration::allocatedBytes)
+                        .sorted()
+                        .toArray()[(start.iterations().size() - 1) / 4])
                 .toArray();
     }
 

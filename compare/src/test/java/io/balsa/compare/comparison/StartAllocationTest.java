@@ -52,6 +52,8 @@ class StartAllocationTest {
 
         assertThat(outcome(2, 1, NOTHING, snapshots)).isEqualTo(Outcome.EQUIVALENT);
         assertThat(outcome(2, 1, snapshots, both)).isEqualTo(Outcome.REGRESSED);
+        assertThat(outcome(2, 1, snapshots, (pair, turn) -> pair == 0 && turn % 2 == 0 ? 96 : 16))
+                .isEqualTo(Outcome.REGRESSED);
     }
 
     /** The answers to status requests cost the same in each turn, and fewer commands share them. */
