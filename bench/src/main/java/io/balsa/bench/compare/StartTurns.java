@@ -13,6 +13,7 @@ import io.balsa.compare.fork.LatencyHistogram;
 import io.balsa.compare.verdict.LoadFigure;
 import io.balsa.compare.verdict.Percentile;
 import io.balsa.compare.verdict.Starts;
+import io.balsa.rig.machine.ProcessUse;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,9 +85,11 @@ final class StartTurns {
         if (latencies.getTotalCount() == 0) {
             throw new IllegalStateException("no command was answered in the measured time: load=" + load.name());
         }
-        final double cpuNs = turns.stream().mapToDouble(Turn::cpuNs).sum();
-        details.put(
-                Starts.COMPILER, turns.stream().mapToDouble(Turn::compilerNs).sum() / Math.max(1, cpuNs));
+        turns.stream()
+                .map(Turn::processes)
+                .reduce(ProcessUse::plus)
+                .map(ProcessUse::compilerShare)
+                .ifPresent(share -> details.put(Starts.COMPILER, share));
         final Outcomes outcomes = turns.stream()
                 .map(turn -> turn.sent().outcomes())
                 .reduce(Outcomes::plus)
@@ -126,7 +129,7 @@ final class StartTurns {
         final Disturbance disturbance = turn.disturbance();
         return new ForkRecord.Iteration(
                 1e9 / Math.max(1, turn.sent().commandsPerSecond()),
-                turn.perCommand(Math.max(1, turn.cpuNs() - turn.compilerNs())),
+                turn.perCommand(Math.max(1, turn.cpuNs() - turn.processes().compilerNs())),
                 turn.perCommand(Math.round(turn.nodes().meanAllocatedBytes().orElse(0))),
                 (int) turn.nodes().collections(),
                 null,

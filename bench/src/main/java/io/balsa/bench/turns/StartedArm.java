@@ -129,7 +129,7 @@ public final class StartedArm implements TurnEngine.Participant {
                 load,
                 sent,
                 used,
-                measured.use().compilerNs(),
+                measured.use(),
                 measured.disturbance(),
                 measured.window().measureFromNs());
         onMeasured.accept(turn);

@@ -4,6 +4,7 @@ import io.balsa.bench.cluster.ClusterUsage;
 import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.run.SentLoad;
+import io.balsa.rig.machine.ProcessUse;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The results of one load on one cluster. Costs include the unmeasured start of the load, and so do the commands that share them.
  *
  * @param nodes what the nodes used
- * @param compilerNs processor time of the JIT compilers of nodes and client
+ * @param processes processor time of nodes and client as the system counts it, with that of their JIT compilers
  * @param disturbance null if it is unknown
  * @param fromNs approximate start of the measured part, on the monotonic clock
  */
@@ -19,7 +20,7 @@ public record Turn(
         LoadSpec load,
         SentLoad sent,
         ClusterUsage nodes,
-        long compilerNs,
+        ProcessUse processes,
         @Nullable Disturbance disturbance,
         long fromNs) {
     /** Returns the response times of the measured part. */

@@ -32,7 +32,7 @@ public final class TurnRemarks {
     public void add(final String arm, final Turn turn) {
         outcomes.merge(arm, turn.sent().outcomes(), Outcomes::plus);
         Stream.ofNullable(turn.disturbance()).forEach(disturbances::add);
-        measured = measured.plus(new ProcessUse(turn.cpuNs(), turn.compilerNs()));
+        measured = measured.plus(turn.processes());
     }
 
     /** Returns the remarks, one line each. */

@@ -17,6 +17,7 @@ import io.balsa.bench.turns.Turn;
 import io.balsa.compare.fork.LatencyHistogram;
 import io.balsa.compare.platform.Progress;
 import io.balsa.kv.tools.NodeProfile;
+import io.balsa.rig.machine.ProcessUse;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
@@ -123,7 +124,7 @@ class ClusterArenaTest {
                         null,
                         "rate missed"),
                 new ClusterUsage(1, 0, Map.of(), 0, 0),
-                0,
+                ProcessUse.NONE,
                 null,
                 0);
 
