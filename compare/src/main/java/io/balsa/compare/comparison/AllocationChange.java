@@ -21,7 +21,7 @@ import org.apache.commons.statistics.descriptive.Median;
  * after the most that JMH can have allocated is subtracted. It must also be statistically significant.
  *
  * @param key name of the benchmark, with its parameters
- * @param bytesA bytes per operation in arm A: the median over the forks
+ * @param bytesA bytes per operation in arm A: the median over the forks. If only JMH allocates, the lower median of both arms
  * @param bytesB the same in arm B
  * @param outcome EQUIVALENT within the margin, or if only JMH allocates. Otherwise REGRESSED or IMPROVED, or INCONCLUSIVE if chance, JMH or a fixture may be the cause
  */
@@ -91,9 +91,12 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
                         key + ": allocates more, but perhaps only in a setup or a tear-down, so this is not judged");
             }
         }
-        final boolean allocatesNothing =
-                isOnlyHarness(armA) && isOnlyHarness(armB) && !looksChanged(armA, armB, margin);
-        return new AllocationChange(key, bytesA, bytesB, allocatesNothing ? Outcome.EQUIVALENT : Outcome.INCONCLUSIVE);
+        if (isOnlyHarness(armA) && isOnlyHarness(armB) && !looksChanged(armA, armB, margin)) {
+            // The faster build spreads JMH's bytes over more operations, so its figure is nearer to the truth of both.
+            final double bytes = Math.min(bytesA, bytesB);
+            return new AllocationChange(key, bytes, bytes, Outcome.EQUIVALENT);
+        }
+        return new AllocationChange(key, bytesA, bytesB, Outcome.INCONCLUSIVE);
     }
 
     /** Returns whether the forks allocate no more than JMH does for an empty benchmark. */

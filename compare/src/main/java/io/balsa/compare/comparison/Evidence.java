@@ -158,6 +158,13 @@ final class Evidence {
         return changedAt == 0 && ForkPairs.stretches(forks).isEmpty();
     }
 
+    /** Returns whether the next pair could go on with the first stretch. JMH allows no further single shots. */
+    boolean stretchFollowsNextPair() {
+        return count + 1 == StoppingRule.FORKS.fewestPairs()
+                && benchmark.mode() != ForkPlan.Mode.SINGLE_SHOT
+                && livingPairMayRunAlone();
+    }
+
     /** Returns the plan of a stretch in new forks. */
     ForkPlan nextStretch() {
         return warmed().measuring(Undisturbed.iterations(benchmark));

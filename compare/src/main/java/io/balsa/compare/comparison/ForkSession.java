@@ -120,7 +120,10 @@ final class ForkSession {
         }
     }
 
-    /** Runs a pair, a stretch or both. The first pair of a benchmark lives on, for the first stretch and for late turns. */
+    /**
+     * Runs a pair, a stretch or both. The first pair of a benchmark lives on, for the first stretch and for late turns. If it does not, the pair
+     * before that stretch stays for it, which saves two setups.
+     */
     private void advance(final ForkSchedule.Contest contest, final Continuation needs)
             throws IOException, InterruptedException {
         final ForkPlan benchmark = contest.plan();
@@ -131,11 +134,13 @@ final class ForkSession {
         if (bias.isPresent()) {
             runner.avoidTurns(key, bias.get());
         }
+        final boolean staysForStretch = !isFirst && !runner.isLiving(key) && before.stretchFollowsNextPair();
         if (!before.needsStretch()) {
-            if (isFirst && before.wantsLongPair()) {
+            if (staysForStretch || (isFirst && before.wantsLongPair())) {
                 runner.keepNext(key);
             }
-            run(new ForkSchedule.Contest(before.nextPair(runner.isLiving(key)), contest.arms()), nextBlock(benchmark));
+            final ForkPlan pair = before.nextPair(staysForStretch || runner.isLiving(key));
+            run(new ForkSchedule.Contest(pair, contest.arms()), nextBlock(benchmark));
         }
         if (needs.of(benchmark, forks).needsStretch() && !runner.isTimeOver()) {
             runStretch(contest, needs);
@@ -144,6 +149,7 @@ final class ForkSession {
             runLateTurns(key, needs.of(benchmark, forks).lateIterations(), needs);
             runLateTurns(key, needs.of(benchmark, forks).finishingIterations(), needs);
         }
+        runner.release(living -> staysForStretch && living.equals(key));
         replace(runner.lateFailures(), needs);
         if (!runner.isTimeOver()) {
             progress.step(key + ": " + needs.of(benchmark, forks).state());

@@ -44,6 +44,8 @@
  * benchmark, and the remaining time goes to the others. {@link io.balsa.compare.verdict.ForkLengths} chooses the length of each fork, and
  * {@link io.balsa.compare.verdict.LateTurns} checks that a longer life would not change the answer.
  *
+ * <p><b>The bias of turns.</b> {@link io.balsa.compare.verdict.Undisturbed} checks each verdict against runs of each build alone.
+ *
  * <p><b>Saved baselines.</b> If the build of a baseline no longer exists, its saved forks are used. They form no pairs with the new forks,
  * and the speed of the machine may have changed since they ran. The interval of {@link io.balsa.compare.verdict.RankSum} is therefore
  * widened by the usual difference between sessions of identical code ({@link io.balsa.compare.verdict.SessionSpread}). A session is a

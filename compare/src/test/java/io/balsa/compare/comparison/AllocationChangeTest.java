@@ -92,6 +92,9 @@ class AllocationChangeTest {
     void shouldLeaveNothingOpenWhenNeitherBuildAllocates() {
         assertThat(outcome(forks(2e7, 0, 500), forks(3e7, 0, 500))).isEqualTo(Outcome.EQUIVALENT);
         assertThat(outcome(forks(3e7, 0, 500), forks(1e5, 0, 500))).isEqualTo(Outcome.EQUIVALENT);
+        assertThat(AllocationChange.of("b", forks(1e5, 0, 500), forks(3e7, 0, 500), 0.02, 0.95, new ArrayList<>())
+                        .bytesB())
+                .isLessThan(1);
     }
 
     @Test

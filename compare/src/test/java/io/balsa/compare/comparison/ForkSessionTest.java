@@ -103,6 +103,19 @@ class ForkSessionTest {
     }
 
     @Test
+    void shouldLetTheThirdPairRunAloneWhenTheFirstDoesNotLiveOn() throws Exception {
+        final ForkPlan plan = ForkPlan.parse("FailingBenchmark.pause", 0, 40, 3);
+
+        compare(List.of(new Contest(plan, List.of(arm("A", "-Dfails=none"), arm("B", "-Dfails=none")))));
+
+        assertThat(ForkFile.read(directory.resolve("forks.ndjson")))
+                .allMatch(ForkPairs::measured)
+                .filteredOn(fork -> fork.livedIterations() == 40 + 60)
+                .extracting(ForkRecord::block)
+                .containsExactly(2, 2);
+    }
+
+    @Test
     void shouldAnnounceNoForksWhenNothingIsCompared() throws Exception {
         compare(List.of());
 
