@@ -371,7 +371,7 @@ record Layout(String name, String start, List<String> options, String plain, Str
         return new Layout(
                 name,
                 ".",
-                List.of(SCRIPT.get(0), SCRIPT.get(1), "--iterations=6", "--iteration-ms=50"),
+                List.of(SCRIPT.get(0), SCRIPT.get(1), "--iterations=8", "--iteration-ms=50"),
                 "sh build.sh && ITERATIONS=2 LENGTH=1s jmh build/app.jar",
                 "",
                 one -> {

@@ -102,7 +102,8 @@ final class Evidence {
         check = verdicts.stream()
                 .filter(verdict -> provesSlower()
                         ? StoppingRule.provesSlower(verdict)
-                        : isClaim(verdict) || ForkPairs.stretches(pairs.armB()).isEmpty())
+                        : verdict.outcome() != Outcome.INCONCLUSIVE
+                                || ForkPairs.stretches(pairs.armB()).isEmpty())
                 .map(verdict -> Objects.requireNonNull(checks.get(verdict.key())))
                 .max(Comparator.comparing(Undisturbed::finding))
                 .orElse(Undisturbed.NEEDLESS);
@@ -134,7 +135,7 @@ final class Evidence {
         }
         return check.finding() == Finding.MISSING
                 ? !showsOnlyNoise() || wantsLongPair()
-                : check.finding() == Finding.DISPUTES && !showsOnlyNoise();
+                : (check.finding() == Finding.DISPUTES || check.finding() == Finding.HINTS) && !showsOnlyNoise();
     }
 
     /** Returns why the benchmark must be measured without turns, if it must. */
@@ -474,7 +475,8 @@ final class Evidence {
     /** Returns why a pass or a slowdown must not be reported without further runs alone. */
     private Optional<String> doubt(final Verdict verdict) {
         return Optional.ofNullable(checks.get(verdict.key()))
-                .filter(found -> isClaim(verdict) && found.finding() != Finding.AGREES && !showsOnlyNoise())
+                .filter(found ->
+                        isClaim(verdict) && found.finding().compareTo(Finding.MISSING) >= 0 && !showsOnlyNoise())
                 .map(found -> found.finding() == Finding.MISSING
                         ? "the builds have not run alone yet, which must confirm the turns"
                         : "the builds disagree with the turns when they run alone: " + disagreement(found));

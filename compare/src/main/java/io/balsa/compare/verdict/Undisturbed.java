@@ -25,10 +25,15 @@ public record Undisturbed(Finding finding, double turns, double effect) {
     /** The check of a verdict that needs none. */
     public static final Undisturbed NEEDLESS = new Undisturbed(Finding.AGREES, Double.NaN, Double.NaN);
 
+    /** A hint that this many stretches have not proven is dropped. */
+    private static final int MOST_HINTS = 4;
+
     /** What the stretches say about a verdict, from the best case to the worst. */
     public enum Finding {
         /** They lie on the same side of the margin, or close to the estimate. */
         AGREES,
+        /** They do not dispute the verdict, but may show more: a speed-up that the turns hide, or a result where the turns are unstable. */
+        HINTS,
         /** There are none. */
         MISSING,
         /** They do not support the verdict, but noise may be the cause. */
@@ -57,19 +62,25 @@ public record Undisturbed(Finding finding, double turns, double effect) {
         final double margin = verdict.band().change();
         final double tolerance = LateTurns.LUCK * margin / question.margin();
         final double effect = mean(ratios);
-        if (Math.abs(effect - turns.effect()) <= tolerance || supports(effect, turns.effect(), margin)) {
+        final boolean isUnstable = verdict.outcome() == Outcome.UNSTABLE;
+        final boolean mayKnowMore = isUnstable || (Math.abs(turns.effect()) <= margin && effect < -margin - tolerance);
+        if (Math.abs(effect - turns.effect()) <= tolerance
+                || (!mayKnowMore && supports(effect, turns.effect(), margin))) {
             return new Undisturbed(Finding.AGREES, turns.effect(), effect);
         }
-        if (ratios.length == 1) {
-            return new Undisturbed(Finding.DISPUTES, turns.effect(), effect);
+        Finding finding = !mayKnowMore ? Finding.DISPUTES : ratios.length < MOST_HINTS ? Finding.HINTS : Finding.AGREES;
+        if (ratios.length > 1) {
+            final Estimate alone = Estimate.ofMean(ratios, Question.CONFIDENCE);
+            // The interval of an unstable verdict means nothing.
+            final double low = Math.min(turns.effect() - tolerance, isUnstable ? turns.effect() : turns.low());
+            final double high = Math.max(turns.effect() + tolerance, isUnstable ? turns.effect() : turns.high());
+            if (!mayKnowMore && turns.effect() > margin && alone.low() > margin) {
+                finding = Finding.AGREES;
+            } else if (alone.low() > high || alone.high() < low) {
+                finding = Finding.CONTRADICTS;
+            }
         }
-        final Estimate alone = Estimate.ofMean(ratios, Question.CONFIDENCE);
-        if (turns.effect() > margin && alone.low() > margin) {
-            return new Undisturbed(Finding.AGREES, turns.effect(), effect);
-        }
-        final boolean isProven = alone.low() > Math.max(turns.high(), turns.effect() + tolerance)
-                || alone.high() < Math.min(turns.low(), turns.effect() - tolerance);
-        return new Undisturbed(isProven ? Finding.CONTRADICTS : Finding.DISPUTES, turns.effect(), effect);
+        return new Undisturbed(finding, turns.effect(), effect);
     }
 
     /** Noise often exceeds the margin, so a slowdown must be nearer to the turns than to no change. "Not slower" also holds for a faster build. */

@@ -81,7 +81,8 @@ class EvidenceTest {
         "120, 0, 1, 0.8, EQUIVALENT, true",
         "120, 0, 1, 0.8, EQUIVALENT, false",
         "70, 0, 1, 1.43, EQUIVALENT, true",
-        "70, 0, 1, 2, REGRESSED, true"
+        "70, 0, 1, 2, REGRESSED, true",
+        "100, 0, 1, 0.7, IMPROVED, true"
     })
     void shouldMeasureWithoutTurnsAndSaySoWhenRunningAloneContradictsThem(
             final double inTurns,
@@ -101,7 +102,7 @@ class EvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 0.7, EQUIVALENT", "100, 1.04, EQUIVALENT", "200, 0.8, REGRESSED", "200, 3, REGRESSED"})
+    @CsvSource({"100, 0.93, EQUIVALENT", "100, 1.04, EQUIVALENT", "200, 0.8, REGRESSED", "200, 3, REGRESSED"})
     void shouldKeepTheTurnsWhenRunningAloneGivesTheSameVerdict(
             final double inTurns, final double factor, final Outcome expected) {
         alone = inRow -> factor;
@@ -128,6 +129,23 @@ class EvidenceTest {
 
         assertThat(Standing.of(found)).isEqualTo(Standing.CANNOT_TELL);
         assertThat(found.verdicts().get(0).reasons().get(0)).contains(reason);
+    }
+
+    @Test
+    void shouldPassWhenTheTimeEndsBeforeAHiddenSpeedUpIsProven() {
+        livesOn = false;
+        benchmark = ForkPlan.parse("Log.append", 4, 40, 100);
+        compare(FLAT, FLAT);
+        forks.replaceAll(fork -> fork.order() > 1
+                ? fork
+                : fork.with(new Stretch(false, List.of(fork.order() == 0 ? 100.0 : 50.0), List.of(1.0), Map.of())));
+        mostStretches = 0;
+
+        assertThat(Standing.of(compare(FLAT, FLAT))).isEqualTo(Standing.PASS);
+        assertThat(new Continuation(BEGUN, new ComparisonPlan(List.of(benchmark), seconds, Question.DEFAULT, Map.of()))
+                        .of(benchmark, forks)
+                        .needsStretch())
+                .isTrue();
     }
 
     /** Run {@code i} has the seed {@code i}. The machine's speed differs between any two runs without turns. */

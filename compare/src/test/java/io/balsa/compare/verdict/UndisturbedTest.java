@@ -23,7 +23,10 @@ class UndisturbedTest {
     @CsvSource({
         "0, 1, '', MISSING",
         "0, 1, 4, AGREES",
-        "0, 1, -30, AGREES",
+        "0, 1, -8, AGREES",
+        "0, 1, -30, HINTS",
+        "0, 1, -30 -30.5, CONTRADICTS",
+        "0, 1, -40 10 -40 10, AGREES",
         "3, 1, 7, AGREES",
         "0, 1, 7, DISPUTES",
         "0, 1, 50, DISPUTES",
@@ -73,6 +76,20 @@ class UndisturbedTest {
         final ForkRecord alone = fork(new Iteration(200, 100, 0, 0, null, null, null, null, queued));
 
         assertThat(check(FORK.with(Stretch.of(FORK)), FORK.with(Stretch.of(alone)), "b", 0, 1, Question.DEFAULT))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"26, AGREES", "50, CONTRADICTS"})
+    void shouldLetTheStretchesReplaceUnstableTurnsWhenTheyShowAnotherEffect(final double ns, final Finding expected) {
+        final Estimate estimate = new Estimate(Math.log(0.25), -3, 0, 0.99, 0.5, 4);
+        final Verdict verdict = new Verdict(
+                "b", Outcome.UNSTABLE, Metric.WALL_TIME, estimate, null, Margin.of(Question.DEFAULT), null, List.of());
+        final ForkRecord old = FORK.with(stretch(100, Map.of())).with(stretch(100.1, Map.of()));
+        final ForkRecord young = FORK.with(stretch(ns, Map.of())).with(stretch(ns, Map.of()));
+
+        assertThat(Undisturbed.of(new ForkPairs("b", List.of(old), List.of(young), 0, 0), verdict, Question.DEFAULT)
+                        .finding())
                 .isEqualTo(expected);
     }
 
