@@ -65,6 +65,37 @@ class BrowserTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        overlap        | <p>one</p><p style="margin-top: -2em">other</p>
+        overlap        | <div style="display: flex"><div>447/s</div><div>420/s</div></div>
+        overlap        | <canvas id=c></canvas><script>for (x of [9, 15]) c.getContext("2d").fillText("at " + x, x, 20)</script>
+        same label     | <canvas id=c></canvas><script>for (y of [20, 50]) c.getContext("2d").fillText("1.2M", 9, y)</script>
+        cut off        | <canvas id=c></canvas><script>c.getContext("2d").fillText("at the edge", 290, 20)</script>
+        cut off        | <div style="overflow: hidden; width: 30px">unbreakable</div>
+        cut off        | <style>p::before { content: "unbreakable" }</style><p style="overflow: auto; width: 30px">
+        cut off        | <p style="margin-left: 1250px">unbreakable</p>
+        broken word    | <p style="width: 30px; overflow-wrap: anywhere">within</p>
+        broken word    | <p style="width: 30px">wit<wbr>hin</p>
+        hidden cell    | <table><tr><td style="display: none">interval</table>
+        dead link      | <a href="../history.html">history</a>
+        dead link      | <a href="#none">chart</a>
+        wrong width    | <div style="width: 1300px; height: 1px"></div>
+        """)
+    void shouldFindTheFaultsOfALayout(final String fault, final String body) throws IOException {
+        try (Browser browser = open(body)) {
+            assertThat(LayoutCheck.faults(browser, Browser.DESKTOP)).anyMatch(found -> found.startsWith(fault));
+        }
+    }
+
+    @Test
+    void shouldAcceptANameThatWrapsBetweenItsWords() throws IOException {
+        try (Browser browser =
+                open("<p id=a style='width: 60px'>Log<wbr>Append.<wbr>one <a href=page.html#a>two</a>")) {
+            assertThat(LayoutCheck.faults(browser, Browser.DESKTOP)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         complaints                    | <script>none.of();</script>
         too wide, light               | <div style="width: 1300px">wide</div>
         too wide, light               | <div style="overflow: auto"><div style="width: 1300px">wide</div></div>

@@ -84,6 +84,11 @@ public record PeersRecord(
         }
     }
 
+    /** Returns the name of a trial's system for a reader. Beside hosts with many groups, "Balsa" means those hosts. */
+    public String title(final PeerTrial trial) {
+        return plan.hasRaftGroups() && trial.system().equals(plan.balsa()) ? "RaftNode" : trial.title();
+    }
+
     /** Returns one line for each system that was warmed up: its times to full speed, and the highest share of its compilers. */
     public List<String> warmups() {
         final Map<String, StringJoiner> times = new TreeMap<>();
@@ -91,7 +96,7 @@ public record PeersRecord(
         for (final PeerTrial trial : trials) {
             final WarmupRecord warmup = trial.warmup();
             if (warmup != null) {
-                times.computeIfAbsent(trial.title(), first -> new StringJoiner(", "))
+                times.computeIfAbsent(title(trial), first -> new StringJoiner(", "))
                         .add(
                                 warmup.fullSpeedSeconds() == null
                                         ? "not settled after %.0f s".formatted(warmup.seconds())
@@ -99,7 +104,7 @@ public record PeersRecord(
             }
             trial.loads().stream()
                     .flatMap(load -> Stream.ofNullable(load.compilerShare()))
-                    .forEach(share -> shares.merge(trial.title(), share, Math::max));
+                    .forEach(share -> shares.merge(title(trial), share, Math::max));
         }
         final List<String> lines = new ArrayList<>();
         times.forEach((title, rounds) -> lines.add(title + ": time to full speed: " + rounds
@@ -123,7 +128,7 @@ public record PeersRecord(
                 // Little's law.
                 final double outstanding = figures.commandsPerSecond() * latency.meanNs() / 1e9;
                 if (outstanding < figures.load().ownOutstanding() / 2.0) {
-                    reached.merge(trial.title() + ": " + figures.load().words(), outstanding, Math::max);
+                    reached.merge(title(trial) + ": " + figures.load().words(), outstanding, Math::max);
                 }
             }
         }

@@ -80,10 +80,8 @@ public final class LoadFlames {
                         directory.resolve(tailName + "-diff.html"),
                         head,
                         node.event(),
-                        "the whole load",
-                        all,
-                        slowest,
-                        during));
+                        new DiffPage.Side("all", "the whole load", all),
+                        new DiffPage.Side("tail", slowest, during)));
     }
 
     private PageHead head(

@@ -41,7 +41,7 @@ final class FailoverCharts {
             charts.add(scatter());
         }
         for (final FailoverRecord failover : shown()) {
-            if (!failover.hlog().isEmpty()) {
+            if (!failover.hlog().isEmpty() && RawLatencies.areKept(directory.path())) {
                 charts.add(acknowledgements(failover));
             }
         }

@@ -13,6 +13,7 @@ import io.balsa.compare.report.Page;
 import io.balsa.compare.report.Table;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +38,7 @@ public final class HtmlReport {
                         environment,
                         directory.readStages(),
                         new RunCharts(run, directory).all(),
-                        HistoryLink.of(directory.path()),
-                        FlameLinks.in(directory.path()),
+                        directory.path(),
                         LastRun.before(directory)));
     }
 
@@ -47,15 +47,14 @@ public final class HtmlReport {
             final Environment environment,
             final StagesRecord stages,
             final List<Chart> charts,
-            final String history,
-            final List<String> flames,
+            final Path directory,
             final LastRun last)
             throws IOException {
         final RunTables tables = new RunTables(run, environment);
         final Map<String, String> parts = new LinkedHashMap<>();
         parts.put("title", HtmlTables.escape("Balsa bench: " + run.id()));
-        parts.put("headline", headline(run, environment) + history);
-        parts.put("banner", banner(Validity.of(run)));
+        parts.put("headline", headline(run, environment) + HistoryLink.of(directory));
+        parts.put("banner", banner(Validity.of(run)) + RawLatencies.note(directory));
         parts.put("tiles", new RunTiles(run, last).render());
         final List<String> unmeasured = new ArrayList<>();
         parts.put("closed", section(tables.closedLoops(), "closed loops", unmeasured));
@@ -72,6 +71,7 @@ public final class HtmlReport {
                         + (tables.waits().rows().isEmpty() ? "" : section(tables.waits())));
         parts.put("failovers", section(tables.failovers(), "failovers", unmeasured));
         parts.put("benchmarks", section(tables.benchmarks(), "benchmarks", unmeasured));
+        final List<String> flames = FlameLinks.in(directory);
         parts.put("flames", flames.isEmpty() ? "" : "<h3>Flame graphs</h3>\n" + FlameLinks.list(flames));
         parts.put("machine", section(tables.machine()));
         parts.put("environment", details(tables.environment()));

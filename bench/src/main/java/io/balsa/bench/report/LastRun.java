@@ -48,6 +48,9 @@ final class LastRun {
      * @throws IOException if this run cannot be read
      */
     static LastRun before(final RunDirectory directory) throws IOException {
+        if (!RawLatencies.areKept(directory.path())) {
+            return new LastRun(List.of(), List.of());
+        }
         final RunRecord run = directory.readRun();
         final List<Figure> now = RunFigures.of(run, directory);
         for (final Path earlier : earlierThan(directory)) {

@@ -35,8 +35,11 @@ final class RunCharts {
     /** Creates every chart for which this run has data. */
     List<Chart> all() throws IOException {
         final List<Chart> charts = new ArrayList<>();
-        addIfDrawable(charts, percentiles(LoadRecord.Kind.CLOSED, "closed", "Closed loop"));
-        addIfDrawable(charts, percentiles(LoadRecord.Kind.OPEN, "open", "Open loop"));
+        final boolean hasLogs = RawLatencies.areKept(directory.path());
+        if (hasLogs) {
+            addIfDrawable(charts, percentiles(LoadRecord.Kind.CLOSED, "closed", "Closed loop"));
+            addIfDrawable(charts, percentiles(LoadRecord.Kind.OPEN, "open", "Open loop"));
+        }
         addIfDrawable(charts, rates());
         final KneeRecord knee = run.knee();
         if (knee != null) {
@@ -44,7 +47,7 @@ final class RunCharts {
         }
         for (final LoadRecord load : run.loads()) {
             final LoadRecord.Numbers numbers = load.numbers();
-            if (numbers != null) {
+            if (numbers != null && hasLogs) {
                 addIfDrawable(charts, operations(load, numbers));
                 charts.add(layers(load));
                 charts.add(overTime(load));

@@ -14,6 +14,7 @@ import io.balsa.bench.result.LoadRecord;
 import io.balsa.bench.result.MicroRecord;
 import io.balsa.bench.result.RunRecord;
 import io.balsa.bench.stats.LatencySummary;
+import io.balsa.client.request.WaitReason;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.report.EnvironmentFacts;
 import io.balsa.compare.report.Format;
@@ -236,13 +237,25 @@ final class RunTables {
 
     /** Why requests have waited in the nodes. */
     Table waits() {
-        final Table table = new Table("Why requests waited", "<load", "<reason", "share of the time");
+        final Table table = new Table("Why requests waited", "<load", "<reason", "share of the time", "<meaning");
         for (final LoadRecord load : run.loads()) {
             load.waitsNs()
                     .forEach((reason, ns) -> table.row(
-                            Validity.label(run, load.name()), reason, share(ns / 1e9 / load.measuredSeconds())));
+                            Validity.label(run, load.name()),
+                            reason,
+                            share(ns / 1e9 / load.measuredSeconds()),
+                            meaning(reason)));
         }
         return table;
+    }
+
+    /** The nodes may be of another version, and name a reason that this one does not know. */
+    private static String meaning(final String reason) {
+        return WaitReason.OF_NODE.stream()
+                .filter(known -> known.label().equals(reason))
+                .map(WaitReason::text)
+                .findFirst()
+                .orElse("");
     }
 
     private static long count(final LoadRecord load, final ClusterEvent.Kind kind) {

@@ -150,6 +150,28 @@ public final class SamplePeers {
         return directory;
     }
 
+    /** Writes a run with a load during each of several events. */
+    public static PeersDirectory writeEvents(final Path place) throws IOException {
+        final PeersDirectory directory = PeersDirectory.create(place, Instant.EPOCH, "events-abc");
+        directory.write(SampleEnvironment.of("Xeon", "17"));
+        final List<PeerLoad> loads = Stream.of("undisturbed", "snapshots", "one node down", "catch-up")
+                .map(event -> PeerLoad.during(event, 1_000, 256))
+                .toList();
+        final List<LoadFigures> results = new ArrayList<>();
+        for (final PeerLoad load : loads) {
+            results.add(figures(directory, load, null, results.size() + 1, "balsa"));
+        }
+        directory.write(new PeersRecord(
+                PeersRecord.SCHEMA_VERSION,
+                Instant.EPOCH.toString(),
+                new PeersPlan(List.of("balsa"), true, 3, 1, 1, loads, 5, 1, 100, 0, Hosts.NONE, Map.of()),
+                List.of(),
+                List.of(),
+                null,
+                List.of(new PeerTrial("balsa", "Balsa", 1, null, results, null))));
+        return directory;
+    }
+
     private static PeerTrial trial(
             final PeersDirectory directory, final String system, final String title, final int round, final double cost)
             throws IOException {

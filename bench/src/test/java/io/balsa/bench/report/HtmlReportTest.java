@@ -148,7 +148,8 @@ class HtmlReportTest {
 
     @Test
     void shouldNameTheReasonsOfWaits() {
-        assertThat(page).containsSubsequence("Why requests waited", "open-50000", ">service<");
+        assertThat(page)
+                .containsSubsequence("Why requests waited", "open-50000", ">service<", ">the state machine is busy<");
     }
 
     @Thorough

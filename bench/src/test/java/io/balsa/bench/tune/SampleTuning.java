@@ -45,6 +45,12 @@ public final class SampleTuning {
         return write(tunings, profiles, "Xeon", allWorse());
     }
 
+    /** Writes a search whose winner has a shorter tail, but is rejected for its processor time. */
+    public static TuningDirectory rejected(final Path tunings, final Path profiles)
+            throws IOException, ProfileException, InterruptedException {
+        return write(tunings, profiles, "Xeon", new SyntheticArena(1).with("idle.spin.us", "20", 1, 0.3, 1.4));
+    }
+
     static Arena allWorse() throws ProfileException {
         final SyntheticArena arena = new SyntheticArena(2);
         for (final Factor factor : space().factors()) {

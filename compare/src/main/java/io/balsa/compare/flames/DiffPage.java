@@ -24,10 +24,18 @@ public final class DiffPage {
     private DiffPage() {}
 
     /**
-     * Writes the page.
+     * One of the two profiles.
      *
-     * @param nameA display name of A
-     * @param nameB display name of B
+     * @param word stands beside each of its figures
+     * @param name says once what the word means
+     */
+    public record Side(String word, String name, Stacks stacks) {}
+
+    /**
+     * Writes the page about two builds.
+     *
+     * @param nameA display name of the old build
+     * @param nameB display name of the new build
      * @return the page
      * @throws NoSamplesException if there are no samples
      * @throws IOException if the file cannot be written
@@ -41,27 +49,42 @@ public final class DiffPage {
             final String nameB,
             final Stacks stacksB)
             throws IOException {
-        FlamePage.checkSamples(stacksA, head.title() + ", A, " + nameA, event);
-        FlamePage.checkSamples(stacksB, head.title() + ", B, " + nameB, event);
-        final StackDiff diff = StackDiff.of(stacksA, stacksB);
+        return write(page, head, event, new Side("old", nameA, stacksA), new Side("new", nameB, stacksB));
+    }
+
+    /**
+     * Writes the page about any two profiles.
+     *
+     * @return the page
+     * @throws NoSamplesException if there are no samples
+     * @throws IOException if the file cannot be written
+     */
+    public static Path write(final Path page, final PageHead head, final ProfileEvent event, final Side a, final Side b)
+            throws IOException {
+        for (final Side side : List.of(a, b)) {
+            FlamePage.checkSamples(side.stacks(), head.title() + ", " + side.word() + ", " + side.name(), event);
+        }
+        final StackDiff diff = StackDiff.of(a.stacks(), b.stacks());
         final Map<String, String> parts = Map.of(
                 "title", HtmlTables.escape(head.title()),
                 "facts", HtmlTables.escape(head.line()),
-                "a", HtmlTables.escape(nameA + ", " + FlamePage.amount(stacksA, event)),
-                "b", HtmlTables.escape(nameB + ", " + FlamePage.amount(stacksB, event)),
-                "changes", changes(diff.changes(MOST_CHANGES)),
+                "wordA", HtmlTables.escape(a.word()),
+                "wordB", HtmlTables.escape(b.word()),
+                "a", HtmlTables.escape(a.name() + ", " + FlamePage.amount(a.stacks(), event)),
+                "b", HtmlTables.escape(b.name() + ", " + FlamePage.amount(b.stacks(), event)),
+                "changes", changes(diff.changes(MOST_CHANGES), a.word(), b.word()),
                 "stacks", Json.embed(diff.visible()),
                 "diff.css", Page.resource(DiffPage.class, "diff.css"),
                 "diff.js", Page.resource(DiffPage.class, "diff.js"));
         return Files.writeString(page, Page.render(Page.resource(DiffPage.class, "diff.html"), parts, List.of()));
     }
 
-    private static String changes(final List<StackDiff.Change> changes) {
+    private static String changes(final List<StackDiff.Change> changes, final String a, final String b) {
         if (changes.isEmpty()) {
             return "<p class=\"empty\">Every method has about the same share of the samples in both profiles,"
                     + " not counting its callees.</p>";
         }
-        final Table table = new Table("", "<method itself", "A", "B", "B - A");
+        final Table table = new Table("", "<method itself", a, b, b + " - " + a);
         for (final StackDiff.Change change : changes) {
             table.row(
                     change.name(),

@@ -1,11 +1,16 @@
 package io.balsa.compare.flames;
 
 import io.balsa.compare.report.HtmlTables;
+import io.balsa.compare.report.Page;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
 import one.convert.Arguments;
 import one.convert.FlameGraph;
 
@@ -37,10 +42,13 @@ public final class FlamePage {
                 + HtmlTables.escape(head.line() + " · " + amount(stacks, event)) + "</small>" + ROOM_FOR_BUTTONS;
         final FlameGraph graph = new FlameGraph(arguments);
         graph.parseCollapsed(stacks.reader());
-        try (OutputStream out = Files.newOutputStream(page)) {
-            graph.dump(out);
-        }
-        return page;
+        final ByteArrayOutputStream drawn = new ByteArrayOutputStream();
+        graph.dump(drawn);
+        final String forPhones = Page.render(Page.resource(FlamePage.class, "flame.html"), Map.of(), List.of());
+        return Files.writeString(
+                page,
+                drawn.toString(StandardCharsets.UTF_8)
+                        .replaceFirst("</head>", Matcher.quoteReplacement(forPhones + "</head>")));
     }
 
     /**

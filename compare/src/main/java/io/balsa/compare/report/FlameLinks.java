@@ -1,8 +1,6 @@
 package io.balsa.compare.report;
 
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,10 +39,9 @@ public final class FlameLinks {
 
     /** Returns a link to a page. The link works from a folder beside {@code flames}, such as {@code report}. */
     public static String link(final String file) {
-        final String path = URLEncoder.encode(file, StandardCharsets.UTF_8)
-                .replace("%2F", "/")
-                .replace("+", "%20");
-        return String.format(Locale.ROOT, "<a href=\"../%s\">%s</a>", path, HtmlTables.escape(file));
+        final String name = file.replaceFirst("-A\\.html$", ", old").replaceFirst("-B\\.html$", ", new");
+        return String.format(
+                Locale.ROOT, "<a href=\"../%s\">%s</a>", HtmlTables.address(file), HtmlTables.escape(name));
     }
 
     /** Returns a list of links as HTML, or an empty string if there are no pages. */

@@ -17,8 +17,8 @@ public final class Page {
     private Page() {}
 
     /**
-     * Fills a template. In addition to {@code parts}, the template may use {@code library.css}, {@code page.css}, {@code library.js},
-     * {@code charts.js} and {@code data}.
+     * Fills a template. In addition to {@code parts}, the template may use {@code library.css}, {@code page.css}, {@code page.js},
+     * {@code library.js}, {@code charts.js} and {@code data}.
      *
      * @param parts HTML fragments by name
      * @param charts charts; each is drawn into the element whose {@code data-group} is its group
@@ -29,6 +29,7 @@ public final class Page {
         final Map<String, String> all = new HashMap<>(parts);
         all.put("library.css", resource(Page.class, CHART_LIBRARY + "uPlot.min.css"));
         all.put("page.css", resource(Page.class, "page.css"));
+        all.put("page.js", resource(Page.class, "page.js"));
         all.put("data", Json.embed(charts));
         all.put("library.js", resource(Page.class, CHART_LIBRARY + "uPlot.iife.min.js"));
         all.put("charts.js", resource(Page.class, "charts.js"));

@@ -11,6 +11,8 @@
   const width = frame => (frame.shareA + frame.shareB) / 2;
   const more = frame => frame.shareB - frame.shareA;
   const percent = share => (100 * share).toFixed(2) + "%";
+  const [wordA, wordB] = ["a", "b"].map(id => document.getElementById(id).textContent);
+  const both = (shareA, shareB) => `${wordA} ${percent(shareA)}, ${wordB} ${percent(shareB)}`;
   const points = share => (share < 0 ? "" : "+") + (100 * share).toFixed(2) + " points";
   const matches = frame => search.value !== "" && frame.name.toLowerCase().includes(search.value.toLowerCase());
 
@@ -22,7 +24,7 @@
   let shown = [];
 
   function describe(frame) {
-    return frame.name + ": A " + percent(frame.shareA) + ", B " + percent(frame.shareB) + ", " + points(more(frame));
+    return frame.name + ": " + both(frame.shareA, frame.shareB) + ", " + points(more(frame));
   }
 
   function add(frame, level, left, share) {
@@ -82,8 +84,7 @@
 
   search.addEventListener("input", () => {
     draw(shown);
-    found.textContent = search.value === "" ? ""
-        : "A " + percent(sum(tree, frame => frame.shareA)) + ", B " + percent(sum(tree, frame => frame.shareB));
+    found.textContent = search.value === "" ? "" : both(sum(tree, frame => frame.shareA), sum(tree, frame => frame.shareB));
   });
 
   draw([tree]);

@@ -8,17 +8,26 @@
   const AXIS_NAME = 15;
   const VALUE_AXIS = 58;
   const LAST_LABEL = 30;
+  const LONGEST_LABEL = 18;
+  const MARK_ROWS = [14, 28, 42, 56];
 
   const color = name => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
-  function milliseconds(value) {
+  const ruler = Object.assign(document.createElement("canvas").getContext("2d"), { font: FONT });
+  const widthOf = text => ruler.measureText(text).width;
+
+  // Shortens a long label in the middle, because names often differ only at one end.
+  const short = label => label.length > LONGEST_LABEL ? label.slice(0, LONGEST_LABEL / 2 - 1) + "…" + label.slice(-LONGEST_LABEL / 2) : label;
+
+  function milliseconds(value, digits = 3) {
     if (value == null) return "";
-    if (value < 0.995) return Number((value * 1000).toPrecision(3)) + " µs";
-    if (value < 1000) return Number(value.toPrecision(3)) + " ms";
-    return Number((value / 1000).toPrecision(3)) + " s";
+    if (value < 0.995) return Number((value * 1000).toPrecision(digits)) + " µs";
+    if (value < 1000) return Number(value.toPrecision(digits)) + " ms";
+    return Number((value / 1000).toPrecision(digits)) + " s";
   }
 
   const count = value => value == null ? "" : value.toLocaleString("en");
+  const seconds = value => count(value) + " s";
 
   // The argument is 1 / (1 - p): 1 means 0%, 10 means 90%, 100 means 99%.
   function percentile(oneIn) {
@@ -30,11 +39,11 @@
   // Returns the values with a line and a label on a logarithmic axis: each decade, and values between them if there are few decades.
   function logSplits(plot, axis, min, max) {
     const reach = Math.log10(max / min);
-    const leads = reach > 2.2 ? [1] : reach > 1.2 ? [1, 3] : [1, 2, 5];
+    const leads = reach > 2.2 ? [1] : reach > 1.2 ? [1, 3] : reach > 0.7 ? [1, 2, 5] : [1, 1.5, 2, 3, 4, 5, 7];
     const splits = [];
     for (let decade = Math.floor(Math.log10(min)); decade <= Math.log10(max); decade++) {
       for (const lead of leads) {
-        const value = Number((lead * Math.pow(10, decade)).toPrecision(1));
+        const value = Number((lead * Math.pow(10, decade)).toPrecision(2));
         if (value >= min && value <= max) {
           splits.push(value);
         }
@@ -60,72 +69,73 @@
   // Formats a number for the small space beside an axis.
   function plain(value, digits = 3) {
     if (value == null) return "";
-    if (value < 1e5) return Number(value.toPrecision(value < 1000 ? digits : digits + 1)).toLocaleString("en", { maximumFractionDigits: 9 });
-    return value < 1e6 ? Number((value / 1e3).toPrecision(3)) + "k" : Number((value / 1e6).toPrecision(3)) + "M";
+    const [unit, letter] = [[1e9, "G"], [1e6, "M"], [1e3, "k"]].find(([size]) => value >= Math.max(1e5, size)) || [1, ""];
+    const shown = Number((value / unit).toPrecision(value / unit < 1000 ? digits : digits + 1));
+    return shown.toLocaleString("en", { maximumFractionDigits: 20 }) + letter;
   }
 
   const latency = { log: true, format: milliseconds, splits: logSplits };
 
   const kinds = {
     percentiles: {
-      lessIsBetter: true, height: 320, legend: true, palette: null,
+      lessIsBetter: true, height: 320, palette: null,
       x: { log: true, format: percentile, splits: percentileSplits }, y: latency,
     },
     layers: {
-      height: 230, legend: true, palette: null,
+      height: 230, palette: null,
       x: { log: true, format: percentile, splits: percentileSplits }, y: latency,
     },
     knee: {
-      lessIsBetter: true, height: 320, legend: true, palette: ["--s0", "--s4"], points: true,
+      lessIsBetter: true, height: 320, palette: ["--s0", "--s4"], points: true,
       x: { log: true, format: value => count(value) + "/s", splits: logSplits }, y: latency,
     },
     scatter: {
-      height: 230, legend: false, palette: ["--s0"], dots: true,
+      height: 230, palette: ["--s0"], dots: true,
       x: { name: "kill", beyond: 0.5, format: value => Number.isInteger(value) ? count(value) : "" },
-      y: { format: value => Number(value.toPrecision(3)) + " s", fromZero: true },
+      y: { format: (value, digits) => plain(value, digits) + " s", fromZero: true },
     },
     rates: {
-      lessIsBetter: true, height: 320, legend: true, palette: ["--s0", "--s1", "--s4"], points: true,
+      lessIsBetter: true, height: 320, palette: ["--s0", "--s1", "--s4"], points: true,
       x: { log: true, format: value => count(value) + "/s" }, y: latency,
     },
     time: {
-      height: 228, legend: false, eventful: true, palette: ["--s0", "--s1", "--s4"],
-      x: { format: value => value + " s" }, y: latency,
+      height: 228, eventful: true, palette: ["--s0", "--s1", "--s4"],
+      x: { format: seconds }, y: latency,
     },
     acknowledgements: {
-      height: 220, legend: false, palette: ["--s0"], fill: true, stepped: true,
-      x: { format: value => value + " s" }, y: { format: count, fromZero: true },
+      height: 220, palette: ["--s0"], fill: true, stepped: true,
+      x: { format: seconds }, y: { format: plain, fromZero: true },
     },
     collection: {
-      height: 260, legend: false, palette: ["--s0"], stepped: true, spans: true,
-      x: { format: value => value + " s" }, y: { format: plain, fromZero: true },
+      height: 260, palette: ["--s0"], stepped: true, spans: true,
+      x: { format: seconds }, y: { format: plain, fromZero: true },
     },
     order: {
-      lessIsBetter: true, height: 190, legend: true, palette: ["--s0", "--s1"], dots: true,
+      lessIsBetter: true, height: 190, palette: ["--s0", "--s1"], dots: true,
       x: { name: "fork", format: count }, y: { format: plain, adapts: true },
     },
     pressure: {
-      height: 110, legend: true, palette: ["--s4", "--s5", "--s3"], spanGaps: true,
+      height: 110, palette: ["--s4", "--s5", "--s3"], spanGaps: true,
       x: { name: "fork", format: count }, y: { format: value => Math.round(value) + "%", range: [0, 100] },
     },
     warmup: {
-      height: 338, legend: false, palette: ["--s0"], faint: true, shaded: true,
+      height: 338, palette: ["--s0"], faint: true, shaded: true,
       x: { name: "iteration", from: 1, format: value => Number.isInteger(value) ? count(value) : "" }, y: { format: plain, adapts: true },
     },
     cumulative: {
-      height: 260, legend: true, palette: null,
+      height: 260, palette: null,
       x: { name: "time", log: true, format: milliseconds, splits: logSplits }, y: { format: value => Math.round(value) + "%", range: [0, 100] },
     },
     parameter: {
-      height: 240, legend: true, palette: null, marked: true, spanGaps: true,
+      height: 240, palette: null, marked: true, spanGaps: true,
       x: { name: "parameter", from: 0.5, beyond: 0.5, format: count }, y: { format: plain, adapts: true },
     },
     groups: {
-      height: 240, legend: true, palette: null, points: true,
+      height: 240, palette: null, points: true,
       x: { name: "groups", log: true, format: count }, y: { format: plain, adapts: true, zeros: true },
     },
     history: {
-      height: 210, legend: true, palette: ["--s0"], marked: true, band: true,
+      height: 210, palette: ["--s0"], marked: true, band: true,
       x: { name: "commit", from: 0.5, beyond: 0.5, format: count }, y: { format: plain, adapts: true, zeros: true },
     },
   };
@@ -149,22 +159,28 @@
         if (y >= top && y <= top + height) {
           context.moveTo(left, y);
           context.lineTo(left + width, y);
-          if (kinds[chart.kind].legend) {
+          if (!kinds[chart.kind].eventful) {
             const atLeft = chart.kind === "rates";
             context.textAlign = atLeft ? "left" : "right";
             context.fillText("limit " + milliseconds(chart.limit), atLeft ? left + 4 * ratio : left + width - 4 * ratio, y - 3 * ratio);
           }
         }
       }
+      const taken = [];
       chart.marks.forEach((mark, i) => {
         const x = plot.valToPos(mark.x, "x", true);
         context.moveTo(x, top);
         context.lineTo(x, top + height);
-        const before = chart.kind === "history"
-          ? x > left + width / 2
-          : i === 0 || chart.kind === "rates" || chart.kind === "knee" || chart.kind === "collection";
-        context.textAlign = before ? "right" : "left";
-        context.fillText(mark.word, x + (before ? -5 : 5) * ratio, top + 14 * ratio);
+        // The word takes the first free place beside its line. The first word prefers the left side, which leaves the right to the next.
+        const length = context.measureText(mark.word).width;
+        const sides = [x - 5 * ratio - length, x + 5 * ratio].map(from => Math.max(left, Math.min(from, left + width - length)));
+        const place = MARK_ROWS.flatMap(row => (i === 0 ? sides : [...sides].reverse()).map(from => ({ row, from, until: from + length })))
+          .find(one => taken.every(other => other.row !== one.row || other.until + 8 * ratio < one.from || one.until + 8 * ratio < other.from));
+        if (place) {
+          taken.push(place);
+          context.textAlign = "left";
+          context.fillText(mark.word, place.from, top + place.row * ratio);
+        }
       });
       context.stroke();
       context.restore();
@@ -195,15 +211,15 @@
     };
   }
 
-  // Uses as many digits as necessary to distinguish neighbouring labels, if the format allows it.
+  // Uses as many digits as necessary to show the step between neighbouring labels, if the format allows it.
   function labelsOf(format, splits) {
-    let labels = [];
-    for (let digits = 3; digits <= 6; digits++) {
-      labels = splits.map(value => value == null ? "" : format(value, digits));
-      const shown = labels.filter(label => label !== "");
-      if (new Set(shown).size === shown.length) break;
+    const values = splits.filter(value => value != null);
+    const step = Math.min(...values.slice(1).map((value, i) => value - values[i]));
+    let digits = 3;
+    while (digits < 15 && values.some(value => Math.abs(Number(value.toPrecision(digits)) - value) > step / 100)) {
+      digits++;
     }
-    return labels;
+    return splits.map(value => value == null ? "" : format(value, digits));
   }
 
   function axis(kind) {
@@ -215,16 +231,16 @@
     };
   }
 
-  // Leaves out each label of the x axis that would touch the one before it.
+  // Leaves out each label of the x axis that would touch the one before it, or reach beyond the chart.
   const spaced = labels => (plot, splits) => {
-    let free = -Infinity;
-    return labels(plot, splits).map((label, i) => {
-      const middle = plot.valToPos(splits[i], "x");
-      const half = 3.6 * String(label ?? "").length + 2;
-      if (!label || middle - half < free) {
+    let free = 0;
+    return labels(plot, splits).map(label => short(String(label ?? ""))).map((label, i) => {
+      const middle = plot.bbox.left / (devicePixelRatio || 1) + plot.valToPos(splits[i], "x");
+      const half = widthOf(label) / 2;
+      if (!label || middle - half < free || middle + half > plot.width) {
         return "";
       }
-      free = middle + half;
+      free = middle + half + 6;
       return label;
     });
   };
@@ -257,11 +273,25 @@
       : { distr: 3, range: () => [low * 0.8, high * 1.25] };
   }
 
+  // A value under the cursor has more digits than a label, unless it is a latency from a histogram.
+  const exact = (kind, value) => kind.y.format(value, kind.y === latency ? 3 : 5);
+
+  // A chart with a faint line for each fork has no legend. It shows the range of their values at the cursor.
+  function rangeAtCursor(chart, readout) {
+    const kind = kinds[chart.kind];
+    return plot => {
+      const at = plot.cursor.idx;
+      const values = chart.series.map(series => series.y[at]).filter(value => value != null);
+      readout.textContent = values.length === 0 ? ""
+        : `${kind.x.name} ${kind.x.format(chart.x[at])}: ${exact(kind, Math.min(...values))} to ${exact(kind, Math.max(...values))}`;
+    };
+  }
+
   function lineStyle(kind, series, tone, edge) {
     return {
       label: series.name, stroke: tone, width: edge ? 0 : kind.faint ? 1 : 2, spanGaps: Boolean(kind.spanGaps), ...(kind.faint ? { alpha: 0.45 } : {}),
       points: { show: Boolean(kind.points || kind.dots || (kind.marked && !edge)), size: kind.dots ? 6 : 7, fill: tone },
-      value: (plot, value) => value == null ? "" : kind.y.format(value), ...(edge ? { class: "edge" } : {}),
+      value: (plot, value) => value == null ? "" : exact(kind, value), ...(edge ? { class: "edge" } : {}),
       ...(kind.fill ? { fill: tone + "30" } : {}),
       ...(kind.dots ? { paths: () => null } : {}),
       ...(kind.stepped ? { paths: uPlot.paths.stepped({ align: 1 }) } : {}),
@@ -303,18 +333,20 @@
     const axisName = kind.x.name || (kind.x.format === percentile ? "percentile" : "");
     const options = {
       width: target.clientWidth, height: kind.height + (axisName ? AXIS_NAME : 0),
-      legend: { show: kind.legend, live: true },
+      legend: { show: !kind.faint, live: true },
       cursor: { drag: { x: false, y: false }, points: { size: 6 } },
       scales: {
         x: { time: false, distr: kind.x.log ? 3 : 1, range: () => kind.points ? [lowest * 0.85, highest * 1.2] : [lowest, highest + (kind.x.beyond || 0)] },
         y: yScale,
       },
-      axes: [{ ...axis({ ...kind.x, format: xFormat }), size: 32, ...(axisName ? { label: axisName, labelSize: AXIS_NAME, labelGap: 0, labelFont: FONT } : {}) }, { ...axis(yKind), size: VALUE_AXIS }],
+      axes: [{ ...axis({ ...kind.x, format: xFormat }), size: 32, ...(axisName ? { label: axisName, labelSize: AXIS_NAME, labelGap: 0, labelFont: FONT } : {}) },
+        { ...axis(yKind), size: (plot, labels) => Math.max(VALUE_AXIS, ...(labels ?? []).map(label => Math.ceil(widthOf(label)) + 12)) }],
       series: [{ label: axisName || (kind.points ? "rate" : "time"), value: (plot, value) => value == null ? "" : xFormat(value) }]
-        .concat(chart.series.map((series, i) => lineStyle(kind, series, color(series.color || colors[i % colors.length]), isEdge(i)))),
+        .concat(chart.series.map((series, i) => lineStyle(kind, series, (series.color && color(series.color)) || color(colors[i % colors.length]), isEdge(i)))),
       ...(kind.band && chart.series.length === 3 ? { bands: [{ series: [2, 3], fill: color(colors[0]) + "30" }] } : {}),
       hooks: {
         ...(kind.shaded ? { drawClear: [shade(chart)] } : {}),
+        ...(kind.faint ? { setCursor: [rangeAtCursor(chart, target.nextElementSibling)] } : {}),
         ...(kind.spans ? { drawClear: [spans(chart)] } : {}),
         draw: kind.eventful ? [linesOf(chart), eventsOf(chart)] : [linesOf(chart)],
       },
@@ -346,13 +378,42 @@
     return chart.x[kinds[chart.kind].x.format === percentile ? last : chart.x.length - 1];
   }
 
-  function drawAll() {
-    for (const entry of drawn) {
-      if (entry.plot) {
-        entry.plot.destroy();
-      }
+  // Draws the charts that are new or have changed their width. A folded chart waits until it is opened.
+  function drawVisible() {
+    const due = drawn.filter(({ plot, target }) => !target.closest("details:not([open])") && target.clientWidth !== (plot?.width ?? 0));
+    for (const entry of due) {
+      entry.plot?.destroy();
       entry.plot = draw(entry.chart, entry.target);
     }
+  }
+
+  function drawAll() {
+    for (const entry of drawn) {
+      entry.plot?.destroy();
+      entry.plot = null;
+    }
+    drawVisible();
+  }
+
+  // Lets the arrow keys, Home and End move the cursor from value to value.
+  function addKeys(entry) {
+    const { chart, target } = entry;
+    const stops = [...chart.x.keys()].filter(i => chart.x[i] !== chart.x[i - 1] && chart.series.some(series => series.y[i] != null));
+    let at = -1;
+    Object.assign(target, { tabIndex: 0, role: "group", ariaLabel: chart.title + "; the arrow keys show the values" });
+    target.addEventListener("keydown", event => {
+      const next = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: stops.length - 1 }[event.key];
+      if (next !== undefined && stops.length > 0 && !event.altKey && !event.metaKey) {
+        event.preventDefault();
+        at = Math.max(0, Math.min(stops.length - 1, next));
+        target.ariaLive = "polite";
+        entry.plot.setCursor({ left: Math.max(0, entry.plot.valToPos(chart.x[stops[at]], "x")), top: 0 });
+      }
+    });
+    target.addEventListener("blur", () => {
+      target.ariaLive = "off";
+      entry.plot?.setCursor({ left: -10, top: -10 });
+    });
   }
 
   // Fills the page's empty nav element with a link to each visible section. A heading may give a shorter name in data-short.
@@ -371,9 +432,14 @@
     const caption = document.createElement("figcaption");
     caption.textContent = chart.title + (kinds[chart.kind].lessIsBetter ? "; less is better" : "");
     const target = document.createElement("div");
+    figure.dataset.kind = chart.kind;
     figure.append(caption, target);
+    if (kinds[chart.kind].faint) {
+      figure.append(Object.assign(document.createElement("p"), { className: "readout", ariaLive: "polite" }));
+    }
     document.querySelector(`[data-group="${chart.group}"]`).append(figure);
     drawn.push({ chart, target, plot: null });
+    addKeys(drawn.at(-1));
   }
   for (const group of document.querySelectorAll(".charts")) {
     if (group.childElementCount === 0) {
@@ -390,8 +456,9 @@
   let pending = 0;
   addEventListener("resize", () => {
     clearTimeout(pending);
-    pending = setTimeout(drawAll, 150);
+    pending = setTimeout(drawVisible, 150);
   });
+  addEventListener("toggle", drawVisible, true);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", drawAll);
   matchMedia("print").addEventListener("change", drawAll);
   document.documentElement.dataset.charts = String(drawn.length);

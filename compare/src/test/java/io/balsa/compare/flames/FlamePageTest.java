@@ -73,7 +73,7 @@ class FlamePageTest {
         assertThatThrownBy(() -> DiffPage.write(
                         directory.resolve("d.html"), head, ProfileEvent.CPU, "main", stacksA, "branch", new Stacks()))
                 .isInstanceOf(NoSamplesException.class)
-                .hasMessageStartingWith("no samples: profiled=Log.append{shape=<3>}, B, branch, event=cpu;");
+                .hasMessageStartingWith("no samples: profiled=Log.append{shape=<3>}, new, branch, event=cpu;");
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -108,9 +108,11 @@ class FlamePageTest {
         try (Browser browser = Browser.open(diffPage(), scratch)) {
             assertThat(browser.dom())
                     .contains("data-frames=\"6\"")
-                    .containsPattern("<button class=\"frame less\"[^>]*title=\"io/balsa/Gone.run: A 40.00%, B 0.00%")
-                    .containsPattern("<button class=\"frame more\"[^>]*title=\"io/balsa/New.run: A 0.00%, B 50.00%")
-                    .containsPattern("<button class=\"frame\"[^>]*title=\"all: A 100.00%, B 100.00%, \\+0.00 points\"");
+                    .containsPattern(
+                            "<button class=\"frame less\"[^>]*title=\"io/balsa/Gone.run: old 40.00%, new 0.00%")
+                    .containsPattern("<button class=\"frame more\"[^>]*title=\"io/balsa/New.run: old 0.00%, new 50.00%")
+                    .containsPattern(
+                            "<button class=\"frame\"[^>]*title=\"all: old 100.00%, new 100.00%, \\+0.00 points\"");
             PageCheck.check(browser);
         }
     }

@@ -67,21 +67,21 @@ final class LoadTables {
         return table;
     }
 
-    private static void append(final Table table, final PeerTrial trial, final LoadFigures figures) {
+    private void append(final Table table, final PeerTrial trial, final LoadFigures figures) {
         final LatencySummary latency = figures.latency();
         final String failure = figures.failure() == null ? "" : figures.failure();
         final String round = Integer.toString(trial.round());
         if (latency == null) {
-            table.remarkRow(failure, trial.title(), round);
+            table.remarkRow(failure, run.title(trial), round);
             return;
         }
         if (!figures.load().hasLatencies()) {
             final PeerMeasure measure = PeerMeasure.of(figures.load()).get(0);
-            table.row(trial.title(), round, measure.text(measure.value(figures, latency)), failure);
+            table.row(run.title(trial), round, measure.text(measure.value(figures, latency)), failure);
             return;
         }
         table.row(
-                trial.title(),
+                run.title(trial),
                 round,
                 Format.count(figures.commandsPerSecond()),
                 Format.time(latency.p50Ns()),

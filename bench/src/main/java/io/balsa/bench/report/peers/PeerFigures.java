@@ -33,12 +33,7 @@ final class PeerFigures {
                     .filter(trial ->
                             trial.system().equals(system) && !trial.loads().isEmpty())
                     .findFirst()
-                    .ifPresent(trial -> titles.put(
-                            system,
-                            run.plan().hasRaftGroups()
-                                            && system.equals(run.plan().balsa())
-                                    ? "RaftNode"
-                                    : trial.title()));
+                    .ifPresent(trial -> titles.put(system, run.title(trial)));
         }
     }
 

@@ -4,6 +4,7 @@ import io.balsa.bench.peers.PeersDirectory;
 import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
+import io.balsa.bench.report.RawLatencies;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.fork.LatencyHistogram;
 import io.balsa.compare.report.Chart;
@@ -46,7 +47,7 @@ public final class PeersPage {
      */
     public static Path write(final PeersDirectory directory) throws IOException {
         final PeersPage page = new PeersPage(directory);
-        final Map<PeerLoad, Chart> curves = page.curves();
+        final Map<PeerLoad, Chart> curves = RawLatencies.areKept(directory.path()) ? page.curves() : Map.of();
         page.writePicture(curves);
         return Files.writeString(directory.page(), page.render(List.copyOf(curves.values())));
     }
@@ -72,9 +73,10 @@ public final class PeersPage {
                 Map.entry("headline", HtmlTables.escape(headline())),
                 Map.entry(
                         "banner",
-                        run.plan().hasRaftGroups() || run.plan().hasEvents()
-                                ? PeersBanner.failures(run)
-                                : PeersBanner.render(figures, run.withoutFigures())),
+                        (run.plan().hasRaftGroups() || run.plan().hasEvents()
+                                        ? PeersBanner.failures(run)
+                                        : PeersBanner.render(figures, run.withoutFigures()))
+                                + RawLatencies.note(directory.path())),
                 Map.entry("caption", HtmlTables.escape(headline.caption())),
                 Map.entry(
                         "figures",

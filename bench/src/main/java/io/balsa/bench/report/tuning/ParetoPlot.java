@@ -72,7 +72,7 @@ final class ParetoPlot {
         points.candidates().forEach(point -> mark(svg, symbol(point), look(point), point));
         for (final Point point : points.candidates()) {
             if (point.name().equals(profile)) {
-                label(svg, point, "a", profile, ABOVE);
+                label(svg, point, "a", "profile", ABOVE);
             } else if (point.name().equals(winner)) {
                 label(svg, point, "b", "winner " + point.name(), BELOW);
             }

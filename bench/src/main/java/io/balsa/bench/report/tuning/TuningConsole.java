@@ -56,10 +56,14 @@ public final class TuningConsole {
 
     /** Returns the result of the search in one line. */
     static String standing(final TuningRecord tuning) {
-        return tuning.promoted()
-                ? "better: " + new TuningTables(tuning).winner() + "; the new profile is written to " + tuning.written()
-                        + "; to try it, measure with --profile " + tuning.name()
-                : "profile " + tuning.from() + " remains the best: no other settings were clearly better;"
-                        + " a longer search finds smaller differences";
+        final TuningTables tables = new TuningTables(tuning);
+        if (tuning.promoted()) {
+            return "better: " + tables.winner() + "; the new profile is written to " + tuning.written()
+                    + "; to try it, measure with --profile " + tuning.name();
+        }
+        return "profile " + tuning.from() + " remains the best: "
+                + (tables.harm().isEmpty()
+                        ? "no other settings were clearly better; a longer search finds smaller differences"
+                        : "the winner of the race made " + tables.harm() + " worse; do not use " + tables.winner());
     }
 }

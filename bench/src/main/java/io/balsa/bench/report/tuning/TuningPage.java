@@ -180,10 +180,9 @@ public final class TuningPage {
                 .append(strip.axis())
                 .append("</th><th>")
                 .append(escape(tuning.objective().word()))
-                .append("</th><th class=\"left\"></th></tr></thead>\n<tbody>\n");
+                .append("</th><th class=\"left\">result</th></tr></thead>\n<tbody>\n");
         for (final Effect effect : tables.effects()) {
-            final boolean standsOut = tables.standsOut(effect);
-            final String look = standsOut ? effect.objective() < 0 ? "IMPROVED" : "REGRESSED" : "EQUIVALENT";
+            final TuningTables.Finding finding = tables.finding(effect);
             html.append("<tr><td class=\"left\">")
                     .append(escape(effect.factor()))
                     .append("</td><td class=\"left\">")
@@ -199,12 +198,12 @@ public final class TuningPage {
                             effect.objective() - tuning.screenError(),
                             effect.objective() + tuning.screenError(),
                             tuning.screenMargin(),
-                            look,
+                            finding.look.name(),
                             effect.factor() + " " + effect.level() + ": " + Percent.signed(effect.objective())))
                     .append("</td><td>")
                     .append(Percent.signed(effect.objective()))
                     .append("</td><td class=\"left\">")
-                    .append(standsOut ? effect.objective() < 0 ? "better" : "worse" : "within noise")
+                    .append(finding.words)
                     .append("</td></tr>\n");
         }
         return html.append("</tbody></table>\n").toString();

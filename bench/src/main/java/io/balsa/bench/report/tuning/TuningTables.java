@@ -7,6 +7,7 @@ import io.balsa.bench.tune.Objective;
 import io.balsa.bench.tune.TuningRecord;
 import io.balsa.compare.report.Table;
 import io.balsa.compare.verdict.Estimate;
+import io.balsa.compare.verdict.Outcome;
 import io.balsa.compare.verdict.Percent;
 import java.util.Comparator;
 import java.util.List;
@@ -62,6 +63,7 @@ final class TuningTables {
     Table race() {
         final Table table =
                 new Table("Race, against " + tuning.from(), "<candidate", "rounds", "cost", "<changes", "<end");
+        final String winner = tuning.promoted() ? "winner" : "winner, but not confirmed";
         for (final CandidateRecord candidate : tuning.candidates()) {
             if (candidate.rounds() == 0) {
                 continue;
@@ -74,7 +76,7 @@ final class TuningTables {
                     CandidateRecord.words(candidate.changes()),
                     dropped != null
                             ? dropped
-                            : candidate.name().equals(tuning.winner()) ? "winner" : "took part in all rounds");
+                            : candidate.name().equals(tuning.winner()) ? winner : "took part in all rounds");
         }
         return table;
     }
@@ -105,7 +107,7 @@ final class TuningTables {
                     Percent.signed(effect.p999()),
                     Percent.signed(effect.cpu()),
                     Percent.signed(effect.objective()),
-                    standsOut(effect) ? effect.objective() < 0 ? "better" : "worse" : "within noise");
+                    finding(effect).words);
         }
         return table;
     }
@@ -117,7 +119,45 @@ final class TuningTables {
                 .toList();
     }
 
-    boolean standsOut(final Effect effect) {
-        return Math.abs(effect.objective()) > tuning.screenMargin();
+    /** What the whole search has found out about one change. */
+    enum Finding {
+        BETTER("better", Outcome.IMPROVED),
+        WORSE("worse", Outcome.REGRESSED),
+        REJECTED("rejected", Outcome.REGRESSED),
+        NOT_CONFIRMED("not confirmed", Outcome.INCONCLUSIVE),
+        NOISE("within noise", Outcome.EQUIVALENT);
+
+        final String words;
+        final Outcome look;
+
+        Finding(final String words, final Outcome look) {
+            this.words = words;
+            this.look = look;
+        }
+    }
+
+    /** The confirmation overrules the screening, because it measures the changes directly. */
+    Finding finding(final Effect effect) {
+        final boolean isOfWinner = tuning.candidates().stream()
+                .anyMatch(candidate -> candidate.name().equals(tuning.winner())
+                        && effect.level().equals(candidate.changes().get(effect.factor())));
+        if (isOfWinner && !harm().isEmpty()) {
+            return Finding.REJECTED;
+        }
+        if (Math.abs(effect.objective()) <= tuning.screenMargin()) {
+            return Finding.NOISE;
+        }
+        if (effect.objective() > 0) {
+            return Finding.WORSE;
+        }
+        return isOfWinner && tuning.promoted() ? Finding.BETTER : Finding.NOT_CONFIRMED;
+    }
+
+    /** Returns the figures that a rejected winner has made worse; empty if there are none. */
+    String harm() {
+        return tuning.verdicts().stream()
+                .filter(verdict -> !tuning.promoted() && verdict.outcome() == Outcome.REGRESSED)
+                .map(verdict -> verdict.metric().figure())
+                .collect(Collectors.joining(" and "));
     }
 }

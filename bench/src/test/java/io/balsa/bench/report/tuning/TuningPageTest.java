@@ -59,7 +59,7 @@ class TuningPageTest {
             assertThat(count(plot, "<use "))
                     .isEqualTo((int) screened + 1 + tuning.candidates().size());
             assertThat(plot)
-                    .contains(">default</text>", ">winner " + tuning.winner() + "</text>")
+                    .contains(">profile</text>", ">winner " + tuning.winner() + "</text>")
                     .containsPattern("#s-b\" class=\"(outlier )?b\"");
         }
         assertThat(page)
@@ -129,6 +129,20 @@ class TuningPageTest {
                 .doesNotContain("≠ ");
         assertThat(TuningConsole.render(stands.read()))
                 .contains("profile default remains the best", "Race, against default");
+    }
+
+    @Test
+    void shouldNameTheSettingsThatHurtWhenTheWinnerIsRejected(@TempDir final Path other) throws Exception {
+        final TuningDirectory rejected = SampleTuning.rejected(other, profiles);
+
+        final String html = Files.readString(TuningPage.write(rejected));
+
+        assertThat(List.of(html, TuningConsole.render(rejected.read()))).allSatisfy(text -> assertThat(text)
+                .containsPattern("made CPU per command worse; do not use [^;<]*idle.spin.us=20")
+                .containsPattern("idle.spin.us.*rejected")
+                .doesNotContain("a longer search"));
+        assertThat(html.substring(html.indexOf("class=\"forest factors\""), html.indexOf("<h2>Effective")))
+                .doesNotContain("IMPROVED", ">better<");
     }
 
     @Test

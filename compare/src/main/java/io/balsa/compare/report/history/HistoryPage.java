@@ -11,25 +11,25 @@ import io.balsa.compare.report.HtmlTables;
 import io.balsa.compare.report.Page;
 import io.balsa.compare.report.Table;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes histories as an HTML page, with a section per machine and a chart per metric. A shaded area shows the spread. A vertical line
+ * Writes histories as an HTML page, with a section per machine and a chart per metric that was measured more than once. A shaded area shows the spread. A vertical line
  * marks each clear rise or fall of the metric.
  *
  * <p>The page links to the reports of all runs and comparisons that still exist.
  */
 public final class HistoryPage {
+    private static final int MOST_UNFOLDED = 8;
+
     private final Path results;
     private final List<Chart> charts = new ArrayList<>();
 
@@ -51,12 +51,10 @@ public final class HistoryPage {
 
     private String render(final List<MetricHistory> histories) throws IOException {
         final StringBuilder sections = new StringBuilder();
-        int number = 0;
         for (final String fingerprint : new TreeSet<>(
                 histories.stream().map(history -> history.key().fingerprint()).toList())) {
             sections.append(machine(
                     fingerprint,
-                    "machine-" + number++,
                     histories.stream()
                             .filter(history -> history.key().fingerprint().equals(fingerprint))
                             .toList()));
@@ -75,24 +73,77 @@ public final class HistoryPage {
         return Format.count(histories.size()) + " metrics · " + Format.count(changes) + " clear changes";
     }
 
-    private String machine(final String fingerprint, final String group, final List<MetricHistory> histories) {
-        final Table changes = HistoryTables.changes(histories);
-        final StringBuilder html = new StringBuilder("<section>\n<h2>")
-                .append(HtmlTables.escape(fingerprint))
-                .append("</h2>\n<h3>")
-                .append(changes.title())
-                .append("</h3>\n")
-                .append(
-                        changes.rows().isEmpty()
-                                ? "<p class=\"empty\">" + HistoryTables.NO_CHANGE + "</p>\n"
-                                : HtmlTables.render(changes))
-                .append("<div class=\"charts two\" data-group=\"")
-                .append(group)
-                .append("\"></div>\n")
-                .append(measurements(histories))
-                .append("</section>\n");
-        histories.forEach(history -> charts.add(chart(group, history)));
+    private String machine(final String fingerprint, final List<MetricHistory> histories) {
+        final List<MetricHistory> changed = new ArrayList<>();
+        final List<MetricHistory> steady = new ArrayList<>();
+        final List<MetricHistory> single = new ArrayList<>();
+        for (final MetricHistory history : histories) {
+            (!history.changes().isEmpty() ? changed : history.points().size() > 1 ? steady : single).add(history);
+        }
+        return "<section>\n<h2>" + HtmlTables.escape(fingerprint) + "</h2>\n" + changes(changed) + steady(steady)
+                + folded("Measured once", single.size(), HtmlTables.render(HistoryTables.latest("", single)))
+                + measurements(histories) + "</section>\n";
+    }
+
+    /** Returns the table of the changes, and their charts. A row leads to its chart, and to the report of its measurement. */
+    private String changes(final List<MetricHistory> histories) {
+        final Table table = HistoryTables.changes(histories);
+        final String heading = "<h3>" + table.title() + "</h3>\n";
+        if (histories.isEmpty()) {
+            return heading + "<p class=\"empty\">" + HistoryTables.NO_CHANGE + "</p>\n";
+        }
+        final List<Map<String, String>> links = new ArrayList<>();
+        final StringBuilder places = new StringBuilder();
+        for (final MetricHistory history : histories) {
+            final String anchor = "#" + nextGroup();
+            places.append(draw(List.of(history), "one"));
+            for (final Change change : history.changes()) {
+                links.add(Map.of(
+                        "metric",
+                        anchor,
+                        "since",
+                        report(history.points().get(change.at()).record())));
+            }
+        }
+        return heading
+                + HtmlTables.render(table, (row, column) -> links.get(row).getOrDefault(table.columnName(column), ""))
+                + "<div class=\"charts two\">" + places + "</div>\n";
+    }
+
+    /** Returns the charts of metrics without a change. If they are many, those of each load or class of benchmarks are folded. */
+    private String steady(final List<MetricHistory> histories) {
+        final String heading = histories.isEmpty() ? "" : "<h3>No clear change</h3>\n";
+        if (histories.size() <= MOST_UNFOLDED) {
+            return heading + draw(histories, "two");
+        }
+        final Map<String, List<MetricHistory>> families = histories.stream()
+                .collect(Collectors.groupingBy(
+                        history -> history.key().metric().replaceFirst("^([^.]*\\.[^.{]*).*", "$1"),
+                        TreeMap::new,
+                        Collectors.toList()));
+        final StringBuilder html = new StringBuilder(heading);
+        families.forEach((name, family) -> html.append(folded(name, family.size(), draw(family, "two"))));
         return html.toString();
+    }
+
+    private static String folded(final String title, final int count, final String html) {
+        return count == 0
+                ? ""
+                : "<details><summary>" + HtmlTables.escape(title) + " (" + Format.count(count) + ")</summary>\n" + html
+                        + "</details>\n";
+    }
+
+    private String nextGroup() {
+        return "chart-" + charts.size();
+    }
+
+    /** Adds the charts of some metrics, and returns the element that shows them. */
+    private String draw(final List<MetricHistory> histories, final String columns) {
+        final String group = nextGroup();
+        histories.forEach(history -> charts.add(chart(group, history)));
+        return histories.isEmpty()
+                ? ""
+                : "<div class=\"charts " + columns + "\" id=\"" + group + "\" data-group=\"" + group + "\"></div>\n";
     }
 
     private static Chart chart(final String group, final MetricHistory history) {
@@ -142,43 +193,31 @@ public final class HistoryPage {
 
     /** Returns a table with one row per measurement. */
     private String measurements(final List<MetricHistory> histories) {
-        final Set<HistoryRecord> records = new LinkedHashSet<>();
-        for (final MetricHistory history : histories) {
-            history.points().forEach(point -> records.add(point.record()));
-        }
-        final StringBuilder html =
-                new StringBuilder("<h3>Measurements</h3>\n<div class=\"scroll\"><table>\n<thead><tr>");
-        for (final String name : List.of("commit", "committed", "measured", "what", "JVM", "subject")) {
-            html.append("<th class=\"left\">").append(name).append("</th>");
-        }
-        html.append("</tr></thead>\n<tbody>\n");
+        final List<HistoryRecord> records = histories.stream()
+                .flatMap(history -> history.points().stream())
+                .map(Point::record)
+                .distinct()
+                .toList();
+        final Table table =
+                new Table("Measurements", "<what", "<commit", "<committed", "<measured", "<JVM", "<subject");
         for (final HistoryRecord record : records) {
-            html.append("<tr>");
-            cell(html, HtmlTables.escape(HistoryTables.commit(record)));
-            cell(html, HtmlTables.escape(record.committedAt()));
-            cell(html, HtmlTables.escape(record.measuredAt()));
-            cell(html, link(record));
-            cell(html, HtmlTables.escape(record.jvm()));
-            cell(html, HtmlTables.escape(record.subject()));
-            html.append("</tr>\n");
+            table.row(
+                    record.directory(),
+                    HistoryTables.commit(record),
+                    record.committedAt(),
+                    record.measuredAt(),
+                    record.jvm(),
+                    record.subject());
         }
-        return html.append("</tbody></table></div>\n").toString();
+        return folded(
+                table.title(),
+                records.size(),
+                HtmlTables.render(table, (row, column) -> column == 0 ? report(records.get(row)) : ""));
     }
 
-    private static void cell(final StringBuilder html, final String content) {
-        html.append("<td class=\"left\">").append(content).append("</td>");
-    }
-
-    private String link(final HistoryRecord record) {
-        final String name = HtmlTables.escape(record.directory());
-        final Path report =
-                results.resolve(record.directory()).resolve("report").resolve("index.html");
-        if (!Files.isRegularFile(report)) {
-            return name;
-        }
-        final String path = URLEncoder.encode(record.directory() + "/report/index.html", StandardCharsets.UTF_8)
-                .replace("%2F", "/")
-                .replace("+", "%20");
-        return "<a href=\"" + path + "\">" + name + "</a>";
+    /** Returns the address of a measurement's report; empty if that is missing. */
+    private String report(final HistoryRecord record) {
+        final String page = record.directory() + "/report/index.html";
+        return Files.isRegularFile(results.resolve(page)) ? HtmlTables.address(page) : "";
     }
 }

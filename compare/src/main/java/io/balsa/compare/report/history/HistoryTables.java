@@ -71,6 +71,16 @@ public final class HistoryTables {
         return table;
     }
 
+    /** Returns a table of the latest value of each metric. */
+    static Table latest(final String title, final List<MetricHistory> histories) {
+        final Table table = new Table(title, "<metric", "value", "<commit");
+        for (final MetricHistory history : histories) {
+            final Point point = history.points().get(history.points().size() - 1);
+            table.row(title(history), digits(point.figure().value()), commit(point.record()));
+        }
+        return table;
+    }
+
     /** Returns the changes of all metrics as text, or a note that there are none. */
     public static String changesInWords(final List<MetricHistory> histories) {
         final Table changes = changes(histories);

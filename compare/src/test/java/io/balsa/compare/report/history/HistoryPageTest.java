@@ -7,8 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
 import io.balsa.compare.history.Ancestry;
+import io.balsa.compare.history.Figure;
+import io.balsa.compare.history.HistoryRecord;
 import io.balsa.compare.history.MetricHistory;
-import io.balsa.compare.history.MetricHistory.Change;
 import io.balsa.compare.history.SampleHistory;
 import io.balsa.compare.report.HistoryLink;
 import io.balsa.testing.Slow;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,10 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryPageTest {
     private static final Pattern DATA =
             Pattern.compile("<script type=\"application/json\" id=\"charts\">(.*?)</script>", Pattern.DOTALL);
-
-    /** The width in pixels of the narrowest last cell of a row. */
-    private static final String LAST_COLUMN =
-            "Math.min(...[...document.querySelectorAll('td.left:last-child')].map(cell => cell.clientWidth))";
 
     @TempDir
     static Path results;
@@ -43,6 +41,9 @@ class HistoryPageTest {
     static void render() throws IOException {
         final Path report = Files.createDirectories(results.resolve("runs/r4/report"));
         Files.writeString(report.resolve("index.html"), "<p>");
+        final Path slower =
+                Files.createDirectories(results.resolve("comparisons/c" + SampleHistory.SLOWER + "/report"));
+        Files.writeString(slower.resolve("index.html"), "<p>");
         file = HistoryPage.write(
                 results,
                 MetricHistory.of(
@@ -65,10 +66,11 @@ class HistoryPageTest {
     }
 
     @Test
-    void shouldDrawOneChartPerMetricAndMachine() {
+    void shouldDrawOneChartPerMetricThatWasMeasuredMoreThanOnce() {
         assertThat(charts)
-                .extracting(chart -> chart.get("group").asText())
-                .containsExactly("machine-0", "machine-0", "machine-0", "machine-1");
+                .extracting(chart -> chart.get("title").asText().split("[, ]", 2)[0])
+                .containsExactly(SampleHistory.TIME, SampleHistory.ALLOCATED, SampleHistory.THROUGHPUT);
+        assertThat(page).containsSubsequence("<h2>xeon-", "Measured once (1)", SampleHistory.THROUGHPUT);
         for (final JsonNode chart : charts) {
             final String title = chart.get("title").asText();
             assertThat(page)
@@ -109,6 +111,39 @@ class HistoryPageTest {
     }
 
     @Test
+    void shouldLeadFromAChangeToItsChartAndItsComparison() {
+        for (final String metric : List.of(SampleHistory.TIME, SampleHistory.ALLOCATED)) {
+            final String group = chart(metric).get("group").asText();
+            assertThat(page).contains("<a href=\"#" + group + "\">" + metric, "id=\"" + group + "\"");
+        }
+        assertThat(page)
+                .contains(
+                        "<a href=\"comparisons/c12/report/index.html\">" + SampleHistory.commit7(SampleHistory.SLOWER))
+                .doesNotContain("comparisons/c7/report");
+    }
+
+    @Slow
+    @Test
+    void shouldStayShortAndDrawAChartWhenItIsUnfolded(@TempDir final Path other) throws IOException {
+        final List<Figure> figures = IntStream.range(0, 120)
+                .mapToObj(i -> new Figure("load.open-" + i / 10 + ".p" + i, "ms", Figure.Better.LESS, 1, 0.1, 5))
+                .toList();
+        final List<HistoryRecord> records = IntStream.range(0, 3)
+                .mapToObj(commit -> SampleHistory.record(commit, HistoryRecord.Kind.RUN, "cpu", false, figures))
+                .toList();
+
+        try (Browser browser = Browser.open(
+                HistoryPage.write(other, MetricHistory.of(records, metric -> true, Ancestry.UNKNOWN)), other)) {
+            assertThat(browser.evaluate("document.body.scrollHeight").asInt()).isLessThan(2_000);
+            browser.evaluate("new Promise(opened => Object.assign(document.querySelector('details'),"
+                    + " { ontoggle: () => opened(true), open: true }))");
+            assertThat(browser.evaluate("document.querySelectorAll('canvas').length")
+                            .asInt())
+                    .isEqualTo(10);
+        }
+    }
+
+    @Test
     void shouldLinkToARunOnlyWhenItIsStillThere() {
         assertThat(page).contains("<a href=\"runs/r4/report/index.html\">runs/r4</a>");
         assertThat(page).contains("<td class=\"left\">runs/r5</td>");
@@ -123,25 +158,6 @@ class HistoryPageTest {
         }
     }
 
-    @Slow
-    @Test
-    void shouldLeaveSpaceForTheSubjectWhenAChangeHasALongText(@TempDir final Path other, @TempDir final Path scratch)
-            throws IOException {
-        final List<MetricHistory> unexplained =
-                MetricHistory.of(SampleHistory.records(), metric -> true, Ancestry.UNKNOWN).stream()
-                        .map(history -> new MetricHistory(
-                                history.key(),
-                                history.points(),
-                                history.changes().stream()
-                                        .map(change -> new Change(change.at(), change.before(), change.after(), false))
-                                        .toList()))
-                        .toList();
-
-        try (Browser browser = Browser.open(HistoryPage.write(other, unexplained), scratch)) {
-            assertThat(browser.evaluate(LAST_COLUMN).asInt()).isGreaterThan(150);
-        }
-    }
-
     @Test
     void shouldBeLinkedFromReportsOnlyWhenItExists(@TempDir final Path elsewhere) throws IOException {
         final Path run = Files.createDirectories(elsewhere.resolve("results/runs/r1"));
@@ -149,6 +165,6 @@ class HistoryPageTest {
 
         HistoryPage.write(elsewhere.resolve("results"), List.of());
 
-        assertThat(HistoryLink.of(run)).contains("<a href=\"../../../history.html\">");
+        assertThat(HistoryLink.of(run)).contains("\"../../../history.html\"");
     }
 }

@@ -29,7 +29,7 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /** A complete comparison with invented forks and a fixed seed. It has a benchmark for every outcome, and one with latencies. */
-final class SampleComparison {
+public final class SampleComparison {
     static final String REGRESSED = "LogAppendBenchmark.append{payloadLength=256}";
     static final String IMPROVED = "CodecBenchmark.encode";
     static final String ALLOCATES = "KvPutBenchmark.put{snapshot=<none> & \"all\"}";
@@ -87,7 +87,7 @@ final class SampleComparison {
     private SampleComparison() {}
 
     /** Writes both files of the comparison and a flame graph into the directory. */
-    static void write(final Path directory) throws IOException {
+    public static void write(final Path directory) throws IOException {
         write(directory, Kind.BRANCHES);
     }
 
