@@ -35,7 +35,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.test.skip>false</maven.test.skip>
     <!-- -Dmaven.test.skip=true is for users of the library, who need no checks of the style. -->
     <checkstyle.skip>${maven.test.skip}</checkstyle.skip>
@@ -49,41 +49,37 @@
     <!-- Jars of the same commit are the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <agrona.version>2.6.0</agrona.version>
+    <agrona.version>2.7.2</agrona.version>
     <ap-loader.version>4.5-13</ap-loader.version>
-    <archunit.version>1.5.0</archunit.version>
-    <asm.version>9.9.1</asm.version>
+    <archunit.version>1.5.1</archunit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
-    <conscrypt.version>2.9.0</conscrypt.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <grpc.version>1.85.1</grpc.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <conscrypt.version>2.10.0</conscrypt.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <grpc.version>1.86.0</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.3</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <maven-api.version>3.8.7</maven-api.version>
-    <maven-plugin-tools.version>3.15.1</maven-plugin-tools.version>
-    <micrometer.version>1.18.0</micrometer.version>
-    <nullaway.version>0.12.10</nullaway.version>
-    <palantir-java-format.version>2.81.0</palantir-java-format.version>
+    <maven-api.version>3.10.3</maven-api.version>
+    <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <sbe.version>1.38.1</sbe.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <uplot.version>1.6.30</uplot.version>
 
-    <!--
-      Flags every JVM that runs Balsa needs: Agrona reads and writes memory through jdk.internal.misc. The profile
-      `recent-jdk` adds the ones that a JDK 17 does not know.
-    -->
+    <!-- Every JVM that runs Balsa needs the first flag, because Agrona uses jdk.internal.misc. The others keep JMH and native libraries quiet. -->
     <jvm.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.opens>
-    <jvm.recent/>
-    <jvm.flags>${jvm.opens} ${jvm.recent}</jvm.flags>
+    <jvm.flags>${jvm.opens} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jvm.flags>
     <!-- Selectors allocate nothing for descriptors up to this number. A higher one would hide more boxing of Balsa itself from the tests. -->
     <jvm.descriptors>-Djava.lang.Integer.IntegerCache.high=1024</jvm.descriptors>
 
@@ -112,9 +108,10 @@
 
     <!--
       Left out of -Xlint:all: `processing` complains about annotations that are no business of a processor, `serial`
-      about exceptions without a serialVersionUID, and nothing here is ever serialized.
+      about exceptions without a serialVersionUID, and nothing here is ever serialized. `this-escape` flags every constructor
+      that calls a method of its own class.
     -->
-    <lint>all,-processing,-serial</lint>
+    <lint>all,-processing,-serial,-this-escape</lint>
 
     <!-- The paths that Error Prone and NullAway check, as a regular expression without spaces. -->
     <analysis.files>.*</analysis.files>
@@ -365,27 +362,27 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
-        </plugin>
-        <plugin>
-          <groupId>com.diffplug.spotless</groupId>
-          <artifactId>spotless-maven-plugin</artifactId>
           <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.9.1</version>
+        </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.12.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -405,7 +402,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -427,7 +424,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>toolchain</id>
@@ -437,8 +434,8 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Balsa needs JDK 17 or later, this Maven runs on Java ${java.version} (${java.home}). Get one: `apt-get install openjdk-17-jdk-headless`, `sdk install java 25-tem` or https://adoptium.net, and point JAVA_HOME at it.</message>
+                  <version>[25,)</version>
+                  <message>Balsa needs JDK 25 or later, this Maven runs on Java ${java.version} (${java.home}). Get one: `sdk install java 25-tem` or https://adoptium.net, and point JAVA_HOME at it.</message>
                 </requireJavaVersion>
                 <requireProperty>
                   <property>project.basedir</property>
@@ -446,8 +443,8 @@
                   <regexMessage>Java takes a colon for the end of a path, and this folder has one: ${project.basedir}. Build through a link: ln -s "$PWD" /tmp/balsa; cd /tmp; mvn -f balsa/pom.xml verify</regexMessage>
                 </requireProperty>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
-                  <message>Balsa needs Maven 3.8 or later, this is Maven ${maven.version}. Get one: `apt-get install maven`, `sdk install maven` or https://maven.apache.org/download.cgi.</message>
+                  <version>[3.10,)</version>
+                  <message>Balsa needs Maven 3.10 or later, this is Maven ${maven.version}. Get one: `sdk install maven` or https://maven.apache.org/download.cgi.</message>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -547,7 +544,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.0</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- balsa.checks: borrowed views are unwrapped after each callback, so that late use throws. Programs set their locale in main, which most tests bypass. -->
           <argLine>${jvm.flags} ${jvm.descriptors} ${test.jvm.flags} -Duser.language=en -Duser.country=US -Dbalsa.checks=true -Dagrona.disable.bounds.checks=false</argLine>
@@ -881,7 +878,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
+            <version>1.10.2</version>
             <configuration>
               <flattenMode>ossrh</flattenMode>
               <outputDirectory>${project.build.directory}</outputDirectory>
@@ -993,25 +990,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>lint-jdk-21</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <!-- A check that JDK 17 does not know, and that flags every constructor calling a method of its own class. -->
-        <lint>all,-processing,-serial,-this-escape</lint>
-      </properties>
-    </profile>
-    <profile>
-      <id>recent-jdk</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <jvm.recent>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jvm.recent>
-      </properties>
     </profile>
   </profiles>
 </project>

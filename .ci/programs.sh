@@ -60,9 +60,9 @@ need() {
 }
 
 need_build_programs() {
-  (find_jdk) 2>/dev/null || install openjdk-17-jdk-headless openjdk-21-jdk-headless openjdk-25-jdk-headless || true
-  need mvn install maven || true
+  (find_jdk) 2>/dev/null || install "openjdk-$MIN_JDK-jdk-headless" || true
   find_jdk
+  (find_maven) 2>/dev/null || { need mvn install maven && PATH=$(.ci/maven "$PWD/target/maven"):$PATH; } || true
   find_maven
 }
 
@@ -154,21 +154,4 @@ install_test_programs() {
     need mkfs.ext4 install e2fsprogs
   fi
   return 0
-}
-
-# find_jdk_of VERSION: prints the home of a JDK with this feature version. GitHub's setup-java sets the variable.
-find_jdk_of() {
-  local home named=JAVA_HOME_$1_X64
-  for home in "${!named:-}" "$JAVA_HOME" /usr/lib/jvm/* "${HOME:-}"/.sdkman/candidates/java/* "$PWD/target/conda-openjdk-$1/lib/jvm"; do
-    [ "$(jdk_major "$home")" != "$1" ] || { echo "$home" && return; }
-  done
-  return 1
-}
-
-# need_jdk VERSION: installs a JDK with this feature version if there is none, and prints its home.
-need_jdk() {
-  find_jdk_of "$1" && return
-  { from_conda "openjdk=$1" || install "openjdk-$1-jdk-headless"; } >&2 && find_jdk_of "$1" && return
-  echo "a JDK is missing and cannot be installed: version=$1; install it, and set JAVA_HOME_$1_X64 to its home" >&2
-  return 1
 }

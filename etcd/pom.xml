@@ -14,7 +14,7 @@
   <description>Lets clients of etcd use the key-value store.</description>
 
   <properties>
-    <netty.version>4.2.17.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
   </properties>
 
   <dependencies>
@@ -56,7 +56,7 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.5</version>
+      <version>2.7</version>
       <optional>true</optional>
     </dependency>
 

@@ -2,14 +2,14 @@
 # In an installed package, the scripts are in bin/ and the jars in lib/. Nothing is built there, and a JRE is enough.
 # All logic of Balsa itself is in Java. Works with bash 3.2.
 
-MIN_JDK=17
-MIN_MAVEN=3.8
-GET_JDK="install one that has javac: apt-get install openjdk-17-jdk-headless, sdk install java 25-tem, or https://adoptium.net, and set JAVA_HOME"
-GET_JRE="install it: apt-get install openjdk-17-jre-headless, or https://adoptium.net, and set JAVA_HOME"
-GET_MAVEN="install it: apt-get install maven, sdk install maven, or https://maven.apache.org/download.cgi"
+MIN_JDK=25
+MIN_MAVEN=3.10
+GET_JDK="install one that has javac: sdk install java 25-tem, or https://adoptium.net, and set JAVA_HOME"
+GET_JRE="install it: sdk install java 25-tem, or https://adoptium.net, and set JAVA_HOME"
+GET_MAVEN="install it: sdk install maven, or https://maven.apache.org/download.cgi"
 
-# Flags that prevent warnings of Maven, JMH and the profiler on JDK 24 and later. Cleared for older JDKs, which do not support them.
-RECENT_FLAGS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
+# Flags that prevent warnings of Maven, JMH and the profiler.
+QUIET_FLAGS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
 
 # Agrona needs this package to access memory.
 OPENED_PACKAGE=java.base/jdk.internal.misc=ALL-UNNAMED
@@ -49,7 +49,7 @@ is_package() {
   [ -f "$BALSA_HOME/lib/balsa.jar" ]
 }
 
-# jdk_major HOME: prints the feature version (17, 25) of the JDK in HOME. Fails if there is none. In a package, a JRE counts as well.
+# jdk_major HOME: prints the feature version (such as 25) of the JDK in HOME. Fails if there is none. In a package, a JRE counts as well.
 jdk_major() {
   [ -x "$1/bin/java" ] && { [ -x "$1/bin/javac" ] || is_package; } || return 1
   local line version=
@@ -86,7 +86,6 @@ find_jdk() {
   [ -n "${JAVA_HOME:-}" ] || JAVA_HOME=$(home_of_path_java) || die "no $kind found, Balsa needs $kind $MIN_JDK or later; $advice"
   JDK_MAJOR=$(jdk_major "$JAVA_HOME") || die "no $kind in $JAVA_HOME, Balsa needs $kind $MIN_JDK or later; $advice"
   [ "$JDK_MAJOR" -ge "$MIN_JDK" ] || die "$kind $JDK_MAJOR in $JAVA_HOME is too old, Balsa needs $kind $MIN_JDK or later; $advice"
-  [ "$JDK_MAJOR" -ge 24 ] || RECENT_FLAGS=
   export JAVA_HOME
 }
 
@@ -95,7 +94,7 @@ find_maven() {
   MAVEN=$(command -v mvn || true)
   [ -n "$MAVEN" ] || MAVEN=${MAVEN_HOME:-/nonexistent}/bin/mvn
   [ -x "$MAVEN" ] || die "no Maven found, the first build needs Maven $MIN_MAVEN or later; $GET_MAVEN"
-  export MAVEN_OPTS="${MAVEN_OPTS:-} $RECENT_FLAGS"
+  export MAVEN_OPTS="${MAVEN_OPTS:-} $QUIET_FLAGS"
   local said version major minor
   said=$("$MAVEN" -version 2>&1) || true
   version=$(printf '%s\n' "$said" | sed -n 's/.*Apache Maven \([0-9][0-9.]*\).*/\1/p' | head -n 1)
@@ -222,7 +221,7 @@ build_tests() {
 # build_faults: compiles the fault runs, and sets TEST_CLASSPATH and JVM_FLAGS.
 build_faults() {
   build_tests bench/faults simulator etcd rocksdb ranges
-  JVM_FLAGS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 $RECENT_FLAGS"
+  JVM_FLAGS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 $QUIET_FLAGS"
 }
 
 # pass_columns NAME: if the output is a terminal, adds its width to JVM_FLAGS as the system property NAME.
@@ -333,12 +332,11 @@ fill_cache() {
 # run_cached JAR MAIN [ARGUMENT...]: like run_java, with the class archive of the jar. A missing archive is created for later calls.
 run_cached() {
   # These flags choose another archive, or make this one unusable. ClassArchive has the same rules for the nodes of scripts/cluster.
-  local conflict='Archive|AOT|-Xshare:[od]|UseZGC|-UseCompressed|CompactObject' quiet='-Xlog:cds*=off'
+  local conflict='Archive|AOT|-Xshare:[od]|UseZGC|-UseCompressed|CompactObject' quiet='-Xlog:cds*=off,aot*=off'
   [[ ! "$JVM_FLAGS ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ $conflict ]] && open_cache || run_java "$@"
   find_jar "$1"
   find_cached "$JAR" || { fill_cache "$JAR" && run_java "$@"; }
   shift
-  [ "$JDK_MAJOR" -lt 25 ] || quiet="$quiet,aot*=off"
   # The jar itself follows its copy, so the cache may be deleted at any time.
   run_classes "$CACHED/balsa.jar:$JAR" -XX:SharedArchiveFile="$CACHED/classes.jsa" "$quiet" -Dbalsa.classes="$CACHED" "$@"
 }

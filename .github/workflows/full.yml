@@ -29,10 +29,9 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v6
+      - uses: ./.github/actions/java
         with:
-          distribution: temurin
-          java-version: 17
+          cache: ''
       - shell: bash
         run: dist/systems/windows
 
@@ -43,10 +42,9 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v6
+      - uses: ./.github/actions/java
         with:
-          distribution: temurin
-          java-version: 17
+          cache: ''
       - run: mvn -B -ntp verify -Dbalsa.slow=true
       # With the system's own bash, which is 3.2.
       - run: PATH=/bin:$PATH scripts/bench

@@ -53,11 +53,7 @@ jobs:
       pull-requests: write
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/java
       - uses: ./compare/action
         if: ${{ !cancelled() }} # so that a failure above replaces an earlier PASS
         with:
@@ -78,12 +74,8 @@ jobs:
           RESULT: ${{ needs.compare.result }}
       - uses: actions/checkout@v7
         if: ${{ !cancelled() }}
-      - uses: actions/setup-java@v6
+      - uses: ./.github/actions/java
         if: ${{ !cancelled() }}
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
       - name: Is the machine fit?
         if: ${{ !cancelled() }}
         run: scripts/bench doctor
@@ -112,11 +104,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the page names commits, and the history is on another branch
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/java
       - run: .github/history load
       # Only a comparison in turns lets the history name the commit that changed a figure.
       # A push that waits for its turn is cancelled by the next one. So the last measured commit may be older than the last push.

@@ -42,10 +42,9 @@ jobs:
         with:
           persist-credentials: false
       # No cache: a release is built only from what Maven Central serves.
-      - uses: actions/setup-java@v6
+      - uses: ./.github/actions/java
         with:
-          distribution: temurin
-          java-version: 17
+          cache: ''
       - name: Build twice, and compare the bytes
         run: .ci/reproduce "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - name: Sign the libraries and upload them

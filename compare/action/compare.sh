@@ -64,7 +64,7 @@ find_base() {
 
 built_versus() {
   mvn -q -B -ntp -f "$action/../../pom.xml" -pl compare -am -P-checks -Dmaven.test.skip=true install ||
-    { echo "the build of Versus failed; it needs Maven 3.8 and JDK 17 or later" && return 3; }
+    { echo "the build of Versus failed; it needs Maven 3.10 and JDK 25 or later" && return 3; }
   java -jar "$action/../target/versus.jar" "$@"
 }
 

@@ -4,14 +4,7 @@ description: Adds what the scripts in .ci cannot get from Ubuntu's packages. Gra
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v6
-      with:
-        distribution: temurin
-        # The last version is the default.
-        java-version: |
-          25
-          17
-        cache: maven
+    - uses: ./.github/actions/java
     - name: Get the version of etcd that the gateway reports, and actionlint
       shell: bash
       env:

@@ -1,5 +1,5 @@
 # An image that runs one node. Build it in the unpacked package: docker build -t balsa -f containers/Dockerfile .
-ARG JRE=eclipse-temurin:17-jre
+ARG JRE=eclipse-temurin:25-jre
 FROM ${JRE}
 
 COPY LICENSE NOTICE /opt/balsa/

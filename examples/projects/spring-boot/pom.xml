@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.16</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>example</groupId>
@@ -13,8 +13,7 @@
 
   <properties>
     <balsa.version>0.1.0-SNAPSHOT</balsa.version>
-    <!-- Spring Boot sets this property from 4.1 on. -->
-    <protobuf-java.version>3.25.5</protobuf-java.version>
+    <maven.compiler.release>25</maven.compiler.release>
   </properties>
 
   <dependencies>

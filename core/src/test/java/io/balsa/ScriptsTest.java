@@ -41,12 +41,12 @@ class ScriptsTest {
     @BeforeEach
     void prepare() throws IOException {
         java = Files.createDirectories(folder.resolve("a jdk"));
-        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         program(java.resolve("bin/java"), "printf '%s\\n' \"$@\"");
         program(java.resolve("bin/javac"), "exit 0");
         program(
                 folder.resolve("maven/bin/mvn"),
-                "[ \"$1\" = -version ] && echo Apache Maven 3.9.0 || printf '\\033[1mbuilds\\033[0m'; exit 0");
+                "[ \"$1\" = -version ] && echo Apache Maven 3.10.0 || printf '\\033[1mbuilds\\033[0m'; exit 0");
     }
 
     private static void program(final Path file, final String text) throws IOException {
@@ -214,7 +214,7 @@ class ScriptsTest {
         Files.delete(home.resolve("core/target/balsa.jar"));
         Files.delete(home.resolve("consensus/target/test-classpath.txt"));
         Files.delete(home.resolve("simulator/target/test-classpath.txt"));
-        program(folder.resolve("maven/bin/mvn"), "[ \"$1\" = -version ] && echo Apache Maven 3.9.0 || exit 130");
+        program(folder.resolve("maven/bin/mvn"), "[ \"$1\" = -version ] && echo Apache Maven 3.10.0 || exit 130");
 
         final Outcome outcome = run(home, script);
 
@@ -296,7 +296,7 @@ class ScriptsTest {
 
         switch (change) {
             case "jar" -> changeJar(home);
-            case "release" -> Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.2\"\n");
+            case "release" -> Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.2\"\n");
             case "build of Java" -> Files.setLastModifiedTime(java.resolve("bin/java"), FileTime.fromMillis(0));
             case "shared folder" ->
                 Files.setPosixFilePermissions(cache(), PosixFilePermissions.fromString("rwxrwx---"));

@@ -38,7 +38,7 @@ public final class Allocation {
     public static LongSupplier ofCommitThreads() {
         final long[] ids = Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().matches("balsa-(sync-|apply-|loop[0-9]+-)?[0-9]+"))
-                .mapToLong(Thread::getId)
+                .mapToLong(Thread::threadId)
                 .toArray();
         if (ids.length == 0) {
             throw new IllegalStateException("no node with threads is running");

@@ -35,9 +35,9 @@ final class SessionHolders {
     /** Adds the calling thread as a holder. Returns false if the session has ended. */
     synchronized boolean tryHold() {
         if (!isHeld()) {
-            firstThreadId = threadId();
+            firstThreadId = Thread.currentThread().threadId();
         }
-        if (firstThreadId == threadId()) {
+        if (firstThreadId == Thread.currentThread().threadId()) {
             firstHolds++;
         } else {
             otherHolds++;
@@ -49,19 +49,19 @@ final class SessionHolders {
     }
 
     private void addTaker() {
-        if (takerId != NO_THREAD && takerId != threadId()) {
+        if (takerId != NO_THREAD && takerId != Thread.currentThread().threadId()) {
             if (otherTakerIds == null || otherTakerIds.size() >= MOST_TAKERS) {
                 otherTakerIds = new LongHashSet();
             }
             otherTakerIds.add(takerId);
         }
-        takerId = threadId();
+        takerId = Thread.currentThread().threadId();
     }
 
     private boolean removeTaker() {
-        final boolean isLast = takerId == threadId();
+        final boolean isLast = takerId == Thread.currentThread().threadId();
         takerId = isLast ? NO_THREAD : takerId;
-        return (otherTakerIds != null && otherTakerIds.remove(threadId())) || isLast;
+        return (otherTakerIds != null && otherTakerIds.remove(Thread.currentThread().threadId())) || isLast;
     }
 
     synchronized boolean isHeld() {
@@ -74,7 +74,7 @@ final class SessionHolders {
      * @return whether the calling thread has taken the client, and has made no call since then
      */
     synchronized boolean dropHold() {
-        if (otherHolds > 0 && (firstThreadId != threadId() || firstHolds == 0)) {
+        if (otherHolds > 0 && (firstThreadId != Thread.currentThread().threadId() || firstHolds == 0)) {
             otherHolds--;
         } else if (firstHolds > 0) {
             firstHolds--;
@@ -90,7 +90,7 @@ final class SessionHolders {
     /** Lets the session end, unless another thread holds it. */
     synchronized boolean tryRelease() {
         wasClosed = true;
-        isReleased = otherHolds == 0 && (firstHolds == 0 || firstThreadId == threadId());
+        isReleased = otherHolds == 0 && (firstHolds == 0 || firstThreadId == Thread.currentThread().threadId());
         return isReleased;
     }
 
@@ -127,10 +127,5 @@ final class SessionHolders {
 
     synchronized boolean hasEnded() {
         return hasEnded;
-    }
-
-    @SuppressWarnings("deprecation") // JDK 17 lacks Thread.threadId.
-    private static long threadId() {
-        return Thread.currentThread().getId();
     }
 }

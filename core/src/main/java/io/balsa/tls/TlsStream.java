@@ -299,7 +299,7 @@ final class TlsStream {
         return result.getStatus() == Status.OK ? result.bytesConsumed() : NO_ROOM;
     }
 
-    /** The engine of JDK 17 passes on unchecked exceptions of key and trust managers. They must end only this connection, not the node. */
+    /** An engine may pass on unchecked exceptions of key and trust managers. They must end only this connection, not the node. */
     private static SSLException checked(final RuntimeException e) {
         return new SSLException(e.toString(), e);
     }

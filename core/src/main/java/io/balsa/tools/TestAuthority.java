@@ -164,7 +164,7 @@ public final class TestAuthority {
     private ClusterException failure(final Exception cause) {
         return new ClusterException(
                 "cannot create test certificates: folder=" + folder + ", cause=" + cause
-                        + "; this needs the keytool of Java 17 or later, and a writable folder",
+                        + "; this needs the keytool of Java 25 or later, and a writable folder",
                 cause);
     }
 }

@@ -20,7 +20,7 @@ final class FakeCheckout {
 
     /** Writes a report for each class that it is asked to test. {@code $REPORT} is the content of its one test. */
     private static final String MAVEN = """
-        [ "$1" != -version ] || exec echo Apache Maven 3.9.0
+        [ "$1" != -version ] || exec echo Apache Maven 3.10.0
         [[ $* != *process-test-classes* ]] || touch "${2%/*}/bench/faults/target/test-classpath.txt"
         for argument; do
           case $argument in -Dtest=*) classes=${argument#*=} ;; verify) classes=io/balsa/core/PlainTest ;; esac

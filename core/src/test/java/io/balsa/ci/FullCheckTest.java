@@ -70,7 +70,7 @@ class FullCheckTest {
         checkout.write(
                 ".ci/releases.sh", Files.readString(FakeCheckout.REAL.resolve(".ci/releases.sh")) + "RELEASE=first");
         checkout.program("../tools/mvn", """
-            [ "$1" != -version ] || exec echo Apache Maven 3.9.0
+            [ "$1" != -version ] || exec echo Apache Maven 3.10.0
             mkdir -p {core,ranges}/target && touch core/target/balsa{,-core-1}.jar ranges/target/ranges.jar
             """);
 
@@ -148,7 +148,7 @@ class FullCheckTest {
 
     @Test
     void shouldLeaveNoMarkOfClassesThatItHasDeleted() throws Exception {
-        checkout.succeed(".ci/full jdk25");
+        checkout.succeed(".ci/full verify");
 
         assertThat(checkout.succeed("ls bench/faults/target").output()).doesNotContain("test-classpath.txt");
     }

@@ -111,7 +111,7 @@ class SlowServiceTest {
         Spin.until(() -> {
             final long count = threads.stream()
                     .mapToLong(thread -> ManagementFactory.getThreadMXBean()
-                            .getThreadInfo(thread.getId())
+                            .getThreadInfo(thread.threadId())
                             .getWaitedCount())
                     .sum();
             if (waits.getAndSet(count) != count) {

@@ -34,13 +34,13 @@ public final class HostThreads {
     /** Records the thread of an agent. */
     public synchronized void onAgentThread(final Thread thread) {
         final long[] ids = Arrays.copyOf(agentIds, agentIds.length + 1);
-        ids[ids.length - 1] = thread.getId();
+        ids[ids.length - 1] = thread.threadId();
         agentIds = ids;
     }
 
     /** Returns whether an agent runs or has run on this thread. */
     boolean isAgentThread(final Thread thread) {
-        return Arrays.stream(agentIds).anyMatch(id -> id == thread.getId());
+        return Arrays.stream(agentIds).anyMatch(id -> id == thread.threadId());
     }
 
     /** Returns the ids of the threads that run agents. The caller must not modify the array. */

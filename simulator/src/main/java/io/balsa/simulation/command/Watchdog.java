@@ -35,7 +35,7 @@ final class Watchdog {
         private Run(final Supplier<String> name, final int mostSeconds, final LongUnaryOperator processorNs) {
             this.name = name;
             leftNs = TimeUnit.SECONDS.toNanos(mostSeconds);
-            lookedProcessorNs = processorNs.applyAsLong(thread.getId());
+            lookedProcessorNs = processorNs.applyAsLong(thread.threadId());
         }
     }
 
@@ -88,7 +88,7 @@ final class Watchdog {
         if (present == null) {
             return null;
         }
-        final long usedNs = processorNs.applyAsLong(present.thread.getId());
+        final long usedNs = processorNs.applyAsLong(present.thread.threadId());
         final boolean isBlocked = present.thread.getState() != Thread.State.RUNNABLE;
         present.leftNs -= isBlocked ? TimeUnit.MILLISECONDS.toNanos(LOOK_MS) : usedNs - present.lookedProcessorNs;
         present.lookedProcessorNs = usedNs;

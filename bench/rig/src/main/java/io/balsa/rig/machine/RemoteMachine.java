@@ -20,7 +20,7 @@ public final class RemoteMachine implements Machine {
     /** Checks for Java, and deletes jars that are a month old. Prints the connection, the directory, and the remaining jars. */
     private static final String PREPARE = String.join(
             "; ",
-            "command -v \"$2\" >/dev/null || { echo \"no Java: $2; install JDK 17 or later, or name it with --hosts-java\"; exit 1; }",
+            "command -v \"$2\" >/dev/null || { echo \"no Java: $2; install JDK 25 or later, or name it with --hosts-java\"; exit 1; }",
             "umask 077",
             "mkdir -p -- \"$1/balsa-jars\" && cd -- \"$1\" || { echo '; name another directory with --hosts-dir'; exit 1; }",
             "find balsa-jars -name 'balsa-*.jar*' -mtime +30 -exec rm -f {} +",
@@ -71,7 +71,7 @@ public final class RemoteMachine implements Machine {
         } catch (final IOException e) {
             endSessions();
             throw new IOException(
-                    e.getMessage() + "; it needs JDK 17 or later (--hosts-java), and a writable --hosts-dir", e);
+                    e.getMessage() + "; it needs JDK 25 or later (--hosts-java), and a writable --hosts-dir", e);
         }
     }
 

@@ -16,7 +16,6 @@ final class ClassArchive {
     private static final Pattern CONFLICT =
             Pattern.compile("Archive|AOT|-Xshare:[od]|UseZGC|-UseCompressed|CompactObject");
 
-    private static final int AOT_SINCE = 25;
     private static final @Nullable String FOLDER = System.getProperty("balsa.classes");
 
     private ClassArchive() {}
@@ -34,7 +33,7 @@ final class ClassArchive {
         }
         return List.of(
                 "-XX:SharedArchiveFile=" + Path.of(FOLDER, "classes.jsa"),
-                Runtime.version().feature() < AOT_SINCE ? "-Xlog:cds*=off" : "-Xlog:cds*=off,aot*=off",
+                "-Xlog:cds*=off,aot*=off",
                 "-cp",
                 Path.of(FOLDER, "balsa.jar") + File.pathSeparator + classPath);
     }
