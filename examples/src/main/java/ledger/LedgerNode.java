@@ -50,14 +50,12 @@ public final class LedgerNode {
     static String answer(final TypedClient<Ledger.Command, String, Long> client, final String line) {
         final String[] words = line.trim().split(" +", -1);
         try {
-            final long balance =
-                    switch (words[0]) {
-                        case "open" -> client.command(new Ledger.Open(words[1], Long.parseLong(words[2])));
-                        case "transfer" ->
-                            client.command(new Ledger.Transfer(words[1], words[2], Long.parseLong(words[3])));
-                        case "balance" -> client.query(words[1]);
-                        default -> throw new IllegalArgumentException();
-                    };
+            final long balance = switch (words[0]) {
+                case "open" -> client.command(new Ledger.Open(words[1], Long.parseLong(words[2])));
+                case "transfer" -> client.command(new Ledger.Transfer(words[1], words[2], Long.parseLong(words[3])));
+                case "balance" -> client.query(words[1]);
+                default -> throw new IllegalArgumentException();
+            };
             return words[1] + " has " + balance;
         } catch (final ClientException e) {
             return e.getMessage();

@@ -80,10 +80,12 @@ final class WantedBenchmarks {
         final List<JmhBenchmark> all = BenchmarkLister.here();
         for (final JmhBenchmark benchmark : all) {
             final Map<String, String> held = new TreeMap<>();
-            benchmark.parameters().forEach((name, declared) -> typical.getOrDefault(name, List.of()).stream()
-                    .filter(declared::contains)
-                    .findFirst()
-                    .ifPresent(value -> held.put(name, value)));
+            benchmark
+                    .parameters()
+                    .forEach((name, declared) -> typical.getOrDefault(name, List.of()).stream()
+                            .filter(declared::contains)
+                            .findFirst()
+                            .ifPresent(value -> held.put(name, value)));
             plans.addAll(new BenchmarkChoice(all).find(benchmark.name() + (held.isEmpty() ? "" : held), ANY_EFFORT));
         }
         return plans;

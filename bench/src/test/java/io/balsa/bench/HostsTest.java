@@ -89,9 +89,10 @@ class HostsTest {
         });
         assertThat(run.loads().get(1).numbers().commandsPerSecond()).isCloseTo(401, within(10.0));
         assertThat(files.path().resolve("stages.json")).content().contains("open-401");
-        assertThat(run.failovers()).singleElement().satisfies(kill -> assertThat(
-                        List.of(kill.killedNodeId(), kill.newLeaderId()))
-                .containsExactlyInAnyOrder(1, 2));
+        assertThat(run.failovers())
+                .singleElement()
+                .satisfies(kill -> assertThat(List.of(kill.killedNodeId(), kill.newLeaderId()))
+                        .containsExactlyInAnyOrder(1, 2));
         assertThat(files.nodes().resolve("node-2.log")).content().contains("node 2 serves: clients=10.0.0.2:");
         assertThat(hosts.home(2).resolve(DIRECTORY).toFile().list()).containsExactly("balsa-jars");
     }

@@ -68,8 +68,9 @@ class KilledRunTest {
 
         assertThat(code).isEqualTo(Main.EXIT_INVALID);
         final RunRecord record = run.readRun();
-        assertThat(record.benchmarks()).singleElement().satisfies(benchmark -> assertThat(benchmark.parameters())
-                .containsEntry("size", "1"));
+        assertThat(record.benchmarks())
+                .singleElement()
+                .satisfies(benchmark -> assertThat(benchmark.parameters()).containsEntry("size", "1"));
         assertThat(record.defects()).containsExactly("the run did not finish: missing=1 of 2 benchmarks");
     }
 

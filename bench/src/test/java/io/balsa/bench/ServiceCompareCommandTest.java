@@ -85,8 +85,9 @@ class ServiceCompareCommandTest {
         final ComparisonRecord slower = regressed("--base", "main");
 
         assertThat(slower.verdicts()).anyMatch(verdict -> verdict.outcome() == Outcome.REGRESSED);
-        assertThat(slower.allocations()).singleElement().matches(change -> !change.outcome()
-                .isChange());
+        assertThat(slower.allocations())
+                .singleElement()
+                .matches(change -> !change.outcome().isChange());
 
         git("checkout", "-b", "garbage");
         plant("last = new Object();");

@@ -47,9 +47,11 @@ class TlsCommandTest {
                 .isZero();
 
         try (Stream<Path> left = Files.list(folder.resolve("results/tls"))) {
-            assertThat(left).singleElement().satisfies(run -> assertThat(run.resolve("table.txt"))
-                    .content()
-                    .contains("plain", "TLS, JDK", Conscrypt.problem().isEmpty() ? "TLS, Conscrypt" : "TLS"));
+            assertThat(left)
+                    .singleElement()
+                    .satisfies(run -> assertThat(run.resolve("table.txt"))
+                            .content()
+                            .contains("plain", "TLS, JDK", Conscrypt.problem().isEmpty() ? "TLS, Conscrypt" : "TLS"));
         }
     }
 

@@ -58,12 +58,11 @@ public final class Main {
         }
         try {
             // Only the first word is a verb, because a benchmark may have the same name.
-            final Object verb =
-                    switch (arguments.length == 0 ? "" : arguments[0]) {
-                        case "report" -> new ReportVerb();
-                        case "history" -> new HistoryVerb(Path.of(""));
-                        default -> null;
-                    };
+            final Object verb = switch (arguments.length == 0 ? "" : arguments[0]) {
+                case "report" -> new ReportVerb();
+                case "history" -> new HistoryVerb(Path.of(""));
+                default -> null;
+            };
             return verb == null
                     ? command.execute(arguments)
                     : commandLine(verb)

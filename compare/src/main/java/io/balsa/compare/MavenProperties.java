@@ -42,8 +42,9 @@ public final class MavenProperties {
     }
 
     private static String property(final String flag) {
-        final String name = WORD_START.matcher(flag.substring(2)).replaceAll(start -> start.group(1)
-                .toUpperCase(Locale.ROOT));
+        final String name = WORD_START
+                .matcher(flag.substring(2))
+                .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
         return SHORT.contains(name) ? name : PREFIX + name + (flag.endsWith(JVM_FLAG) ? "s" : "");
     }
 

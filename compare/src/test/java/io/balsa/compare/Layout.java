@@ -290,7 +290,9 @@ record Layout(String name, String start, List<String> options, String plain, Str
         // The mean time of these threads stays the same, but their rate does not.
         final Layout unequal = scripted("unequal threads", one -> {
             one.library(
-                    "src", "", ms -> "Thread.sleep(Thread.currentThread().getName().endsWith(\"-1\") ? 140 - %d : %d);"
+                    "src",
+                    "",
+                    ms -> "Thread.sleep(Thread.currentThread().getName().endsWith(\"-1\") ? 140 - %d : %d);"
                             .formatted(ms, ms));
             one.benchmarks("src", "@Threads(2)");
         });

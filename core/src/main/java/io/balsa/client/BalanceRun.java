@@ -121,16 +121,18 @@ final class BalanceRun {
 
     /** Names the groups whose last copy may be on a leaving host that does not show it. Only a leader on another host proves the opposite. */
     static Stream<String> unproven(final HostSurvey survey, final Set<Integer> leaving) {
-        return leaving.stream().flatMap(hostId -> survey.inventory()
-                .groupsOf(hostId)
-                .filter(id -> survey.hosts().containsKey(hostId)
-                        ? survey.unseenGroups().containsKey(id)
-                        : survey.groups().getOrDefault(id, List.of()).stream().noneMatch(ReplicaReport::isLeader))
-                .mapToObj(id -> "group " + id + ": " + survey.problemOf(id)
-                        + (survey.groups().containsKey(id)
-                                ? ""
-                                : "; start its hosts, restore it, or give it up with: cluster hosts remove " + id
-                                        + " --on " + hostId)));
+        return leaving.stream()
+                .flatMap(hostId -> survey.inventory()
+                        .groupsOf(hostId)
+                        .filter(id -> survey.hosts().containsKey(hostId)
+                                ? survey.unseenGroups().containsKey(id)
+                                : survey.groups().getOrDefault(id, List.of()).stream()
+                                        .noneMatch(ReplicaReport::isLeader))
+                        .mapToObj(id -> "group " + id + ": " + survey.problemOf(id)
+                                + (survey.groups().containsKey(id)
+                                        ? ""
+                                        : "; start its hosts, restore it, or give it up with: cluster hosts remove "
+                                                + id + " --on " + hostId)));
     }
 
     /** Records the drain, so that the cluster forgets the host once it is silent. */

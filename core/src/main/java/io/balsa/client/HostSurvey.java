@@ -56,8 +56,9 @@ public final class HostSurvey {
         this.inventory = inventory;
         this.keeperIds = keeperIds;
         for (final HostStatus host : reports) {
-            host.replicas().forEach(replica -> groups.computeIfAbsent(replica.groupId(), id -> new ArrayList<>())
-                    .add(replica));
+            host.replicas()
+                    .forEach(replica -> groups.computeIfAbsent(replica.groupId(), id -> new ArrayList<>())
+                            .add(replica));
         }
         // A host without an inventory cannot say that its replica belongs to a later group.
         groups.entrySet()

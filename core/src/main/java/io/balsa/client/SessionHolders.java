@@ -61,7 +61,9 @@ final class SessionHolders {
     private boolean removeTaker() {
         final boolean isLast = takerId == Thread.currentThread().threadId();
         takerId = isLast ? NO_THREAD : takerId;
-        return (otherTakerIds != null && otherTakerIds.remove(Thread.currentThread().threadId())) || isLast;
+        return (otherTakerIds != null
+                        && otherTakerIds.remove(Thread.currentThread().threadId()))
+                || isLast;
     }
 
     synchronized boolean isHeld() {
@@ -90,7 +92,8 @@ final class SessionHolders {
     /** Lets the session end, unless another thread holds it. */
     synchronized boolean tryRelease() {
         wasClosed = true;
-        isReleased = otherHolds == 0 && (firstHolds == 0 || firstThreadId == Thread.currentThread().threadId());
+        isReleased = otherHolds == 0
+                && (firstHolds == 0 || firstThreadId == Thread.currentThread().threadId());
         return isReleased;
     }
 

@@ -121,8 +121,9 @@ public final class KvClient implements AutoCloseable {
                 mode -> query -> client.get().query(query, mode),
                 ReadMode.LINEARIZABLE,
                 new KvConnection(
-                        () -> client.get().close(), () -> current.set(BalsaClient.open(config)), () -> client.get()
-                                .metrics()));
+                        () -> client.get().close(),
+                        () -> current.set(BalsaClient.open(config)),
+                        () -> client.get().metrics()));
     }
 
     /** Returns the times during which requests have waited in this client; see {@link BalsaClient#metrics}. */

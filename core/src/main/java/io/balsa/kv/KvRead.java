@@ -150,14 +150,13 @@ public final class KvRead implements KvOperation {
 
     Comparator<KvRecord> comparator() {
         final Comparator<KvRecord> byKey = Comparator.comparing(KvRecord::key, Arrays::compareUnsigned);
-        final Comparator<KvRecord> byProperty =
-                switch (sort()) {
-                    case KEY -> byKey;
-                    case CHANGE_COUNT -> Comparator.comparingLong(KvRecord::changeCount);
-                    case CREATE_REVISION -> Comparator.comparingLong(KvRecord::createRevision);
-                    case MOD_REVISION -> Comparator.comparingLong(KvRecord::modRevision);
-                    case VALUE -> Comparator.comparing(KvRecord::value, Arrays::compareUnsigned);
-                };
+        final Comparator<KvRecord> byProperty = switch (sort()) {
+            case KEY -> byKey;
+            case CHANGE_COUNT -> Comparator.comparingLong(KvRecord::changeCount);
+            case CREATE_REVISION -> Comparator.comparingLong(KvRecord::createRevision);
+            case MOD_REVISION -> Comparator.comparingLong(KvRecord::modRevision);
+            case VALUE -> Comparator.comparing(KvRecord::value, Arrays::compareUnsigned);
+        };
         return ((order & KvItemLayout.DESCENDING) != 0 ? byProperty.reversed() : byProperty).thenComparing(byKey);
     }
 

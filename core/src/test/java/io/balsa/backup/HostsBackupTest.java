@@ -103,8 +103,9 @@ class HostsBackupTest {
 
         assertThatThrownBy(() -> new HostsBackup(new FileDisk(), () -> survey(2, 0), copy, () -> 0, note -> {})
                         .create(root.resolve("all")))
-                .isInstanceOfSatisfying(PartialBackupException.class, e -> assertThat(e.missingGroups())
-                        .isEqualTo(Map.of(0, "no rights")));
+                .isInstanceOfSatisfying(
+                        PartialBackupException.class,
+                        e -> assertThat(e.missingGroups()).isEqualTo(Map.of(0, "no rights")));
 
         assertThat(refusals).hasValue(1);
         assertThat(root.resolve("all/groups.txt")).hasContent("0 missing\n1 " + SHA_OF_NOTHING + "\nend\n");

@@ -88,8 +88,10 @@ class CoverageTest {
     /** {@code balsa.accept} is the exception: it makes a test rewrite the file that it expects. */
     @Test
     void shouldSetEachPropertyThatATestWaitsFor() {
-        TESTS.forEach(
-                (test, source) -> NEEDED_PROPERTY.matcher(source).results().forEach(property -> {
+        TESTS.forEach((test, source) -> NEEDED_PROPERTY
+                .matcher(source)
+                .results()
+                .forEach(property -> {
                     assertThat(longRunsOf(test))
                             .as(test)
                             .anyMatch(call -> call.contains(" -Dbalsa." + property.group(1) + "="));
@@ -141,8 +143,10 @@ class CoverageTest {
     @Test
     void shouldRunEachRehearsal() throws IOException {
         try (Stream<Path> files = Files.list(REAL.resolve("dist/rehearsal"))) {
-            assertThat(files.filter(Files::isExecutable)).isNotEmpty().allMatch(script -> full.calls().stream()
-                    .anyMatch(call -> call.startsWith(script.getFileName() + " ")));
+            assertThat(files.filter(Files::isExecutable))
+                    .isNotEmpty()
+                    .allMatch(script ->
+                            full.calls().stream().anyMatch(call -> call.startsWith(script.getFileName() + " ")));
         }
     }
 

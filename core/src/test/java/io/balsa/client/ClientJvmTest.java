@@ -68,8 +68,10 @@ class ClientJvmTest {
 
         public static void main(final String[] arguments) {
             try (PipelinedClient client = new PipelinedClient(impatient(arguments[0]), new Replies())) {
-                Spin.stepUntil(client::whyNotSent, () -> client.poll(1_000_000), () -> client.whyNotSent()
-                        .contains("127.0.0.1:1 "));
+                Spin.stepUntil(
+                        client::whyNotSent,
+                        () -> client.poll(1_000_000),
+                        () -> client.whyNotSent().contains("127.0.0.1:1 "));
                 client.awaitConnected();
             }
         }

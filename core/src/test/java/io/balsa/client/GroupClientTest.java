@@ -122,9 +122,10 @@ class GroupClientTest {
             hosts.runFor(Duration.ofMillis(700));
         }
 
-        assertThat(results).allSatisfy(result -> assertThatThrownBy(() -> hosts.await(result))
-                .hasCauseInstanceOf(UnknownGroupException.class)
-                .hasMessageContainingAll("groupId=9", "silent hosts=["));
+        assertThat(results)
+                .allSatisfy(result -> assertThatThrownBy(() -> hosts.await(result))
+                        .hasCauseInstanceOf(UnknownGroupException.class)
+                        .hasMessageContainingAll("groupId=9", "silent hosts=["));
     }
 
     @Test
@@ -437,8 +438,10 @@ class GroupClientTest {
         for (int i = 0; i < count; i++) {
             final byte[] command = new byte[random.nextInt(mostBytes + 1)];
             random.nextBytes(command);
-            results[i] = hosts.client.group(groupId).commandAsync(command).thenAccept(echo -> assertThat(echo)
-                    .isEqualTo(command));
+            results[i] = hosts.client
+                    .group(groupId)
+                    .commandAsync(command)
+                    .thenAccept(echo -> assertThat(echo).isEqualTo(command));
         }
         return CompletableFuture.allOf(results);
     }

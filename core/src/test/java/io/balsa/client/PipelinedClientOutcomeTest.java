@@ -150,8 +150,9 @@ class PipelinedClientOutcomeTest {
         assertThat(sequence).isEqualTo(4);
         assertThat(replies.commands.get(4L)).isEqualTo(new Told(ResponseStatus.OK, "applied c3"));
         assertThat(cluster.applied).containsExactly("c0", "c3");
-        assertThat(cluster.sessions.values()).singleElement().satisfies(session -> assertThat(session)
-                .containsOnlyKeys(1L));
+        assertThat(cluster.sessions.values())
+                .singleElement()
+                .satisfies(session -> assertThat(session).containsOnlyKeys(1L));
     }
 
     @Test

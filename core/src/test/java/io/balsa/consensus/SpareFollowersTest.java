@@ -133,12 +133,11 @@ class SpareFollowersTest {
             case "zones" -> leader.raft().groupCommit(true);
             default -> {}
         }
-        final int[] storing =
-                switch (reason) {
-                    case "slow leader" -> new int[] {2, 3};
-                    case "witness" -> new int[] {1, 2, 5};
-                    default -> new int[] {1, 2};
-                };
+        final int[] storing = switch (reason) {
+            case "slow leader" -> new int[] {2, 3};
+            case "witness" -> new int[] {1, 2, 5};
+            default -> new int[] {1, 2};
+        };
         write(reason.equals("distance") ? HOLD_NS / 2 : COMMIT_NS, storing);
 
         assertThat(leader.raft().commitIndex()).isEqualTo(leader.raft().lastIndex());

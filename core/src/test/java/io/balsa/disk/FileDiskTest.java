@@ -115,8 +115,9 @@ class FileDiskTest {
         try (DiskLock lock = disk.lock(file, "me")) {
             assertThat(lock).isNotNull();
             assertThatThrownBy(() -> new FileDisk().lock(folder.resolve("./LOCK"), "another"))
-                    .isInstanceOfSatisfying(DiskLockedException.class, refusal -> assertThat(refusal.holder())
-                            .isEqualTo("me"));
+                    .isInstanceOfSatisfying(
+                            DiskLockedException.class,
+                            refusal -> assertThat(refusal.holder()).isEqualTo("me"));
 
             assertThat(lockInAnotherProcess(file)).isEqualTo(REFUSED);
         }

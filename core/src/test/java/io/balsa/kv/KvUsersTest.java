@@ -70,8 +70,8 @@ class KvUsersTest {
         denied(() -> ann.scan(bytes("app"), null, 0, false));
         denied(() -> ann.read(KvRead.of(KvRange.all())));
         denied(() -> ann.transact(KvTxn.create().when(KvCompare.exists(bytes("other")))));
-        denied(() -> ann.transact(
-                KvTxn.create().then(KvTxn.create().orElse(KvDelete.of(KvRange.between(bytes("app/"), bytes("b")))))));
+        denied(() -> ann.transact(KvTxn.create()
+                .then(KvTxn.create().orElse(KvDelete.of(KvRange.between(bytes("app/"), bytes("b")))))));
         denied(() -> ann.users().deleteUser("admin"));
         assertThat(withoutUser
                         .login("admin", "strong")
@@ -387,8 +387,9 @@ class KvUsersTest {
     }
 
     private static void rejected(final KvStatus status, final ThrowingCallable request) {
-        assertThatThrownBy(request).isInstanceOfSatisfying(KvException.class, e -> assertThat(e.status())
-                .isEqualTo(status));
+        assertThatThrownBy(request)
+                .isInstanceOfSatisfying(
+                        KvException.class, e -> assertThat(e.status()).isEqualTo(status));
     }
 
     private static byte[] bytes(final String text) {

@@ -233,14 +233,13 @@ public final class RevisionModel {
             return result(all.size(), false, List.of());
         }
         final Comparator<Map.Entry<String, Entry>> byKey = Map.Entry.comparingByKey();
-        final Comparator<Map.Entry<String, Entry>> order =
-                switch (read.sort) {
-                    case KEY -> byKey;
-                    case CHANGE_COUNT -> Comparator.comparing(entry -> entry.getValue().count);
-                    case CREATE_REVISION -> Comparator.comparing(entry -> entry.getValue().created);
-                    case MOD_REVISION -> Comparator.comparing(entry -> entry.getValue().modified);
-                    case VALUE -> Comparator.comparing(entry -> entry.getValue().value);
-                };
+        final Comparator<Map.Entry<String, Entry>> order = switch (read.sort) {
+            case KEY -> byKey;
+            case CHANGE_COUNT -> Comparator.comparing(entry -> entry.getValue().count);
+            case CREATE_REVISION -> Comparator.comparing(entry -> entry.getValue().created);
+            case MOD_REVISION -> Comparator.comparing(entry -> entry.getValue().modified);
+            case VALUE -> Comparator.comparing(entry -> entry.getValue().value);
+        };
         final List<String> found = all.stream()
                 .filter(entry -> entry.getValue().modified >= read.leastModified
                         && (read.mostCreated == 0 || entry.getValue().created <= read.mostCreated))

@@ -39,9 +39,11 @@ class BadHostsTest extends AdministeredHosts {
 
     @Test
     void shouldKeepAllGroupsAndNameAHostThatCannotLoadSnapshots() {
-        start(2, settings -> settings.adminUsers("*")
-                .set(NodeSetting.SNAPSHOT_ENTRIES, 5)
-                .set(NodeSetting.LOG_TAIL_ENTRIES, 0));
+        start(
+                2,
+                settings -> settings.adminUsers("*")
+                        .set(NodeSetting.SNAPSHOT_ENTRIES, 5)
+                        .set(NodeSetting.LOG_TAIL_ENTRIES, 0));
         admin().create(0, GROUPS, 1);
         Spin.until(() -> addToAll(1).size() == GROUPS
                 && IntStream.range(0, GROUPS)

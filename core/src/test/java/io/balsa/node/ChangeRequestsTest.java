@@ -27,8 +27,11 @@ class ChangeRequestsTest {
 
     @BeforeEach
     void start() {
-        cluster = new LocalCluster(directory, 4, ThreadingMode.SHARED, config -> config.firstMembers(1, 2, 3)
-                .set(NodeSetting.SEGMENT_BYTES, 1 << 20));
+        cluster = new LocalCluster(
+                directory,
+                4,
+                ThreadingMode.SHARED,
+                config -> config.firstMembers(1, 2, 3).set(NodeSetting.SEGMENT_BYTES, 1 << 20));
     }
 
     @AfterEach

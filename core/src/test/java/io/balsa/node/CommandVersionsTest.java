@@ -238,8 +238,9 @@ class CommandVersionsTest {
 
             assertThatThrownBy(() -> cluster.change(MembershipChange.of(Operation.ADD_VOTER, 3)))
                     .rootCause()
-                    .isInstanceOfSatisfying(ChangeException.class, refused -> assertThat(refused.refusal())
-                            .isEqualTo(Refusal.TOO_OLD))
+                    .isInstanceOfSatisfying(
+                            ChangeException.class,
+                            refused -> assertThat(refused.refusal()).isEqualTo(Refusal.TOO_OLD))
                     .hasMessageContaining("tooOldId=3; start that node with the release that the others run");
 
             restart(3, 1, UNCHANGED);
@@ -265,8 +266,9 @@ class CommandVersionsTest {
 
             assertThatThrownBy(() -> Spin.join(added))
                     .rootCause()
-                    .isInstanceOfSatisfying(ChangeException.class, refused -> assertThat(refused.refusal())
-                            .isEqualTo(Refusal.TOO_OLD));
+                    .isInstanceOfSatisfying(
+                            ChangeException.class,
+                            refused -> assertThat(refused.refusal()).isEqualTo(Refusal.TOO_OLD));
         }
     }
 

@@ -72,9 +72,12 @@ class EpsilonClusterTest {
         final Path directory = Path.of(arguments[0]);
         final int wastedBytes = Integer.parseInt(arguments[1]);
         final int commands = Integer.parseInt(arguments[2]);
-        try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.INVOKER, config -> config.set(
-                                NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
-                        .syncPolicy(SyncPolicy.NEVER));
+        try (LocalCluster cluster = new LocalCluster(
+                        directory,
+                        3,
+                        ThreadingMode.INVOKER,
+                        config -> config.set(NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
+                                .syncPolicy(SyncPolicy.NEVER));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             int ended = 0;
             while (ended < commands) {

@@ -71,8 +71,8 @@ class ExceptionComparisonTest {
                 .hasRootCauseMessage("planted");
         assertThat(String.valueOf(cluster.lastAnswer(nodeId))).doesNotContain(ResponseStatus.QUERY_FAILED.name());
         restart(nodeId, Fault.NONE);
-        cluster.await(
-                () -> IntStream.rangeClosed(1, 3).allMatch(id -> machines[id].count == 3 && differences(id) == 0));
+        cluster.await(() ->
+                IntStream.rangeClosed(1, 3).allMatch(id -> machines[id].count == 3 && differences(id) == 0));
     }
 
     @Test

@@ -118,10 +118,12 @@ class GroupIsolationTest extends CountingHosts {
     @Test
     void shouldTakeLongRequestsWhileManyGroupsAreStuckAndDropThoseOfAClientThatLeft() {
         final int stuckCount = 30;
-        start(1, config -> withShortQueues(config)
-                .set(NodeSetting.APPLY_THREAD, 1)
-                .set(NodeSetting.HOST_APPLY_THREADS, stuckCount + 1)
-                .set(NodeSetting.ELECTION_TICKS, 10));
+        start(
+                1,
+                config -> withShortQueues(config)
+                        .set(NodeSetting.APPLY_THREAD, 1)
+                        .set(NodeSetting.HOST_APPLY_THREADS, stuckCount + 1)
+                        .set(NodeSetting.ELECTION_TICKS, 10));
         hosts.create(IntStream.rangeClosed(0, stuckCount), 1);
         final RaftGroup good = hosts.host(1).group(0);
         final CompletableFuture<Void> released = new CompletableFuture<>();
@@ -157,9 +159,11 @@ class GroupIsolationTest extends CountingHosts {
 
     @Test
     void shouldLetAFloodFillOnlyItsShareOfASync() {
-        start(1, config -> config.threadingMode(ThreadingMode.INVOKER)
-                .set(NodeSetting.ELECTION_TICKS, 10)
-                .set(NodeSetting.SYNC_STALL_MS, 0));
+        start(
+                1,
+                config -> config.threadingMode(ThreadingMode.INVOKER)
+                        .set(NodeSetting.ELECTION_TICKS, 10)
+                        .set(NodeSetting.SYNC_STALL_MS, 0));
         final RaftHost host = hosts.host(1);
         run(host::doWork, CompletableFuture.allOf(host.create(BAD, 1), host.create(GOOD, 1))::isDone);
         final RaftGroup bad = host.group(BAD);

@@ -43,7 +43,10 @@ class GroupSessionsTest {
         final byte[] large = new byte[400_000];
         Arrays.fill(large, (byte) 7);
         try (TestHosts hosts = new TestHosts(
-                        directory, 3, (hostId, groupId) -> new Broadcaster(), settings -> settings.adminUsers("*")
+                        directory,
+                        3,
+                        (hostId, groupId) -> new Broadcaster(),
+                        settings -> settings.adminUsers("*")
                                 .set(NodeSetting.HOST_LOOPS, 2)
                                 .set(NodeSetting.MAX_COMMAND_BYTES, large.length)
                                 .set(NodeSetting.MAX_RESPONSE_BYTES, large.length)
@@ -74,10 +77,12 @@ class GroupSessionsTest {
     void shouldCheckTheOwnersOfSessionsOnBusyLoops(@TempDir final Path directory) {
         final TestAuthority authority = new TestAuthority(directory.resolve("tls"));
         final TlsConfig own = authority.node(TlsMode.REQUIRED, 45, 1);
-        try (TestHosts hosts =
-                        new TestHosts(directory, 1, (hostId, groupId) -> new UserEcho(), settings -> settings.tls(own)
-                                .set(NodeSetting.HOST_LOOPS, 2)
-                                .set(NodeSetting.APPLY_THREAD, 1));
+        try (TestHosts hosts = new TestHosts(
+                        directory,
+                        1,
+                        (hostId, groupId) -> new UserEcho(),
+                        settings ->
+                                settings.tls(own).set(NodeSetting.HOST_LOOPS, 2).set(NodeSetting.APPLY_THREAD, 1));
                 GroupClient client = GroupClient.open(ClientConfig.builder()
                         .members(hosts.clientAddresses())
                         .tls(authority.issue(TlsMode.REQUIRED, "anna"))

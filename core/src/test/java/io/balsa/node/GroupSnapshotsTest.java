@@ -77,10 +77,14 @@ class GroupSnapshotsTest {
     }
 
     private TestHosts start(final int count) {
-        return new TestHosts(root, count, Machine::new, config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 20)
-                .set(NodeSetting.SNAPSHOT_RETAINED, 1)
-                .set(NodeSetting.SNAPSHOT_CHUNK_BYTES, 4096)
-                .set(NodeSetting.LOG_TAIL_ENTRIES, 0));
+        return new TestHosts(
+                root,
+                count,
+                Machine::new,
+                config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 20)
+                        .set(NodeSetting.SNAPSHOT_RETAINED, 1)
+                        .set(NodeSetting.SNAPSHOT_CHUNK_BYTES, 4096)
+                        .set(NodeSetting.LOG_TAIL_ENTRIES, 0));
     }
 
     private static void send(final TestHosts hosts, final int fromId, final int untilId) {

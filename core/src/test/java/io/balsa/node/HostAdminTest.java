@@ -216,9 +216,11 @@ class HostAdminTest extends CountingHosts {
     @Test
     @Thorough
     void shouldKeepAGroupRemovedOnIdleAndSilentHosts() {
-        start(3, settings -> settings.adminUsers("*")
-                .set(NodeSetting.MAX_COMMAND_BYTES, 16)
-                .set(NodeSetting.MAX_RESPONSE_BYTES, 16));
+        start(
+                3,
+                settings -> settings.adminUsers("*")
+                        .set(NodeSetting.MAX_COMMAND_BYTES, 16)
+                        .set(NodeSetting.MAX_RESPONSE_BYTES, 16));
         admin().create(0, HostCall.MAX_COUNT, 1);
         add(1, 7);
         admin().join(8, 3);

@@ -29,8 +29,10 @@ class HostFullDiskTest extends CountingHosts {
     void shouldRefuseWritesAndContinueWhenThereIsRoom() {
         // The other hosts keep the long limit, or a slow machine would depose their leaders.
         final AtomicBoolean isImpatient = new AtomicBoolean();
-        start(3, config -> config.set(NodeSetting.SEGMENT_BYTES, 256 << 10)
-                .set(NodeSetting.SYNC_STALL_MS, isImpatient.get() ? 500 : 60_000));
+        start(
+                3,
+                config -> config.set(NodeSetting.SEGMENT_BYTES, 256 << 10)
+                        .set(NodeSetting.SYNC_STALL_MS, isImpatient.get() ? 500 : 60_000));
         hosts.stop(1);
         isImpatient.set(true);
         final RaftHost host = hosts.start(1, WatchedDisk.of((operation, file) -> {
@@ -43,8 +45,9 @@ class HostFullDiskTest extends CountingHosts {
         addToAll(1);
         isFull = true;
 
-        Spin.stepUntil(() -> moveAllLeaders(host), () -> !events.linesWith("cannot store votes")
-                .isEmpty());
+        Spin.stepUntil(
+                () -> moveAllLeaders(host),
+                () -> !events.linesWith("cannot store votes").isEmpty());
 
         assertThat(events.linesWith("cannot store votes")).allMatch(line -> line.startsWith("node 1 "));
         assertThatThrownBy(() -> add(1, LONE_GROUP)).hasCauseInstanceOf(LeaderDiskFullException.class);

@@ -34,9 +34,11 @@ class LastCopyOnHostsTest extends AdministeredHosts {
 
     @BeforeEach
     void writeTwoHistories() throws IOException {
-        start(3, settings -> settings.adminUsers("*")
-                .set(NodeSetting.SNAPSHOT_ENTRIES, 50)
-                .set(NodeSetting.LOG_TAIL_ENTRIES, 0));
+        start(
+                3,
+                settings -> settings.adminUsers("*")
+                        .set(NodeSetting.SNAPSHOT_ENTRIES, 50)
+                        .set(NodeSetting.LOG_TAIL_ENTRIES, 0));
         admin().create(GROUP, 1, 1, 2, 3);
         add(1, GROUP);
         Spin.until(() -> ALL.stream().allMatch(id -> machine(id, GROUP).count == 1));

@@ -55,8 +55,10 @@ class LeaseClockTest {
 
             shiftMs += stepAfterMs;
 
-            run(node, () -> KvLeaseLayout.decodeLeases(await(node, node.query(KvLeaseLayout.leases(1))))
-                    .isEmpty());
+            run(
+                    node,
+                    () -> KvLeaseLayout.decodeLeases(await(node, node.query(KvLeaseLayout.leases(1))))
+                            .isEmpty());
             assertThat(passedMs - grantMs).isBetween(TTL_MS, TTL_MS + mostLateMs);
         }
     }

@@ -23,9 +23,11 @@ class ManyGroupsTest extends CountingHosts {
     @ParameterizedTest
     @CsvSource({"1,0", "2,1"})
     void shouldAllocateNoMemoryInSteadyState(final int loops, final int applyThread) throws Exception {
-        start(2, config -> config.set(NodeSetting.HOST_LOOPS, loops)
-                .set(NodeSetting.APPLY_THREAD, applyThread)
-                .set(NodeSetting.SEGMENT_BYTES, 16 << 20));
+        start(
+                2,
+                config -> config.set(NodeSetting.HOST_LOOPS, loops)
+                        .set(NodeSetting.APPLY_THREAD, applyThread)
+                        .set(NodeSetting.SEGMENT_BYTES, 16 << 20));
         hosts.create(IntStream.range(0, 50), 1, 2);
         addToAll(1);
         final GroupLoad load = new GroupLoad(16);
@@ -46,10 +48,12 @@ class ManyGroupsTest extends CountingHosts {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void shouldServeGroupsThatElectedTheirLeaderWhileOthersWereCreated(final int loops) {
-        start(1, config -> config.set(NodeSetting.HOST_LOOPS, loops)
-                .set(NodeSetting.TICK_MS, 1)
-                .set(NodeSetting.HEARTBEAT_TICKS, 1)
-                .set(NodeSetting.ELECTION_TICKS, 5));
+        start(
+                1,
+                config -> config.set(NodeSetting.HOST_LOOPS, loops)
+                        .set(NodeSetting.TICK_MS, 1)
+                        .set(NodeSetting.HEARTBEAT_TICKS, 1)
+                        .set(NodeSetting.ELECTION_TICKS, 5));
 
         hosts.create(IntStream.range(0, 2_000), 1);
 

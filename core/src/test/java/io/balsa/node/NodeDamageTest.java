@@ -65,7 +65,10 @@ class NodeDamageTest {
     @Test
     void shouldUseThePreviousSnapshotWhenTheNewestIsDamaged() throws IOException {
         try (LocalCluster cluster = new LocalCluster(
-                        directory, 1, ThreadingMode.SHARED, config -> config.set(NodeSetting.SEGMENT_BYTES, 128 << 10)
+                        directory,
+                        1,
+                        ThreadingMode.SHARED,
+                        config -> config.set(NodeSetting.SEGMENT_BYTES, 128 << 10)
                                 .set(NodeSetting.MAX_COMMAND_BYTES, 16 << 10)
                                 .set(NodeSetting.SNAPSHOT_ENTRIES, 1_000)
                                 .set(NodeSetting.LOG_TAIL_ENTRIES, 0));
@@ -91,7 +94,10 @@ class NodeDamageTest {
     @Test
     void shouldLeadAfterARepairWhenTheSnapshotContainsTheDamagedEntries() throws IOException {
         try (LocalCluster cluster = new LocalCluster(
-                        directory, 1, ThreadingMode.SHARED, config -> config.set(NodeSetting.SEGMENT_BYTES, 128 << 10)
+                        directory,
+                        1,
+                        ThreadingMode.SHARED,
+                        config -> config.set(NodeSetting.SEGMENT_BYTES, 128 << 10)
                                 .set(NodeSetting.MAX_COMMAND_BYTES, 16 << 10)
                                 .set(NodeSetting.SNAPSHOT_ENTRIES, 4_000));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {

@@ -168,8 +168,11 @@ class NodeOldCopyTest {
     }
 
     private LocalCluster clusterOfOneAndAnother() {
-        return new LocalCluster(directory, 2, ThreadingMode.INVOKER, config -> config.firstMembers(1)
-                .set(NodeSetting.SEGMENT_BYTES, 1 << 20));
+        return new LocalCluster(
+                directory,
+                2,
+                ThreadingMode.INVOKER,
+                config -> config.firstMembers(1).set(NodeSetting.SEGMENT_BYTES, 1 << 20));
     }
 
     private static void change(final LocalCluster cluster, final Operation operation) {
@@ -202,7 +205,10 @@ class NodeOldCopyTest {
     /** Entries are sent one at a time, so the transfer takes long enough to be observed. */
     private LocalCluster cluster() {
         return new LocalCluster(
-                directory, 3, ThreadingMode.INVOKER, config -> config.set(NodeSetting.SEGMENT_BYTES, 1 << 20)
+                directory,
+                3,
+                ThreadingMode.INVOKER,
+                config -> config.set(NodeSetting.SEGMENT_BYTES, 1 << 20)
                         .set(NodeSetting.TICK_MS, 1)
                         .set(NodeSetting.ELECTION_TICKS, 10)
                         .set(NodeSetting.HEARTBEAT_TICKS, 2)

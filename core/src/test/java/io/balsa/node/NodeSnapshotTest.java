@@ -66,8 +66,11 @@ class NodeSnapshotTest {
     @Thorough
     @Test
     void shouldGetTheSnapshotFromAFollowerIfConfigured() {
-        try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.SHARED, config -> settings(config)
-                        .set(NodeSetting.SNAPSHOT_FROM_FOLLOWERS, 1));
+        try (LocalCluster cluster = new LocalCluster(
+                        directory,
+                        3,
+                        ThreadingMode.SHARED,
+                        config -> settings(config).set(NodeSetting.SNAPSHOT_FROM_FOLLOWERS, 1));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             Spin.until(() -> client.step(1_000, 64) >= 0 && client.endedCount() == 1_000);
             final int awayId = cluster.leaderId() % 3 + 1;
@@ -339,7 +342,10 @@ class NodeSnapshotTest {
         final int numbers = 30_000;
         final int mostBytes = 1 << 20;
         try (LocalCluster cluster = new LocalCluster(
-                        directory, 3, ThreadingMode.SHARED, config -> config.set(NodeSetting.SEGMENT_BYTES, 128 << 10)
+                        directory,
+                        3,
+                        ThreadingMode.SHARED,
+                        config -> config.set(NodeSetting.SEGMENT_BYTES, 128 << 10)
                                 .set(NodeSetting.MAX_COMMAND_BYTES, 16 << 10)
                                 .set(NodeSetting.SNAPSHOT_LOG_BYTES, mostBytes));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {

@@ -125,8 +125,9 @@ class OverloadTest {
     @ParameterizedTest
     @EnumSource
     void shouldKeepAllSessionsWhenRepliesBecomeLong(final Front front) {
-        try (StrainedServer server =
-                new StrainedServer(front, config -> config.set(NodeSetting.SESSION_REPLY_BYTES, REPLY_LIMIT)
+        try (StrainedServer server = new StrainedServer(
+                front,
+                config -> config.set(NodeSetting.SESSION_REPLY_BYTES, REPLY_LIMIT)
                         .set(NodeSetting.MAX_RESPONSE_BYTES, 16 << 10))) {
             final List<Client> clients = server.connect(8);
             run(server, clients, false, WARM_UP, 8, 0);
@@ -145,8 +146,9 @@ class OverloadTest {
     @ParameterizedTest
     @EnumSource
     void shouldKeepTheRepliesOfOneClientWithinTheLimit(final Front front) {
-        try (StrainedServer server =
-                new StrainedServer(front, config -> config.set(NodeSetting.SESSION_REPLY_BYTES, REPLY_LIMIT)
+        try (StrainedServer server = new StrainedServer(
+                front,
+                config -> config.set(NodeSetting.SESSION_REPLY_BYTES, REPLY_LIMIT)
                         .set(NodeSetting.MAX_RESPONSE_BYTES, 16 << 10))) {
             final List<Client> clients = server.connect(1);
             run(server, clients, false, WARM_UP, 8, 0);

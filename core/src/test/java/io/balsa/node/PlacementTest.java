@@ -51,8 +51,11 @@ class PlacementTest extends AdministeredHosts {
     @Thorough
     void shouldReplaceAHostUnderTlsAndStayClosedToClients() {
         final TestAuthority authority = new TestAuthority(directory.resolve("tls"));
-        start(3, settings -> placing(settings)
-                .tls(authority.node(TlsMode.REQUIRED, 45, settings.build().nodeId())));
+        start(
+                3,
+                settings -> placing(settings)
+                        .tls(authority.node(
+                                TlsMode.REQUIRED, 45, settings.build().nodeId())));
         final HostAdmin admin = HostAdmin.of(ClientConfig.builder()
                 .members(hosts.clientAddresses())
                 .tls(authority.issue(TlsMode.REQUIRED, "bob"))

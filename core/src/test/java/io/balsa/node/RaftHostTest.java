@@ -68,9 +68,11 @@ class RaftHostTest extends CountingHosts {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldRefuseABlockingCallOnEachLoopAndApplyThread(final int applyThread) {
-        start(1, config -> config.set(NodeSetting.HOST_LOOPS, 2)
-                .set(NodeSetting.TICK_MS, 2)
-                .set(NodeSetting.APPLY_THREAD, applyThread));
+        start(
+                1,
+                config -> config.set(NodeSetting.HOST_LOOPS, 2)
+                        .set(NodeSetting.TICK_MS, 2)
+                        .set(NodeSetting.APPLY_THREAD, applyThread));
         hosts.create(IntStream.of(0, 1), 1);
         for (final int groupId : hosts.host(1).groups()) {
             final BalsaClient client = hosts.host(1).clientOf(groupId);
@@ -107,8 +109,10 @@ class RaftHostTest extends CountingHosts {
     void shouldRefuseSettingsOfASingleNode(final String key, final String value) {
         final Properties properties = new Properties();
         properties.setProperty(key, value);
-        start(0, config -> config.members(new Member(9, "127.0.0.1", Ports.free(), Ports.free()))
-                .properties(properties));
+        start(
+                0,
+                config -> config.members(new Member(9, "127.0.0.1", Ports.free(), Ports.free()))
+                        .properties(properties));
 
         assertThatThrownBy(() -> hosts.start(1)).hasMessageContainingAll("RaftHost", key + "=");
         assertThat(directory).isEmptyDirectory();
@@ -137,9 +141,11 @@ class RaftHostTest extends CountingHosts {
     @Thorough
     @Test
     void shouldMoveAReplicaToAnUnknownHostAndBack() {
-        start(2, config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 5)
-                .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
-                .set(NodeSetting.HOST_LOOPS, 2));
+        start(
+                2,
+                config -> config.set(NodeSetting.SNAPSHOT_ENTRIES, 5)
+                        .set(NodeSetting.LOG_TAIL_ENTRIES, 0)
+                        .set(NodeSetting.HOST_LOOPS, 2));
         hosts.create(IntStream.of(7), 1, 2);
         Spin.until(() -> add(1, 7) > 0 && hosts.leader(7).status().firstIndex() > 1);
         hosts.start(3);
@@ -163,8 +169,10 @@ class RaftHostTest extends CountingHosts {
     @Test
     void shouldServeGroupsOverTls() {
         final TestAuthority authority = new TestAuthority(directory.resolve("tls"));
-        start(2, config -> config.set(NodeSetting.HOST_LOOPS, 2)
-                .tls(authority.node(TlsMode.REQUIRED, 45, config.build().nodeId())));
+        start(
+                2,
+                config -> config.set(NodeSetting.HOST_LOOPS, 2)
+                        .tls(authority.node(TlsMode.REQUIRED, 45, config.build().nodeId())));
         hosts.create(IntStream.range(0, 4), 1, 2);
 
         assertThat(addToAll(1)).containsOnly(1L);

@@ -210,20 +210,21 @@ class RestingGroupsTest extends SteppedHosts {
         assertRest();
         final int[] leaders = new int[groupCount];
         final List<Integer> overlaps = new ArrayList<>();
-        IntStream.range(0, groupCount).forEach(id -> replicas(id)
-                .forEach(group -> group.addLeadershipListener(new LeadershipListener() {
-                    @Override
-                    public void onLeading(final long term) {
-                        if (leaders[id]++ > 0) {
-                            overlaps.add(id);
-                        }
-                    }
+        IntStream.range(0, groupCount)
+                .forEach(id -> replicas(id)
+                        .forEach(group -> group.addLeadershipListener(new LeadershipListener() {
+                            @Override
+                            public void onLeading(final long term) {
+                                if (leaders[id]++ > 0) {
+                                    overlaps.add(id);
+                                }
+                            }
 
-                    @Override
-                    public void onFollowing() {
-                        leaders[id]--;
-                    }
-                })));
+                            @Override
+                            public void onFollowing() {
+                                leaders[id]--;
+                            }
+                        })));
         run(2 * ELECTION_TICKS);
         assertThat(leaders).containsOnly(1);
 

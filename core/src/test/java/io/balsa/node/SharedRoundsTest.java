@@ -141,8 +141,10 @@ class SharedRoundsTest implements ReplyHandler {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldNotPauseWhenTheBatchesWouldFillTheRing(final int groups) {
-        start(groups, config -> config.set(NodeSetting.INGRESS_RING_BYTES, 64 << 10)
-                .set(NodeSetting.MAX_COMMAND_BYTES, REQUEST.capacity()));
+        start(
+                groups,
+                config -> config.set(NodeSetting.INGRESS_RING_BYTES, 64 << 10)
+                        .set(NodeSetting.MAX_COMMAND_BYTES, REQUEST.capacity()));
         commandBytes = REQUEST.capacity();
         syncSteps = 2 * SYNC_STEPS;
 

@@ -71,7 +71,10 @@ class StageTimesTest {
     @ValueSource(ints = {0, 1})
     void shouldHaveNoSendTimeInAClusterOfOne(final int applyThread) {
         try (LocalCluster cluster = new LocalCluster(
-                        directory, 1, ThreadingMode.SHARED, config -> config.set(NodeSetting.STAGE_CAPACITY, 1 << 10)
+                        directory,
+                        1,
+                        ThreadingMode.SHARED,
+                        config -> config.set(NodeSetting.STAGE_CAPACITY, 1 << 10)
                                 .set(NodeSetting.STAGE_EVERY, 7)
                                 .set(NodeSetting.APPLY_THREAD, applyThread));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {

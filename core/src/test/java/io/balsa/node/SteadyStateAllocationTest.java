@@ -40,9 +40,11 @@ class SteadyStateAllocationTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldAllocateNoMemoryWithAdaptiveSync(final int applyThread) throws Exception {
-        try (LocalCluster cluster =
-                        new LocalCluster(directory, 3, ThreadingMode.SHARED_ADAPTIVE_SYNC, config -> config.set(
-                                        NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
+        try (LocalCluster cluster = new LocalCluster(
+                        directory,
+                        3,
+                        ThreadingMode.SHARED_ADAPTIVE_SYNC,
+                        config -> config.set(NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
                                 .set(NodeSetting.APPLY_THREAD, applyThread));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             // A light load suits inline syncs, and a heavy load suits the sync thread.
@@ -79,10 +81,13 @@ class SteadyStateAllocationTest {
     }
 
     private void assertNoAllocation(final int stageCapacity, final int applyThread) throws Exception {
-        try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.INVOKER, config -> config.set(
-                                NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
-                        .set(NodeSetting.APPLY_THREAD, applyThread)
-                        .set(NodeSetting.STAGE_CAPACITY, stageCapacity));
+        try (LocalCluster cluster = new LocalCluster(
+                        directory,
+                        3,
+                        ThreadingMode.INVOKER,
+                        config -> config.set(NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
+                                .set(NodeSetting.APPLY_THREAD, applyThread)
+                                .set(NodeSetting.STAGE_CAPACITY, stageCapacity));
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             final long least = Allocation.leastBytesPerRound(() -> {
                 final int until = client.endedCount() + COMMANDS_PER_ROUND;

@@ -82,8 +82,10 @@ class StoppedByConflictTest {
             putBack("newest", "node-", others);
             Files.delete(mark);
             ALL.forEach(cluster::start);
-            run(cluster, 0, () -> ALL.stream()
-                    .allMatch(id -> cluster.machine(id).count() == ACKNOWLEDGED));
+            run(
+                    cluster,
+                    0,
+                    () -> ALL.stream().allMatch(id -> cluster.machine(id).count() == ACKNOWLEDGED));
         }
     }
 
@@ -146,8 +148,11 @@ class StoppedByConflictTest {
         while (cluster.machine(leaderId).count() < total) {
             run(cluster, pausedId, leader.submit(new byte[Long.BYTES])::isDone);
         }
-        run(cluster, pausedId, () -> without(pausedId).stream()
-                .allMatch(id -> cluster.machine(id).count() == total));
+        run(
+                cluster,
+                pausedId,
+                () -> without(pausedId).stream()
+                        .allMatch(id -> cluster.machine(id).count() == total));
         return leaderId;
     }
 

@@ -18,8 +18,11 @@ class WitnessClientsTest {
 
     @Test
     void shouldAnswerReadsOfEachModeElsewhere(@TempDir final Path folder) {
-        try (LocalCluster cluster =
-                        new LocalCluster(folder, 3, ThreadingMode.INVOKER, config -> config.firstMembers(1, 2)
+        try (LocalCluster cluster = new LocalCluster(
+                        folder,
+                        3,
+                        ThreadingMode.INVOKER,
+                        config -> config.firstMembers(1, 2)
                                 .set(NodeSetting.WITNESS, config.build().nodeId() == WITNESS_ID ? 1 : 0));
                 SteppedUser user = new SteppedUser(cluster, WITNESS_ID)) {
             user.write(0);

@@ -89,8 +89,9 @@ class SnapshotCrashTest {
         final long index = newest == null ? 0 : newest.head().index();
         assertThat(index).as(where).isBetween(published, published + 1);
         assertThat(newest == null || isWhole(store, LENGTH)).as(where).isTrue();
-        assertThat(found.list(DIRECTORY)).as(where).noneMatch(path -> path.toString()
-                .endsWith(".unfinished"));
+        assertThat(found.list(DIRECTORY))
+                .as(where)
+                .noneMatch(path -> path.toString().endsWith(".unfinished"));
         assertThat(write(store, 10, state(10, LENGTH)).head().index()).as(where).isEqualTo(10);
         assertThat(isWhole(open(found), LENGTH)).as(where).isTrue();
     }

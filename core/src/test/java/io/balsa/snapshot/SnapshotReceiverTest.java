@@ -339,8 +339,9 @@ class SnapshotReceiverTest {
                 assertThat(e.getCause() instanceof DiskFullException).isEqualTo(full);
             }
             failing.failAt(Long.MAX_VALUE);
-            assertThat(disk.list(DIRECTORY)).as("operation %d", operation).noneMatch(path -> path.toString()
-                    .endsWith(".partial"));
+            assertThat(disk.list(DIRECTORY))
+                    .as("operation %d", operation)
+                    .noneMatch(path -> path.toString().endsWith(".partial"));
             assertThat(store.latest() == null || isWhole(store, LENGTH)).isTrue();
             receive(store, PARTS);
             assertThat(isWhole(open(disk, OTHER), LENGTH))

@@ -315,8 +315,9 @@ class SnapshotStoreTest {
         final SnapshotStore forced = SnapshotStore.open(disk, DATA, OWNER, CONFIG, 1);
 
         assertThat(forced.latest()).isEqualTo(old);
-        assertThat(forced.damages()).singleElement().satisfies(damage -> assertThat(damage)
-                .hasMessageContaining("file=" + newest.path() + ", offset=512"));
+        assertThat(forced.damages())
+                .singleElement()
+                .satisfies(damage -> assertThat(damage).hasMessageContaining("file=" + newest.path() + ", offset=512"));
         assertThat(names()).containsExactly(name(1), name(2).replace(".snapshot", ".damaged"));
         assertThat(open(disk).latest()).isEqualTo(old);
         assertThat(write(forced, 2, state(2, 10)).head().index()).isEqualTo(2);
@@ -348,9 +349,11 @@ class SnapshotStoreTest {
         final SnapshotStore found = SnapshotStore.open(disk, DATA, OWNER, CONFIG, 1);
 
         assertThat(found.latest()).isEqualTo(old);
-        assertThat(found.damages()).singleElement().satisfies(damage -> assertThat(damage)
-                .hasMessageContaining("the disk cannot read it")
-                .hasMessageContaining("file=" + newest.path()));
+        assertThat(found.damages())
+                .singleElement()
+                .satisfies(damage -> assertThat(damage)
+                        .hasMessageContaining("the disk cannot read it")
+                        .hasMessageContaining("file=" + newest.path()));
     }
 
     @Test

@@ -82,9 +82,10 @@ class TlsConfigTest {
 
         variants.forEach((change, bytes) -> {
             final Path file = folder.resolve(change);
-            assertThatNoException().as(change).isThrownBy(() -> TlsConfig.ofFiles(
-                            TlsMode.REQUIRED, Files.write(file, bytes), file, authorities)
-                    .over(SelectorProvider.provider()));
+            assertThatNoException()
+                    .as(change)
+                    .isThrownBy(() -> TlsConfig.ofFiles(TlsMode.REQUIRED, Files.write(file, bytes), file, authorities)
+                            .over(SelectorProvider.provider()));
         });
         final Path wide = Files.writeString(folder.resolve("wide"), both, UTF_16);
         for (final TlsConfig config : List.of(

@@ -87,8 +87,8 @@ final class MixedHosts implements AutoCloseable {
         final Map<Integer, List<ReplicaReport>> before = groups();
         Await.until(
                 "each replica catches up",
-                () -> holdsInEachGroup(
-                        replicas -> replicas.stream().allMatch(replica -> before.get(replica.groupId()).stream()
+                () -> holdsInEachGroup(replicas -> replicas.stream()
+                        .allMatch(replica -> before.get(replica.groupId()).stream()
                                 .allMatch(earlier -> replica.appliedIndex() >= earlier.commitIndex()))));
     }
 

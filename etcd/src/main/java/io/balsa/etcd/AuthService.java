@@ -257,8 +257,9 @@ final class AuthService {
     }
 
     static KvUsers users(final StoreAccess user, final ReadMode mode) {
-        return new KvUsers(command -> user.command(command).join(), query -> user.query(query, mode)
-                .join());
+        return new KvUsers(
+                command -> user.command(command).join(),
+                query -> user.query(query, mode).join());
     }
 
     /** Returns whether clients must log in as a user. Every client may ask this. */

@@ -222,13 +222,14 @@ final class KvService {
             final Supplier<CompletableFuture<byte[]>> start,
             final Function<byte[], CompletableFuture<R>> rest,
             final int attempts) {
-        return start.get().thenCompose(first -> rest.apply(first).exceptionallyCompose(failure -> {
-            if (attempts == 1 || !isCompacted(failure)) {
-                return CompletableFuture.failedFuture(failure);
-            }
-            call.memory().clear();
-            return readWhole(call, start, rest, attempts - 1);
-        }));
+        return start.get()
+                .thenCompose(first -> rest.apply(first).exceptionallyCompose(failure -> {
+                    if (attempts == 1 || !isCompacted(failure)) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    call.memory().clear();
+                    return readWhole(call, start, rest, attempts - 1);
+                }));
     }
 
     /** Executes one put or delete. */

@@ -50,14 +50,13 @@ final class Results {
     /** Returns the order that a request asks for. Equal records are in the order of their keys. */
     static Comparator<KeyValue> order(final RangeRequest request) {
         final Comparator<KeyValue> byKey = Comparator.comparing(KeyValue::key, Arrays::compareUnsigned);
-        final Comparator<KeyValue> byTarget =
-                switch (request.sortTarget()) {
-                    case KEY -> byKey;
-                    case VERSION -> Comparator.comparingLong(KeyValue::version);
-                    case CREATE -> Comparator.comparingLong(KeyValue::createRevision);
-                    case MOD -> Comparator.comparingLong(KeyValue::modRevision);
-                    case VALUE -> Comparator.comparing(KeyValue::value, Arrays::compareUnsigned);
-                };
+        final Comparator<KeyValue> byTarget = switch (request.sortTarget()) {
+            case KEY -> byKey;
+            case VERSION -> Comparator.comparingLong(KeyValue::version);
+            case CREATE -> Comparator.comparingLong(KeyValue::createRevision);
+            case MOD -> Comparator.comparingLong(KeyValue::modRevision);
+            case VALUE -> Comparator.comparing(KeyValue::value, Arrays::compareUnsigned);
+        };
         return (request.sortOrder() == SortOrder.DESCEND ? byTarget.reversed() : byTarget).thenComparing(byKey);
     }
 

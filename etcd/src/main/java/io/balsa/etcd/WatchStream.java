@@ -124,14 +124,13 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     /** Formats a gRPC status as the error text that etcd clients expect. */
     private static String reason(final Status status) {
-        final String code =
-                switch (status.code()) {
-                    case INVALID_ARGUMENT -> "InvalidArgument";
-                    case UNAUTHENTICATED -> "Unauthenticated";
-                    case PERMISSION_DENIED -> "PermissionDenied";
-                    case RESOURCE_EXHAUSTED -> "ResourceExhausted";
-                    default -> "Unknown";
-                };
+        final String code = switch (status.code()) {
+            case INVALID_ARGUMENT -> "InvalidArgument";
+            case UNAUTHENTICATED -> "Unauthenticated";
+            case PERMISSION_DENIED -> "PermissionDenied";
+            case RESOURCE_EXHAUSTED -> "ResourceExhausted";
+            default -> "Unknown";
+        };
         return "rpc error: code = " + code + " desc = " + status.description();
     }
 

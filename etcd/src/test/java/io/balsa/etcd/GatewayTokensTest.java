@@ -62,8 +62,9 @@ final class GatewayTokensTest {
                 root.enable(rights -> rights, true);
                 assertThat(ann.readOwn().users()).containsOnlyKeys("ann");
                 end.run();
-                assertThatThrownBy(ann::readOwn).isInstanceOfSatisfying(KvException.class, e -> assertThat(e.status())
-                        .isEqualTo(KvStatus.INVALID_TOKEN));
+                assertThatThrownBy(ann::readOwn)
+                        .isInstanceOfSatisfying(
+                                KvException.class, e -> assertThat(e.status()).isEqualTo(KvStatus.INVALID_TOKEN));
             }
         }
     }

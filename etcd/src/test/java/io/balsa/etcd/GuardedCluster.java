@@ -64,12 +64,12 @@ final class GuardedCluster implements AutoCloseable {
         final KvPassword password = quickPassword();
         final KvUsers users = new KvUsers(client::command, client::query);
         users.setStrict(true);
-        users.change(
-                rights -> rights.withRole("shop", List.of(new KvRights.Permission(KvRange.prefix("shop"), true, true)))
-                        .withUser("root", new KvRights.User(password, List.of(KvRights.ROOT)))
-                        .withUser("ann", new KvRights.User(password, List.of("shop")))
-                        .withUser("bob", new KvRights.User(password, List.of("shop")))
-                        .enabled(true));
+        users.change(rights -> rights.withRole(
+                        "shop", List.of(new KvRights.Permission(KvRange.prefix("shop"), true, true)))
+                .withUser("root", new KvRights.User(password, List.of(KvRights.ROOT)))
+                .withUser("ann", new KvRights.User(password, List.of("shop")))
+                .withUser("bob", new KvRights.User(password, List.of("shop")))
+                .enabled(true));
     }
 
     /** Returns the data of {@link #PASSWORD} with one round of hashing, so that a login takes no time. */

@@ -111,9 +111,10 @@ final class LongAnswersTest {
             check(
                     values.setLimit(limit),
                     count,
-                    all.stream().limit(count + 1).sorted(byValue).map(each -> each.toBuilder()
-                            .clearValue()
-                            .build()));
+                    all.stream()
+                            .limit(count + 1)
+                            .sorted(byValue)
+                            .map(each -> each.toBuilder().clearValue().build()));
         }
 
         final DeleteRangeRequest delete = DeleteRangeRequest.newBuilder()

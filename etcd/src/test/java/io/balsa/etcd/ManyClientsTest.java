@@ -103,8 +103,9 @@ final class ManyClientsTest {
         final Map<Long, Long> versions = new HashMap<>();
         for (int received = 0; received < changes * (MANY - slowCount); ) {
             final WatchResponse answer = fast.next();
-            answer.getEventsList().forEach(event -> assertThat(event.getKv().getVersion())
-                    .isEqualTo(versions.merge(answer.getWatchId(), 1L, Long::sum)));
+            answer.getEventsList()
+                    .forEach(event -> assertThat(event.getKv().getVersion())
+                            .isEqualTo(versions.merge(answer.getWatchId(), 1L, Long::sum)));
             received += answer.getEventsCount();
         }
         assertThat(slow.next(RST_STREAM).payload().getInt()).isEqualTo((int) Http2Error.INTERNAL_ERROR.code());

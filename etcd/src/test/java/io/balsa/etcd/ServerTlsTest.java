@@ -129,10 +129,11 @@ final class ServerTlsTest {
                     PutRequest.newBuilder().setKey(RANGE.getKey()).build());
             root.send(put);
             try (BalsaClient own = BalsaClient.open(ClientConfig.of(follower.node()))) {
-                new KvUsers(own::command, own::query).change(rights -> rights.withRole(
-                                "reader", List.of(new KvRights.Permission(KvRange.key("key"), true, false)))
-                        .withUser("root", new KvRights.User(null, List.of("root")))
-                        .withUser("ann", new KvRights.User(null, List.of("reader"))));
+                new KvUsers(own::command, own::query)
+                        .change(rights -> rights.withRole(
+                                        "reader", List.of(new KvRights.Permission(KvRange.key("key"), true, false)))
+                                .withUser("root", new KvRights.User(null, List.of("root")))
+                                .withUser("ann", new KvRights.User(null, List.of("reader"))));
             }
 
             assertThat(List.of(root.send(enable), root.send(enable), root.send(put), ann.send(range)))

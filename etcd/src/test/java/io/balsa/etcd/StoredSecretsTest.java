@@ -205,8 +205,9 @@ final class StoredSecretsTest {
     }
 
     private static void assertRefused(final KvStatus status, final Runnable request) {
-        assertThatThrownBy(request::run).isInstanceOfSatisfying(KvException.class, e -> assertThat(e.status())
-                .isEqualTo(status));
+        assertThatThrownBy(request::run)
+                .isInstanceOfSatisfying(
+                        KvException.class, e -> assertThat(e.status()).isEqualTo(status));
     }
 
     private static void snapshot(final GatewayNode node, final byte[] token) {

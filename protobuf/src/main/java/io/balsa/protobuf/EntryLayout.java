@@ -49,12 +49,11 @@ final class EntryLayout {
                 }
             }
         }
-        final ConfChange change =
-                switch (type) {
-                    case NORMAL -> null;
-                    case CONF_CHANGE -> ChangeLayout.readV1(new FieldReader(data), format);
-                    case CONF_CHANGE_V2 -> ChangeLayout.readV2(new FieldReader(data), format);
-                };
+        final ConfChange change = switch (type) {
+            case NORMAL -> null;
+            case CONF_CHANGE -> ChangeLayout.readV1(new FieldReader(data), format);
+            case CONF_CHANGE_V2 -> ChangeLayout.readV2(new FieldReader(data), format);
+        };
         return new Entry(index, term, change == null ? data : FieldReader.NO_BYTES, context, change);
     }
 

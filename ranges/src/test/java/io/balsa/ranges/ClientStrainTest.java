@@ -133,8 +133,10 @@ class ClientStrainTest {
     }
 
     private CompletableFuture<Object> putWithinADay(final String key) {
-        return client.runAsync(CallLimits.within(Duration.ofDays(1)), Futures::done, tx -> tx.getAsync(bytes(key))
-                .thenApply(before -> {
+        return client.runAsync(
+                CallLimits.within(Duration.ofDays(1)),
+                Futures::done,
+                tx -> tx.getAsync(bytes(key)).thenApply(before -> {
                     tx.put(bytes(key), bytes(before == null ? "once" : "twice"));
                     return "done";
                 }));
@@ -226,8 +228,9 @@ class ClientStrainTest {
             final String key, final int count, final CompletableFuture<Object> secondRun) {
         final CompletableFuture<Object> firstRun = new CompletableFuture<>();
         final AtomicInteger runs = new AtomicInteger();
-        final List<CompletableFuture<Object>> calls =
-                startCalls(count, tx -> tx.getAsync(bytes(key)).thenCompose(value -> {
+        final List<CompletableFuture<Object>> calls = startCalls(
+                count,
+                tx -> tx.getAsync(bytes(key)).thenCompose(value -> {
                     tx.put(bytes(key), bytes("x"));
                     return runs.incrementAndGet() <= count ? firstRun : secondRun;
                 }));

@@ -66,22 +66,20 @@ class CursorTest {
         for (int step = 0; step < 30; step++) {
             final String key = randomKey(random);
             final int move = random.nextInt(at == null ? 3 : 7);
-            final String expected =
-                    switch (move) {
-                        case 0 -> keys.ceiling(key);
-                        case 1 -> keys.lower(key);
-                        case 2 -> keys.lower("9");
-                        case 3, 4 -> keys.higher(at);
-                        default -> keys.lower(at);
-                    };
-            final boolean isOnKey =
-                    switch (move) {
-                        case 0 -> cursor.seek(bytes(key));
-                        case 1 -> cursor.seekBefore(bytes(key));
-                        case 2 -> cursor.seekBefore(null);
-                        case 3, 4 -> cursor.next();
-                        default -> cursor.previous();
-                    };
+            final String expected = switch (move) {
+                case 0 -> keys.ceiling(key);
+                case 1 -> keys.lower(key);
+                case 2 -> keys.lower("9");
+                case 3, 4 -> keys.higher(at);
+                default -> keys.lower(at);
+            };
+            final boolean isOnKey = switch (move) {
+                case 0 -> cursor.seek(bytes(key));
+                case 1 -> cursor.seekBefore(bytes(key));
+                case 2 -> cursor.seekBefore(null);
+                case 3, 4 -> cursor.next();
+                default -> cursor.previous();
+            };
             assertThat(keyIf(isOnKey, cursor))
                     .as("move %d from %s, key %s, in %s", move, at, key, keys)
                     .isEqualTo(expected);

@@ -82,7 +82,9 @@ class FullDiskTest {
     @Test
     void shouldRefuseWritesInsteadOfBlockingWhenCompactionsHaveNoRoom() throws Exception {
         database = closedLater(SharedDatabase.open(
-                disk.path().resolve("db"), 8 << 20, options -> options.setLevel0FileNumCompactionTrigger(4)
+                disk.path().resolve("db"),
+                8 << 20,
+                options -> options.setLevel0FileNumCompactionTrigger(4)
                         .setLevel0SlowdownWritesTrigger(5)
                         .setLevel0StopWritesTrigger(5)));
         final DrivenMachine machine = open(true, 1);

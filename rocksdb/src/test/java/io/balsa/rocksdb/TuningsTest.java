@@ -54,8 +54,9 @@ class TuningsTest {
     static Stream<Named<Consumer<Options>>> usualTunings() {
         final Consumer<Options> hashed = PREFIXES.andThen(options -> options.setAllowConcurrentMemtableWrite(false));
         return Stream.of(
-                Named.of("capped prefix", options -> options.useCappedPrefixExtractor(6)
-                        .setMemtablePrefixBloomSizeRatio(0.1)),
+                Named.of(
+                        "capped prefix",
+                        options -> options.useCappedPrefixExtractor(6).setMemtablePrefixBloomSizeRatio(0.1)),
                 Named.of(
                         "only prefixes in filters",
                         PREFIXES.andThen(options ->
@@ -77,8 +78,10 @@ class TuningsTest {
                 Named.of(
                         "tables by prefix",
                         options -> options.setSstPartitionerFactory(new SstPartitionerFixedPrefixFactory(4))),
-                Named.of("budgets", options -> options.setRateLimiter(new RateLimiter(1 << 30))
-                        .setWriteBufferManager(new WriteBufferManager(64 << 20, new LRUCache(64 << 20)))));
+                Named.of(
+                        "budgets",
+                        options -> options.setRateLimiter(new RateLimiter(1 << 30))
+                                .setWriteBufferManager(new WriteBufferManager(64 << 20, new LRUCache(64 << 20)))));
     }
 
     @Test

@@ -221,11 +221,14 @@ public abstract class StorageContract<S extends Storage> {
             final Snapshot requested =
                     new Snapshot(5, 3, StorageSamples.snapshot(5, 3).membership(), new byte[7]);
             for (final Restart restart : Restart.values()) {
-                run("request-" + (restart.ordinal() + 1), restart, trial -> trial.append(1, 5, 3)
-                        .commit(5, true)
-                        .compact(5)
-                        .save(null, requested, List.of())
-                        .append(6, 7, 4));
+                run(
+                        "request-" + (restart.ordinal() + 1),
+                        restart,
+                        trial -> trial.append(1, 5, 3)
+                                .commit(5, true)
+                                .compact(5)
+                                .save(null, requested, List.of())
+                                .append(6, 7, 4));
             }
         }
     }

@@ -164,13 +164,12 @@ final class JournalStorage implements Storage, Closeable {
     }
 
     private void applyCompaction(final Snapshot own) {
-        final long index =
-                switch (trait) {
-                    case KEEPS_TWO_COMPACTED_ENTRIES -> Math.max(baseIndex, own.index() - 2);
-                    case KEEPS_COMPACTED_ENTRIES_AFTER_RESTART -> isReplaying ? baseIndex : own.index();
-                    case COMPACTS_ONE_TOO_MANY -> Math.min(lastIndex(), own.index() + 1);
-                    default -> own.index();
-                };
+        final long index = switch (trait) {
+            case KEEPS_TWO_COMPACTED_ENTRIES -> Math.max(baseIndex, own.index() - 2);
+            case KEEPS_COMPACTED_ENTRIES_AFTER_RESTART -> isReplaying ? baseIndex : own.index();
+            case COMPACTS_ONE_TOO_MANY -> Math.min(lastIndex(), own.index() + 1);
+            default -> own.index();
+        };
         snapshot = own;
         baseTerm = isReplaying && trait == Trait.LOSES_TERM_OF_COMPACTED_ENTRY ? 0 : term(index);
         baseIndex = index;

@@ -57,13 +57,12 @@ enum Systems {
         final int servers = voters + (hasHosts() ? 1 : 0);
         try (Site site =
                 new Site(folder, seed, servers, isPrivileged, harshness == Harshness.HARD ? conditions : null)) {
-            final Subject subject =
-                    switch (this) {
-                        case NODE -> new NodeSubject(site);
-                        case HOSTS -> new HostsSubject(site, hasPlacement);
-                        case ETCD -> new EtcdSubject(site);
-                        case RANGES -> new RangesSubject(site, hasPlacement);
-                    };
+            final Subject subject = switch (this) {
+                case NODE -> new NodeSubject(site);
+                case HOSTS -> new HostsSubject(site, hasPlacement);
+                case ETCD -> new EtcdSubject(site);
+                case RANGES -> new RangesSubject(site, hasPlacement);
+            };
             new FaultRun(site, subject, System.out::println).run(time, history);
         }
     }

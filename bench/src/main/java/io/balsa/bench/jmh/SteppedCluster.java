@@ -82,8 +82,10 @@ final class SteppedCluster implements AutoCloseable {
             nodes.add(RaftNode.launch(environment, config, new FixedAnswer(), FatalErrorPolicy.log()));
             ports.add(environment.port());
         }
-        stepUntil("there is no leader", cluster -> cluster.ports.stream()
-                .anyMatch(port -> port.answers().leads()));
+        stepUntil(
+                "there is no leader",
+                cluster ->
+                        cluster.ports.stream().anyMatch(port -> port.answers().leads()));
         leader = ports.stream()
                 .filter(port -> port.answers().leads())
                 .findFirst()

@@ -66,9 +66,11 @@ public record ProcessorTime(int cores, long busy, long stolen, long total, long 
             throw new IllegalArgumentException("too few fields in /proc/stat: cores=" + cores);
         }
         final long[] sums = new long[FIELDS];
-        Arrays.setAll(sums, i -> lines.stream()
-                .mapToLong(fields -> Long.parseLong(fields[i + 1]))
-                .sum());
+        Arrays.setAll(
+                sums,
+                i -> lines.stream()
+                        .mapToLong(fields -> Long.parseLong(fields[i + 1]))
+                        .sum());
         final long total = Arrays.stream(sums).sum();
         final long busy = total - sums[IDLE] - sums[IO_WAIT] - sums[STEAL];
         return new ProcessorTime(lines.size(), busy, sums[STEAL], total, throttledNs, atNs);

@@ -26,9 +26,10 @@ class PublishedTimesTest {
 
     @Test
     void shouldHaveAllLinesThatWerePublishedWhenRead() throws IOException {
-        assertThat(PublishedTimes.read()).allSatisfy(curves -> assertThat(curves.lines())
-                .allSatisfy(
-                        line -> assertThat(line.percentilesMs()).hasSize(101).isSorted()));
+        assertThat(PublishedTimes.read())
+                .allSatisfy(curves -> assertThat(curves.lines())
+                        .allSatisfy(line ->
+                                assertThat(line.percentilesMs()).hasSize(101).isSorted()));
         assertThat(PublishedTimes.read().get(0).lines()).hasSize(10);
         assertThat(PublishedTimes.read().get(1).lines()).hasSize(9);
         assertThat(PublishedTimes.read().get(1).line("150-150")).isNull();

@@ -121,8 +121,10 @@ class HistoryRecorderTest {
         assertThat(lines.get(1).against()).satisfies(against -> {
             assertThat(against.commit()).isEqualTo(ONE.commit());
             assertThat(against.effects())
-                    .hasEntrySatisfying("fork.Log.append.time", estimate -> assertThat(estimate.effect())
-                            .isCloseTo(Math.log(93.0 / 83), Offset.offset(0.001)));
+                    .hasEntrySatisfying(
+                            "fork.Log.append.time",
+                            estimate ->
+                                    assertThat(estimate.effect()).isCloseTo(Math.log(93.0 / 83), Offset.offset(0.001)));
         });
     }
 

@@ -44,8 +44,9 @@ class PathOrderTest {
                     .filter(name -> name.endsWith("Benchmark.java"))
                     .toList();
 
-            assertThat(benchmarks).isNotEmpty().allSatisfy(file -> assertThat(PathOrder.of(file))
-                    .isLessThan(last));
+            assertThat(benchmarks)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(PathOrder.of(file)).isLessThan(last));
         }
     }
 }

@@ -99,9 +99,11 @@ class LastRunTest {
     void shouldCompareTheTimeToFullSpeedOnlyWhenTheWarmUpHasSettled() throws IOException {
         assertThat(LastRun.before(now).words("warmup.full-speed")).contains("like the last run");
 
-        change(earlier, run -> ((ObjectNode) run.at("/cluster/warmup"))
-                .putNull("fullSpeedSeconds")
-                .put("remark", "limit"));
+        change(
+                earlier,
+                run -> ((ObjectNode) run.at("/cluster/warmup"))
+                        .putNull("fullSpeedSeconds")
+                        .put("remark", "limit"));
 
         assertThat(LastRun.before(now).words("warmup.full-speed")).isEmpty();
         final Validity validity = Validity.of(earlier.readRun());

@@ -71,8 +71,9 @@ class WarmLoadsTest {
                 .warmUp(BenchSettings.of(Map.of("warmup.seconds", "4")), 256, List.of());
 
         assertThat(shown.toString(UTF_8).lines().filter(line -> line.endsWith("(cold)")))
-                .satisfiesExactly(line -> assertThat(line).contains("100 commands/s, p50"), line -> assertThat(line)
-                        .contains("300 commands/s, p50"));
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("100 commands/s, p50"),
+                        line -> assertThat(line).contains("300 commands/s, p50"));
     }
 
     /** The first try misses its rate, and the second holds it. */

@@ -40,8 +40,9 @@ class JacksonCodecTest {
     void shouldTellTheClassesOfASealedInterfaceApart() {
         final List<Command> commands = List.of(new Open("ana"), new Transfer("ana", "bo", 5_000));
 
-        assertThat(commands).allSatisfy(command -> assertThat(COMMANDS.decode(COMMANDS.encode(command)))
-                .isEqualTo(command));
+        assertThat(commands)
+                .allSatisfy(command ->
+                        assertThat(COMMANDS.decode(COMMANDS.encode(command))).isEqualTo(command));
         final Codec<List<Command>> lists = JacksonCodec.of(new TypeReference<List<Command>>() {});
         assertThat(lists.decode(lists.encode(commands))).isEqualTo(commands);
     }
@@ -161,8 +162,8 @@ class JacksonCodecTest {
 
         final byte[] bytes = codec.encode(new State(one, new HashSet<>(Set.of(16, 1)), Map.of(1, Set.of("a", "b"))));
 
-        assertThat(codec.encode(
-                        new State(other, Set.of(1, 16), new HashMap<>(Map.of(1, new HashSet<>(Set.of("b", "a")))))))
+        assertThat(codec.encode(new State(
+                        other, Set.of(1, 16), new HashMap<>(Map.of(1, new HashSet<>(Set.of("b", "a")))))))
                 .isEqualTo(bytes);
         assertThat(text(bytes))
                 .isEqualTo("{\"balances\":{\"Aa\":1,\"BB\":2},\"closed\":[1,16],\"nested\":{\"1\":[\"a\",\"b\"]}}");

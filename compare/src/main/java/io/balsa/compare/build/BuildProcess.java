@@ -73,8 +73,9 @@ final class BuildProcess {
     }
 
     private Stream<String> lines() throws IOException {
-        return ForeignText.lines(log).stream().map(line -> line.replaceAll("\\e\\[[\\d;]*m", "")
-                .replaceFirst("^\\[ERROR]", "")
-                .strip());
+        return ForeignText.lines(log).stream()
+                .map(line -> line.replaceAll("\\e\\[[\\d;]*m", "")
+                        .replaceFirst("^\\[ERROR]", "")
+                        .strip());
     }
 }

@@ -59,8 +59,10 @@ public final class Recipe {
      */
     public static Recipe ofMaven(final List<String> maven, final String version) {
         return ofMaven(
-                maven, version, (project, options, scratch) -> Stream.concat(Stream.of(maven.get(0)), options.stream())
-                        .toList());
+                maven,
+                version,
+                (project, options, scratch) ->
+                        Stream.concat(Stream.of(maven.get(0)), options.stream()).toList());
     }
 
     /** Returns the recipe for a Maven project if Maven has not started this program. It uses the project's wrapper, and supplies the plugin. */

@@ -69,12 +69,16 @@ public final class Sites {
                 .filter(BenchmarkModule::hasBenchmarks)
                 .toList();
         final Set<String> lent = new TreeSet<>();
-        final Arm placed = place(arm, trees, module -> newer.stream()
-                .filter(other -> !module.has(BenchmarkModule.FOLDER))
-                .filter(other -> newer.size() == 1 || other.values("name").equals(module.values("name")))
-                .findFirst()
-                .map(other -> completed(module, other, lent))
-                .orElse(module));
+        final Arm placed = place(
+                arm,
+                trees,
+                module -> newer.stream()
+                        .filter(other -> !module.has(BenchmarkModule.FOLDER))
+                        .filter(other ->
+                                newer.size() == 1 || other.values("name").equals(module.values("name")))
+                        .findFirst()
+                        .map(other -> completed(module, other, lent))
+                        .orElse(module));
         lent.removeAll(List.of("name", "ignored", BenchmarkModule.FOLDER));
         if (!lent.isEmpty()) {
             remarks.add("both builds got these settings of the new build, because the old one has not recorded them: "

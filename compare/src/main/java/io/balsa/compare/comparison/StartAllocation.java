@@ -69,12 +69,11 @@ public final class StartAllocation {
         final AllocationChange ofTurns = AllocationChange.of(
                 load.key(), turns(load.armA()), turns(load.armB()), margin, 1 - alpha, new ArrayList<>());
         final double enough = AllocationChange.enough(margin, ofTurns.bytesA());
-        final boolean isProven =
-                switch (ofTurns.outcome()) {
-                    case REGRESSED -> exceeds(load.armB(), load.armA(), enough, SHARE_OF_TEST * alpha);
-                    case IMPROVED -> exceeds(load.armA(), load.armB(), enough, SHARE_OF_TEST * alpha);
-                    default -> isWithin(load, enough, alpha);
-                };
+        final boolean isProven = switch (ofTurns.outcome()) {
+            case REGRESSED -> exceeds(load.armB(), load.armA(), enough, SHARE_OF_TEST * alpha);
+            case IMPROVED -> exceeds(load.armA(), load.armB(), enough, SHARE_OF_TEST * alpha);
+            default -> isWithin(load, enough, alpha);
+        };
         return isProven
                 ? ofTurns
                 : new AllocationChange(load.key(), ofTurns.bytesA(), ofTurns.bytesB(), Outcome.INCONCLUSIVE);

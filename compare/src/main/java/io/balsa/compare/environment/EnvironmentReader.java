@@ -91,8 +91,9 @@ public final class EnvironmentReader {
     /** Returns the name of the processor. On Arm, the kernel provides no name, only numeric codes for manufacturer and model. */
     static String cpuModel(final Path cpuInfo) {
         return field(cpuInfo, "model name")
-                .or(() -> field(cpuInfo, "CPU implementer").flatMap(maker -> field(cpuInfo, "CPU part")
-                        .map(part -> System.getProperty("os.arch") + " " + maker + "-" + part)))
+                .or(() -> field(cpuInfo, "CPU implementer")
+                        .flatMap(maker -> field(cpuInfo, "CPU part")
+                                .map(part -> System.getProperty("os.arch") + " " + maker + "-" + part)))
                 .orElse(System.getProperty("os.arch"));
     }
 

@@ -78,10 +78,11 @@ public final class BenchmarkProfiler {
     /** Returns the file name for the pages of a benchmark, without an extension. A name that lacks characters ends with a checksum. */
     public static String fileName(final ForkPlan plan) {
         final StringBuilder name = new StringBuilder(plan.benchmark());
-        plan.parameters().forEach((key, value) -> name.append('-')
-                .append(key)
-                .append('-')
-                .append(UNSAFE.matcher(value).replaceAll("_")));
+        plan.parameters()
+                .forEach((key, value) -> name.append('-')
+                        .append(key)
+                        .append('-')
+                        .append(UNSAFE.matcher(value).replaceAll("_")));
         if (name.length() <= LONGEST_NAME && plan.parameters().values().stream().noneMatch(UNSAFE.asPredicate())) {
             return name.toString();
         }

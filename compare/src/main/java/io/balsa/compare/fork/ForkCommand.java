@@ -190,8 +190,9 @@ final class ForkCommand {
      */
     List<JmhBenchmark> benchmarks(final Arm arm) throws IOException, InterruptedException {
         final Map<String, JmhBenchmark> all = new TreeMap<>();
-        listings(arm).values().forEach(listing -> listing.benchmarks()
-                .forEach(one -> all.putIfAbsent(one.name(), one)));
+        listings(arm)
+                .values()
+                .forEach(listing -> listing.benchmarks().forEach(one -> all.putIfAbsent(one.name(), one)));
         return List.copyOf(all.values());
     }
 

@@ -99,9 +99,10 @@ public final class ForkFigures {
     /** Returns the figures of each benchmark. Failed forks are ignored. */
     public static List<Figure> of(final List<ForkRecord> forks) {
         final Map<String, List<ForkRecord>> byKey = new LinkedHashMap<>();
-        forks.stream().filter(ForkPairs::measured).forEach(fork -> byKey.computeIfAbsent(
-                        fork.key(), key -> new ArrayList<>())
-                .add(fork));
+        forks.stream()
+                .filter(ForkPairs::measured)
+                .forEach(fork -> byKey.computeIfAbsent(fork.key(), key -> new ArrayList<>())
+                        .add(fork));
         final List<Figure> figures = new ArrayList<>();
         byKey.forEach((key, own) -> addBenchmark(figures, PREFIX + key, own));
         return figures;

@@ -64,8 +64,9 @@ record ExecRun(Xpp3Dom configuration) {
                 .map(one -> "-D" + text(one.getChild("key")) + "=" + text(one.getChild("value")));
         final Stream<String> arguments = text("commandlineArgs").isEmpty()
                 ? children("arguments").map(one -> one.getName().endsWith("path") ? "%classpath" : text(one))
-                : WORD.matcher(text("commandlineArgs")).results().map(word -> word.group()
-                        .replaceAll("([\"'])(.*?)\\1", "$2"));
+                : WORD.matcher(text("commandlineArgs"))
+                        .results()
+                        .map(word -> word.group().replaceAll("([\"'])(.*?)\\1", "$2"));
         return Stream.of(properties, Stream.of(text("mainClass")), arguments).flatMap(words -> words);
     }
 

@@ -155,15 +155,17 @@ public final class ScorePage {
     /** Draws the scores over the parameter that has the most values. */
     private void addParameters(final List<ScoreRow> rows) {
         final Map<String, Set<String>> values = new TreeMap<>();
-        rows.forEach(row -> row.key().parameters().forEach((name, value) -> values.computeIfAbsent(
-                        name, none -> new HashSet<>())
-                .add(value)));
+        rows.forEach(row -> row.key()
+                .parameters()
+                .forEach((name, value) ->
+                        values.computeIfAbsent(name, none -> new HashSet<>()).add(value)));
         values.values().removeIf(all -> all.size() == 1);
         if (values.isEmpty()) {
             return;
         }
-        final String axis = Collections.max(values.entrySet(), Comparator.comparingInt(each -> each.getValue()
-                        .size()))
+        final String axis = Collections.max(
+                        values.entrySet(),
+                        Comparator.comparingInt(each -> each.getValue().size()))
                 .getKey();
         final Score first = rows.get(0).first();
         final boolean isOneMethod =

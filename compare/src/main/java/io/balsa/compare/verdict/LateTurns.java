@@ -41,8 +41,9 @@ public final class LateTurns {
     public static boolean agree(final ForkPairs pairs, final Question question) {
         final int latest = longPairs(pairs).max().orElse(-1);
         return latest >= 0
-                && pairs.withMethods().stream().allMatch(part -> windows(part, latest)
-                        .allMatch(ratios -> agree(part, latest, ratios, question.margin())));
+                && pairs.withMethods().stream()
+                        .allMatch(part -> windows(part, latest)
+                                .allMatch(ratios -> agree(part, latest, ratios, question.margin())));
     }
 
     private static boolean agree(final ForkPairs part, final int pair, final Windows ratios, final double margin) {

@@ -123,8 +123,9 @@ class SitesTest {
         assertThat(remarks).singleElement().asString().endsWith("add them to git: jmh/.cache/a, jmh/untracked");
         builder.here("again");
         FileTree.delete(place.folder());
-        assertThat(shared).as("the user's files").allSatisfy(file -> assertThat(top.resolve("jmh/" + file))
-                .hasContent("data"));
+        assertThat(shared)
+                .as("the user's files")
+                .allSatisfy(file -> assertThat(top.resolve("jmh/" + file)).hasContent("data"));
     }
 
     @Test

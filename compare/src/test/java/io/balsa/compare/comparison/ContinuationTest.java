@@ -160,10 +160,11 @@ class ContinuationTest {
                 .isEqualTo("100.0 to 128.6 ns/op, +28.6%, 1 pair: nothing is certain yet");
         assertThat(needs.of(benchmark("Log.append"), around(1, 0, 3)).state())
                 .endsWith("-1.1%, 3 pairs: not slower by more than 0.3%");
-        assertThat(List.of(4, 5)).as("no check is due after five pairs").allSatisfy(pairs -> assertThat(
-                        needs.of(benchmark("Log.append"), around(1.02, 0, pairs))
+        assertThat(List.of(4, 5))
+                .as("no check is due after five pairs")
+                .allSatisfy(pairs -> assertThat(needs.of(benchmark("Log.append"), around(1.02, 0, pairs))
                                 .state())
-                .endsWith("not slower by more than 1.9%"));
+                        .endsWith("not slower by more than 1.9%"));
         assertThat(needs.of(benchmark("Log.append"), around(1.3, 0, 3)).state())
                 .endsWith("3 pairs: slower by at least 27.5%; REGRESSED");
     }

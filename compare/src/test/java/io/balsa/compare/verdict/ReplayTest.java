@@ -22,13 +22,15 @@ class ReplayTest {
 
         // A block of two arms and two benchmarks takes 32 seconds, and 18 of them fit into ten minutes. No check
         // decides with this margin.
-        assertThat(comparisons).hasSize(3).allSatisfy(verdicts -> assertThat(verdicts)
-                .extracting(
-                        Verdict::key,
-                        verdict -> verdict.estimate() == null
-                                ? 0
-                                : verdict.estimate().n())
-                .containsExactlyInAnyOrder(tuple("b", 18), tuple("c", 18)));
+        assertThat(comparisons)
+                .hasSize(3)
+                .allSatisfy(verdicts -> assertThat(verdicts)
+                        .extracting(
+                                Verdict::key,
+                                verdict -> verdict.estimate() == null
+                                        ? 0
+                                        : verdict.estimate().n())
+                        .containsExactlyInAnyOrder(tuple("b", 18), tuple("c", 18)));
     }
 
     @Test

@@ -87,12 +87,11 @@ final class ReadyCollector extends Outbox {
             return List.of();
         }
         // List.copyOf would first copy these few elements into an array.
-        final List<T> copy =
-                switch (list.size()) {
-                    case 1 -> List.of(list.get(0));
-                    case 2 -> List.of(list.get(0), list.get(1));
-                    default -> List.copyOf(list);
-                };
+        final List<T> copy = switch (list.size()) {
+            case 1 -> List.of(list.get(0));
+            case 2 -> List.of(list.get(0), list.get(1));
+            default -> List.copyOf(list);
+        };
         list.clear();
         return copy;
     }

@@ -14,7 +14,8 @@ class ConformanceTest {
         return ConformanceFolder.suite("quorum").stream()
                 .flatMap(file -> file.cases().stream())
                 .map(directive -> DynamicTest.dynamicTest(
-                        directive.toString(), () -> assertThat(QuorumDirectives.answer(directive))
+                        directive.toString(),
+                        () -> assertThat(QuorumDirectives.answer(directive))
                                 .isEqualTo(lastLine(directive.expected()))));
     }
 

@@ -48,14 +48,13 @@ public final class MembershipDirectives {
     public static MembershipChange.Builder parse(final String operations) {
         final MembershipChange.Builder change = MembershipChange.builder();
         for (final String operation : operations.isBlank() ? new String[0] : operations.split("\\s+", -1)) {
-            final Operation kind =
-                    switch (operation.charAt(0)) {
-                        case 'v' -> Operation.ADD_VOTER;
-                        case 'l' -> Operation.ADD_LEARNER;
-                        case 'r' -> Operation.REMOVE;
-                        case 'u' -> Operation.UPDATE;
-                        default -> throw new IllegalArgumentException("unknown operation: " + operation);
-                    };
+            final Operation kind = switch (operation.charAt(0)) {
+                case 'v' -> Operation.ADD_VOTER;
+                case 'l' -> Operation.ADD_LEARNER;
+                case 'r' -> Operation.REMOVE;
+                case 'u' -> Operation.UPDATE;
+                default -> throw new IllegalArgumentException("unknown operation: " + operation);
+            };
             change.add(kind, Integer.parseInt(operation.substring(1)));
         }
         return change;

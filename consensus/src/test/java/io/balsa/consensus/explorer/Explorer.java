@@ -110,12 +110,11 @@ final class Explorer {
     private World afterPrologue(final World first) {
         World world = first;
         for (final Event event : plan.prologue()) {
-            final Event known =
-                    switch (event.kind()) {
-                        case DELIVER -> world.oldest(event.argument(), event.nodeId());
-                        case OVERTAKE -> world.newest(event.argument(), event.nodeId());
-                        default -> event;
-                    };
+            final Event known = switch (event.kind()) {
+                case DELIVER -> world.oldest(event.argument(), event.nodeId());
+                case OVERTAKE -> world.newest(event.argument(), event.nodeId());
+                default -> event;
+            };
             prologue.add(known);
             world = world.after(known);
         }

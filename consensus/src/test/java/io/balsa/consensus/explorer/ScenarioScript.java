@@ -107,14 +107,13 @@ final class ScenarioScript {
     private void change(final int id, final MembershipChange change) {
         final StringBuilder input = new StringBuilder();
         for (int i = 0; i < change.operationCount(); i++) {
-            final char operation =
-                    switch (change.operation(i)) {
-                        case ADD_VOTER -> 'v';
-                        case ADD_LEARNER -> 'l';
-                        case ADD_WITNESS -> 'w';
-                        case REMOVE -> 'r';
-                        case UPDATE -> 'u';
-                    };
+            final char operation = switch (change.operation(i)) {
+                case ADD_VOTER -> 'v';
+                case ADD_LEARNER -> 'l';
+                case ADD_WITNESS -> 'w';
+                case REMOVE -> 'r';
+                case UPDATE -> 'u';
+            };
             input.append(i == 0 ? "\n" : " ").append(operation).append(change.nodeId(i));
         }
         directive("propose-conf-change " + id + input);

@@ -154,7 +154,8 @@ class MembershipChangerTest {
 
     private static void assertRefused(final Reason reason, final Runnable change) {
         assertThatThrownBy(change::run)
-                .isInstanceOfSatisfying(MembershipRefusedException.class, refusal -> assertThat(refusal.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        MembershipRefusedException.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo(reason));
     }
 }

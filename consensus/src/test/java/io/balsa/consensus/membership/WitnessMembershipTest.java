@@ -125,7 +125,8 @@ class WitnessMembershipTest {
 
     private static void assertRefused(final Reason reason, final Membership current, final MembershipChange change) {
         assertThatThrownBy(() -> MembershipChanger.apply(current, change))
-                .isInstanceOfSatisfying(MembershipRefusedException.class, refusal -> assertThat(refusal.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        MembershipRefusedException.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo(reason));
     }
 }

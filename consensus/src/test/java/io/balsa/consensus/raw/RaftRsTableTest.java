@@ -240,9 +240,10 @@ class RaftRsTableTest {
     }
 
     private void addElectionSettings() {
-        calls.put("id", () -> assertThat(
-                        new TestGroup(settings -> {}, -1L).raw(-1L).leaderId())
-                .isEqualTo(-1L));
+        calls.put(
+                "id",
+                () -> assertThat(new TestGroup(settings -> {}, -1L).raw(-1L).leaderId())
+                        .isEqualTo(-1L));
         row("election_tick", settings -> settings.raft(c -> c.ticks(20, 21, 4)), group -> {
             group.tick(8);
             assertThat(group.sent(MessageType.HEARTBEAT)).hasSize(4);
@@ -258,10 +259,12 @@ class RaftRsTableTest {
             assertThat(group.sent(MessageType.PRE_VOTE)).isEmpty();
             assertThat(group.leaderId()).isEqualTo(1);
         });
-        row("priority", settings -> settings.raft(c -> c.priority(-5)), group -> assertThat(
-                        group.sent(MessageType.VOTE))
-                .extracting(Message::priority)
-                .containsExactly(-5, -5));
+        row(
+                "priority",
+                settings -> settings.raft(c -> c.priority(-5)),
+                group -> assertThat(group.sent(MessageType.VOTE))
+                        .extracting(Message::priority)
+                        .containsExactly(-5, -5));
         row("applied", group -> {
             group.node(2).compact();
             group.write(1);
@@ -276,9 +279,10 @@ class RaftRsTableTest {
             group.raw(1).readIndex(B, 999);
             assertThat(group.raw(1).ready().readStates()).containsExactly(new ReadState(1, B));
         });
-        row("skip_bcast_commit", settings -> settings.raft(c -> c.eagerCommit(false)), group -> assertThat(
-                        group.node(2).appliedIndex)
-                .isZero());
+        row(
+                "skip_bcast_commit",
+                settings -> settings.raft(c -> c.eagerCommit(false)),
+                group -> assertThat(group.node(2).appliedIndex).isZero());
         row("disable_proposal_forwarding", settings -> settings.forwardProposals(false), group -> {
             assertThatThrownBy(() -> group.raw(2).propose(A)).hasMessageContaining("NOT_LEADER");
             assertThatThrownBy(() -> group.raw(2).proposeConfChange(ThreeNodes.addLearner(4)))
@@ -290,8 +294,10 @@ class RaftRsTableTest {
 
     private void addLimits() {
         row("batch_append", group -> assertThat(appendSizes(group)).containsExactly(3));
-        row("max_size_per_msg", settings -> settings.maxMessageBytes(34), group -> assertThat(appendSizes(group))
-                .containsExactly(2, 1));
+        row(
+                "max_size_per_msg",
+                settings -> settings.maxMessageBytes(34),
+                group -> assertThat(appendSizes(group)).containsExactly(2, 1));
         row(
                 "max_inflight_msgs",
                 settings -> settings.maxMessageBytes(1).raft(c -> c.maxInflightAppends(2)),
@@ -307,8 +313,10 @@ class RaftRsTableTest {
         });
         row("max_apply_unpersisted_log_limit", settings -> settings.raft(c -> c.maxApplyAheadEntries(1)), group -> {
             IntStream.range(0, 3).forEach(i -> group.raw(1).propose(A));
-            group.node(1).take().messages().forEach(message -> group.raw(message.toId())
-                    .step(message));
+            group.node(1)
+                    .take()
+                    .messages()
+                    .forEach(message -> group.raw(message.toId()).step(message));
             Stream.of(2, 3).forEach(id -> group.node(id).sent().forEach(group.raw(1)::step));
             assertThat(group.raw(1).ready().committedEntries())
                     .extracting(Entry::index)

@@ -30,8 +30,9 @@ class RawNodeTest extends ThreeNodes {
         final RawNode node = node(1).raw;
         for (final Runnable request :
                 List.<Runnable>of(() -> node.propose(A), () -> node.readIndex(A), () -> node.transferLeader(2))) {
-            assertThatThrownBy(request::run).isInstanceOfSatisfying(RefusedException.class, e -> assertThat(e.reason())
-                    .isEqualTo(Refusal.NO_LEADER));
+            assertThatThrownBy(request::run)
+                    .isInstanceOfSatisfying(
+                            RefusedException.class, e -> assertThat(e.reason()).isEqualTo(Refusal.NO_LEADER));
         }
         assertThat(node.step(up(MessageType.PROPOSE)
                         .entries(List.of(Entry.of(0, 0, A)))

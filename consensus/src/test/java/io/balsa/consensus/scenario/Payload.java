@@ -58,14 +58,13 @@ record Payload(Kind kind, String data, MembershipChange change) {
         }
         final StringBuilder out = new StringBuilder(kind.text);
         for (int i = 0; i < change.operationCount(); i++) {
-            final char operation =
-                    switch (change.operation(i)) {
-                        case ADD_VOTER -> 'v';
-                        case ADD_LEARNER -> 'l';
-                        case ADD_WITNESS -> 'w';
-                        case REMOVE -> 'r';
-                        case UPDATE -> 'u';
-                    };
+            final char operation = switch (change.operation(i)) {
+                case ADD_VOTER -> 'v';
+                case ADD_LEARNER -> 'l';
+                case ADD_WITNESS -> 'w';
+                case REMOVE -> 'r';
+                case UPDATE -> 'u';
+            };
             out.append(' ').append(operation).append(change.nodeId(i));
         }
         return out.toString();

@@ -138,7 +138,8 @@ final class Calm {
                 && nodes.stream()
                         .filter(node -> membership.contains(node.id()))
                         .allMatch(node -> node.appliedIndex() == lastIndex)
-                && nodes.stream().filter(SimulatedNode::isUp).allMatch(node -> node.requests()
-                        .isEmpty());
+                && nodes.stream()
+                        .filter(SimulatedNode::isUp)
+                        .allMatch(node -> node.requests().isEmpty());
     }
 }

@@ -21,10 +21,12 @@ final class Room {
             of(id).heapBytes = host.spareHeapBytes();
         });
         // A host has counted the groups that move to it, but not the voters that it gets back after a loss.
-        survey.groups().values().forEach(replicas -> replicas.stream()
-                .filter(replica ->
-                        replica.appliedIndex() == 0 && replicas.get(0).voters().contains(replica.hostId()))
-                .forEach(replica -> take(replicas.get(0), replica.hostId(), 1)));
+        survey.groups()
+                .values()
+                .forEach(replicas -> replicas.stream()
+                        .filter(replica -> replica.appliedIndex() == 0
+                                && replicas.get(0).voters().contains(replica.hostId()))
+                        .forEach(replica -> take(replicas.get(0), replica.hostId(), 1)));
     }
 
     /** Returns what a host lacks for a group, or the empty text. The group must fit twice, because it may have to load a further snapshot. */

@@ -125,12 +125,11 @@ public final class KvRequest {
         if (status != KvStatus.OK) {
             return status;
         }
-        final boolean isValid =
-                switch (operation) {
-                    case KvRequestLayout.TRANSACTION -> KvBlockCheck.isTransaction(buffer, keyOffset, valueLength);
-                    case KvRequestLayout.READ -> KvBlockCheck.isRead(buffer, valueOffset(), valueLength);
-                    default -> KvBlockCheck.isChanges(buffer, keyOffset, valueLength);
-                };
+        final boolean isValid = switch (operation) {
+            case KvRequestLayout.TRANSACTION -> KvBlockCheck.isTransaction(buffer, keyOffset, valueLength);
+            case KvRequestLayout.READ -> KvBlockCheck.isRead(buffer, valueOffset(), valueLength);
+            default -> KvBlockCheck.isChanges(buffer, keyOffset, valueLength);
+        };
         return isValid ? KvStatus.OK : KvStatus.MALFORMED;
     }
 

@@ -53,36 +53,35 @@ public final class KvResponses {
 
     /** @param revision the revision in the response; some error messages show it */
     public static KvException failure(final KvStatus status, final long revision) {
-        final String message =
-                switch (status) {
-                    case VALUE_TOO_LARGE -> "value too large: limit=" + KvRequestLayout.MAX_VALUE_LENGTH + " bytes";
-                    case UNSUPPORTED ->
-                        "not all nodes know this operation yet, and nothing was changed: status=" + status
-                                + "; run '" + PathText.command("cluster status")
-                                + "' to find the old nodes, and upgrade them. Then remove the"
-                                + " setting max.command.version from all nodes";
-                    case COMPACTED ->
-                        "the requested revision was compacted: oldest revision=" + revision
-                                + "; read the current state, or keep more history";
-                    case FUTURE_REVISION -> "the requested revision does not exist yet: newest revision=" + revision;
-                    case NOT_FOUND ->
-                        "the key does not exist, so the put cannot keep its value or lease, or the sorted read cannot continue"
-                                + " after it; nothing was changed. Read all pages of a range at the revision of the first one";
-                    case LEASE_NOT_FOUND -> "the lease does not exist, or has expired; nothing was changed";
-                    case LEASE_EXISTS -> "a lease with this id exists already; nothing was changed";
-                    case USER_REQUIRED -> "the store requires a login: log in first";
-                    case INVALID_TOKEN -> "the login is no longer valid: log in again";
-                    case WRONG_PASSWORD -> "there is no such user, or the password is wrong";
-                    case PERMISSION_DENIED -> "the user may not do this; nothing was changed";
-                    case TOO_MANY_KEYS ->
-                        "a transaction cannot delete more than " + KvDelete.MAX_KEYS
-                                + " keys, or compare more than " + KvItemLayout.MAX_COMPARED_KEYS
-                                + " keys one by one; nothing was changed. Use several transactions with smaller ranges";
-                    case ALARM ->
-                        "a client has raised an alarm, so the store accepts no puts and no new leases; to end the alarm, run:"
-                                + " etcdctl alarm disarm";
-                    default -> "the store rejected the request: status=" + status;
-                };
+        final String message = switch (status) {
+            case VALUE_TOO_LARGE -> "value too large: limit=" + KvRequestLayout.MAX_VALUE_LENGTH + " bytes";
+            case UNSUPPORTED ->
+                "not all nodes know this operation yet, and nothing was changed: status=" + status
+                        + "; run '" + PathText.command("cluster status")
+                        + "' to find the old nodes, and upgrade them. Then remove the"
+                        + " setting max.command.version from all nodes";
+            case COMPACTED ->
+                "the requested revision was compacted: oldest revision=" + revision
+                        + "; read the current state, or keep more history";
+            case FUTURE_REVISION -> "the requested revision does not exist yet: newest revision=" + revision;
+            case NOT_FOUND ->
+                "the key does not exist, so the put cannot keep its value or lease, or the sorted read cannot continue"
+                        + " after it; nothing was changed. Read all pages of a range at the revision of the first one";
+            case LEASE_NOT_FOUND -> "the lease does not exist, or has expired; nothing was changed";
+            case LEASE_EXISTS -> "a lease with this id exists already; nothing was changed";
+            case USER_REQUIRED -> "the store requires a login: log in first";
+            case INVALID_TOKEN -> "the login is no longer valid: log in again";
+            case WRONG_PASSWORD -> "there is no such user, or the password is wrong";
+            case PERMISSION_DENIED -> "the user may not do this; nothing was changed";
+            case TOO_MANY_KEYS ->
+                "a transaction cannot delete more than " + KvDelete.MAX_KEYS
+                        + " keys, or compare more than " + KvItemLayout.MAX_COMPARED_KEYS
+                        + " keys one by one; nothing was changed. Use several transactions with smaller ranges";
+            case ALARM ->
+                "a client has raised an alarm, so the store accepts no puts and no new leases; to end the alarm, run:"
+                        + " etcdctl alarm disarm";
+            default -> "the store rejected the request: status=" + status;
+        };
         return new KvException(status, revision, message);
     }
 

@@ -163,18 +163,20 @@ final class Children implements SplitHost {
         if (groups.isChanging(groupId)) {
             return;
         }
-        final CompletableFuture<Void> unused = groups.inTurn(groupId, () -> nearestKnown(invitation.lineage())
-                .thenComposeAsync(parent -> accept(invitation, parent), loop)
-                .exceptionallyAsync(
-                        error -> {
-                            loop.events().enter(groupId);
-                            NodeEvents.childLeftOut(
-                                    nodeId,
-                                    String.valueOf(
-                                            GroupOperations.causeOf(error).getMessage()));
-                            return null;
-                        },
-                        loop));
+        final CompletableFuture<Void> unused = groups.inTurn(
+                groupId,
+                () -> nearestKnown(invitation.lineage())
+                        .thenComposeAsync(parent -> accept(invitation, parent), loop)
+                        .exceptionallyAsync(
+                                error -> {
+                                    loop.events().enter(groupId);
+                                    NodeEvents.childLeftOut(
+                                            nodeId,
+                                            String.valueOf(GroupOperations.causeOf(error)
+                                                    .getMessage()));
+                                    return null;
+                                },
+                                loop));
     }
 
     /** Adds the splits of the ancestors that this host has or had. It skips an ancestor whose loop is blocked, so that no tasks pile up. */
@@ -283,9 +285,10 @@ final class Children implements SplitHost {
         final NewGroup.Start start = child.start();
         return start == null
                 ? CompletableFuture.completedFuture(null)
-                : start.write().apply(log.directoryOf(child.groupId())).exceptionallyCompose(error -> folders.delete(
-                                child.groupId())
-                        .thenCompose(none -> CompletableFuture.failedFuture(error)));
+                : start.write()
+                        .apply(log.directoryOf(child.groupId()))
+                        .exceptionallyCompose(error -> folders.delete(child.groupId())
+                                .thenCompose(none -> CompletableFuture.failedFuture(error)));
     }
 
     /** Starts an empty replica again as the child. It keeps its term and its vote. */

@@ -52,18 +52,18 @@ record DeletionGuard(int nodeId, Groups groups, PeerCalls calls, Supplier<IntStr
         }
         final boolean asksAll = group.published.get(Figure.LAST_INDEX) == 0;
         final Map<Integer, Standing> answers = new TreeMap<>();
-        return CompletableFuture.allOf(
-                        IntStream.concat(hostIds.get(), voterIds.stream().mapToInt(id -> id))
-                                .distinct()
-                                .filter(id -> id != nodeId)
-                                .filter(id -> asksAll
-                                        || voterIds.contains(id)
-                                        || group.loop.router().peerGroups().presence(id, groupId) == Presence.PRESENT)
-                                .mapToObj(id -> calls.call(id, Standing.call(groupId))
-                                        .thenApply(Standing::decode)
-                                        .exceptionally(error -> Standing.of(Kind.UNSURE))
-                                        .thenAccept(answer -> answers.put(id, answer)))
-                                .toArray(CompletableFuture<?>[]::new))
+        return CompletableFuture.allOf(IntStream.concat(
+                                hostIds.get(), voterIds.stream().mapToInt(id -> id))
+                        .distinct()
+                        .filter(id -> id != nodeId)
+                        .filter(id -> asksAll
+                                || voterIds.contains(id)
+                                || group.loop.router().peerGroups().presence(id, groupId) == Presence.PRESENT)
+                        .mapToObj(id -> calls.call(id, Standing.call(groupId))
+                                .thenApply(Standing::decode)
+                                .exceptionally(error -> Standing.of(Kind.UNSURE))
+                                .thenAccept(answer -> answers.put(id, answer)))
+                        .toArray(CompletableFuture<?>[]::new))
                 .thenCompose(none -> groups.remove(groupId, found -> {
                     requireSame(group, found);
                     check(found, answers, asksAll);

@@ -78,10 +78,13 @@ record GroupRestores(Groups groups, GroupStarts starts, GroupFolders folders) {
             storage.state().writeLoss(0);
             return storage;
         };
-        return replace(call, () -> folders.setAside(groupId)
-                .thenRunAsync(() -> starts.moveFolder(staged, loop.log().directoryOf(groupId)), folders.worker())
-                .thenCompose(none -> groups.add(
-                        groups.newGroup(groupId, Membership.ofVoters(call.members())), null, store, loader)));
+        return replace(
+                call,
+                () -> folders.setAside(groupId)
+                        .thenRunAsync(
+                                () -> starts.moveFolder(staged, loop.log().directoryOf(groupId)), folders.worker())
+                        .thenCompose(none -> groups.add(
+                                groups.newGroup(groupId, Membership.ofVoters(call.members())), null, store, loader)));
     }
 
     CompletableFuture<Void> join(final RestoreCall call) {

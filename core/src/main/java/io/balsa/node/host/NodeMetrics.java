@@ -100,8 +100,10 @@ public final class NodeMetrics {
     }
 
     private void addGroups(final Groups groups) {
-        gauge("balsa_groups", "Groups that have a replica on this host.", () -> groups.all()
-                .count());
+        gauge(
+                "balsa_groups",
+                "Groups that have a replica on this host.",
+                () -> groups.all().count());
         gauge(
                 "balsa_groups_failed",
                 "Groups whose replica has stopped after an error. The event log says why.",
@@ -204,9 +206,10 @@ public final class NodeMetrics {
                 "balsa_elections_won_total",
                 "How often this node has become the leader since its start.",
                 counters::termsLed);
-        gauge("balsa_voters", "Number of members that vote. A majority of them must run.", () -> status.membership()
-                .voters()
-                .length);
+        gauge(
+                "balsa_voters",
+                "Number of members that vote. A majority of them must run.",
+                () -> status.membership().voters().length);
         gauge("balsa_last_index", "Index of the last entry in the log of this node.", status::lastIndex);
         gauge(
                 "balsa_commit_index",

@@ -163,19 +163,20 @@ public record HostTables(HostSurvey survey) {
         final ArrayNode hosts = all.putArray("hosts");
         final HostNotes notes = new HostNotes(survey);
         all.put("placement", notes.placement());
-        survey.hosts().forEach((id, host) -> hosts.addObject()
-                .put("hostId", id)
-                .put("address", host.address())
-                .put("zone", host.zone())
-                .put("replicas", host.replicas().size())
-                .put("leaders", count(host, ReplicaReport::isLeader))
-                .put("catchingUp", count(host, notes::catchesUp))
-                .put(
-                        "sizeBytes",
-                        host.replicas().stream()
-                                .mapToLong(ReplicaReport::sizeBytes)
-                                .sum())
-                .put("uptimeMs", host.uptimeMs()));
+        survey.hosts()
+                .forEach((id, host) -> hosts.addObject()
+                        .put("hostId", id)
+                        .put("address", host.address())
+                        .put("zone", host.zone())
+                        .put("replicas", host.replicas().size())
+                        .put("leaders", count(host, ReplicaReport::isLeader))
+                        .put("catchingUp", count(host, notes::catchesUp))
+                        .put(
+                                "sizeBytes",
+                                host.replicas().stream()
+                                        .mapToLong(ReplicaReport::sizeBytes)
+                                        .sum())
+                        .put("uptimeMs", host.uptimeMs()));
         survey.silentHosts().forEach(all.putArray("silentHosts")::add);
         waits.forEach(all.putArray("waits")::add);
         survey.unseenGroups().keySet().forEach(all.putArray("unseenGroups")::add);

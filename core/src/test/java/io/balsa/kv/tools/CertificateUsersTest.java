@@ -323,8 +323,9 @@ class CertificateUsersTest {
     }
 
     private static void assertRefused(final Runnable request, final KvStatus status) {
-        assertThatThrownBy(request::run).isInstanceOfSatisfying(KvException.class, e -> assertThat(e.status())
-                .isEqualTo(status));
+        assertThatThrownBy(request::run)
+                .isInstanceOfSatisfying(
+                        KvException.class, e -> assertThat(e.status()).isEqualTo(status));
     }
 
     private static String log(final String... arguments) {

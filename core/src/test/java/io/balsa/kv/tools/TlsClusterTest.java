@@ -145,8 +145,9 @@ class TlsClusterTest {
             write(client, "value");
         }
 
-        assertThat(log.linesWith("rejected a connection")).isNotEmpty().allSatisfy(line -> assertThat(line)
-                .contains("needed=urn:balsa:7:3", "CN=node-2"));
+        assertThat(log.linesWith("rejected a connection"))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line).contains("needed=urn:balsa:7:3", "CN=node-2"));
         assertThat(log.linesWith("refused: the certificate does not belong to this node"))
                 .isNotEmpty();
         assertThat(tlsLog.linesWith("other nodes and clients will reject this node's certificate"))

@@ -102,8 +102,9 @@ class SnapshotThreadTest {
 
         runForSeconds(1);
 
-        assertThat(groups).allSatisfy(group -> assertThat(group.sentBytes)
-                .isBetween(SEND_BYTES_PER_SECOND / 5, SEND_BYTES_PER_SECOND / 3));
+        assertThat(groups)
+                .allSatisfy(group ->
+                        assertThat(group.sentBytes).isBetween(SEND_BYTES_PER_SECOND / 5, SEND_BYTES_PER_SECOND / 3));
     }
 
     @Test

@@ -107,8 +107,9 @@ class RecoverCommandTest {
         assertThat(valueIn("at-time")).isEqualTo(FIRST);
         assertRejected(recover + "none --until 2001-01-01T00:00:00Z", "nothing to back up");
         assertRejected(recover + "none --until yesterday", "write it as 2026-12-24T17:30:00");
-        assertThat(folder).isDirectoryNotContaining(file -> String.valueOf(file.getFileName())
-                .startsWith("none"));
+        assertThat(folder)
+                .isDirectoryNotContaining(
+                        file -> String.valueOf(file.getFileName()).startsWith("none"));
     }
 
     @Test

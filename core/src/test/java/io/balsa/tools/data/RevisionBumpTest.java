@@ -127,8 +127,11 @@ class RevisionBumpTest {
     @Thorough
     @Test
     void shouldKeepTheRuleOfTwoZonesInACopyOfAGroup() {
-        try (TestHosts hosts =
-                new TestHosts(folder, 2, (hostId, groupId) -> new KvStateMachine(), settings -> settings.adminUsers("*")
+        try (TestHosts hosts = new TestHosts(
+                folder,
+                2,
+                (hostId, groupId) -> new KvStateMachine(),
+                settings -> settings.adminUsers("*")
                         .set(NodeSetting.ZONE, settings.build().nodeId()))) {
             hosts.create(IntStream.of(1), 1, 2);
             put(hosts, 1);
@@ -146,9 +149,10 @@ class RevisionBumpTest {
 
     private TestHosts hosts(final String name, final long clusterId) {
         return new TestHosts(
-                folder.resolve(name), 1, (hostId, groupId) -> new KvStateMachine(), settings -> settings.clusterId(
-                                clusterId)
-                        .adminUsers("*"));
+                folder.resolve(name),
+                1,
+                (hostId, groupId) -> new KvStateMachine(),
+                settings -> settings.clusterId(clusterId).adminUsers("*"));
     }
 
     private static KvClient open(final TestHosts hosts, final int groupId) {

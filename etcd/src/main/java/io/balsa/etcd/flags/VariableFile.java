@@ -26,8 +26,10 @@ final class VariableFile {
 
     /** Returns whether the first line with content is an assignment. */
     static boolean matches(final String text) {
-        return text.lines().filter(IGNORED.asMatchPredicate().negate()).limit(1).allMatch(line -> NAME.matcher(line)
-                .lookingAt());
+        return text.lines()
+                .filter(IGNORED.asMatchPredicate().negate())
+                .limit(1)
+                .allMatch(line -> NAME.matcher(line).lookingAt());
     }
 
     /** Reads a file that is etcd's only source of settings. */

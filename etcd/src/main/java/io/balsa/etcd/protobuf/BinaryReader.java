@@ -159,20 +159,19 @@ public final class BinaryReader {
     }
 
     private void skip(final int wireType) {
-        final int count =
-                switch (wireType) {
-                    case 0 -> {
-                        readVarint();
-                        yield 0;
-                    }
-                    case BinaryWriter.LENGTH_PREFIXED -> {
-                        readLength();
-                        yield 0;
-                    }
-                    case FIXED_64 -> Long.BYTES;
-                    case FIXED_32 -> Integer.BYTES;
-                    default -> throw new InvalidMessageException("bad wire type: type=" + wireType);
-                };
+        final int count = switch (wireType) {
+            case 0 -> {
+                readVarint();
+                yield 0;
+            }
+            case BinaryWriter.LENGTH_PREFIXED -> {
+                readLength();
+                yield 0;
+            }
+            case FIXED_64 -> Long.BYTES;
+            case FIXED_32 -> Integer.BYTES;
+            default -> throw new InvalidMessageException("bad wire type: type=" + wireType);
+        };
         if (count > end - at) {
             throw new InvalidMessageException("message is cut off: length=" + end);
         }

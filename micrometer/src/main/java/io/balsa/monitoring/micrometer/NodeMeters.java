@@ -69,8 +69,10 @@ public final class NodeMeters implements MeterBinder, AutoCloseable {
             if (metric instanceof Metric.Counter counter) {
                 replace(
                         registry,
-                        FunctionCounter.builder(nameOf(metric), counter, each -> each.value()
-                                        .getAsDouble())
+                        FunctionCounter.builder(
+                                        nameOf(metric),
+                                        counter,
+                                        each -> each.value().getAsDouble())
                                 .description(metric.help())
                                 .baseUnit(unit)
                                 .tags(tags)::register);

@@ -55,8 +55,9 @@ class NodeMetersTest {
             Spin.stepUntil(host::doWork, created::isDone);
 
             final String text = registry.scrape();
-            assertThat(host.metrics()).allSatisfy(metric -> assertThat(text)
-                    .contains("\n" + metric.name() + (metric instanceof Metric.Times ? "_count{" : "{")));
+            assertThat(host.metrics())
+                    .allSatisfy(metric -> assertThat(text)
+                            .contains("\n" + metric.name() + (metric instanceof Metric.Times ? "_count{" : "{")));
             assertThat(text).contains("\nbalsa_groups{node_id=\"1\"} 1", "\nbalsa_commit_histogram{");
         }
     }

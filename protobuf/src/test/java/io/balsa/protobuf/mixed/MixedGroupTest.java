@@ -87,9 +87,10 @@ class MixedGroupTest {
         final ConfChange change =
                 new ConfChange(MembershipChange.of(operation, Ids.of(nodeId)), new byte[0], true, nodeId);
         group.network.setFaultPercent(5);
-        group.runUntil(change + " is applied", () -> !group.history.members().equals(before), () -> group.peer(
-                        group.history.newestLeaderId())
-                .propose(change));
+        group.runUntil(
+                change + " is applied",
+                () -> !group.history.members().equals(before),
+                () -> group.peer(group.history.newestLeaderId()).propose(change));
         group.heal();
     }
 

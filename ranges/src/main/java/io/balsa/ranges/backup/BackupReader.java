@@ -145,8 +145,11 @@ public final class BackupReader {
 
     private void read(final String name, final Consumer<List<Map.Entry<byte[], byte[]>>> blocks) throws IOException {
         final PartWork work = new PartWork();
-        work.run(name, manifest.partCount(), progress, part -> Manifest.part(manifest.folder(), manifest.id(), part)
-                .read(block -> {
+        work.run(
+                name,
+                manifest.partCount(),
+                progress,
+                part -> Manifest.part(manifest.folder(), manifest.id(), part).read(block -> {
                     final List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
                     while (block.hasRemaining()) {
                         entries.add(Map.entry(field(block), field(block)));

@@ -250,8 +250,10 @@ final class Convoys {
             observer.accept(lock.id(), members);
             final Alarms.Alarm alarm = client.alarms.every(Alarms.TICK_NS, this::onSlow);
             Futures.ignore(committer
-                    .commit(groupId -> members.get(0).call.onPrepare(groupId, lock), () -> members.stream()
-                            .allMatch(member -> member.call.tryBeginCommit(member.attempt.lateUse())))
+                    .commit(
+                            groupId -> members.get(0).call.onPrepare(groupId, lock),
+                            () -> members.stream()
+                                    .allMatch(member -> member.call.tryBeginCommit(member.attempt.lateUse())))
                     .whenComplete((setback, error) -> {
                         alarm.cancel();
                         land(setback, error);

@@ -148,24 +148,24 @@ public final class RegisterClient {
     }
 
     private CompletableFuture<Long> askVersion(final CompletableFuture<Long> version) {
-        Futures.ignore(
-                ask(() -> query(Out.of(RegisterOperation.VERSION)), In::number, (number, in) -> onVersion(number))
-                        .whenComplete((number, error) -> {
-                            final CompletableFuture<Long> waiting;
-                            synchronized (this) {
-                                waiting = nextVersion;
-                                nextVersion = null;
-                                isAskingVersion = waiting != null;
-                            }
-                            if (waiting != null) {
-                                Futures.ignore(askVersion(waiting));
-                            }
-                            if (error == null) {
-                                version.complete(number);
-                            } else {
-                                version.completeExceptionally(error);
-                            }
-                        }));
+        Futures.ignore(ask(
+                        () -> query(Out.of(RegisterOperation.VERSION)), In::number, (number, in) -> onVersion(number))
+                .whenComplete((number, error) -> {
+                    final CompletableFuture<Long> waiting;
+                    synchronized (this) {
+                        waiting = nextVersion;
+                        nextVersion = null;
+                        isAskingVersion = waiting != null;
+                    }
+                    if (waiting != null) {
+                        Futures.ignore(askVersion(waiting));
+                    }
+                    if (error == null) {
+                        version.complete(number);
+                    } else {
+                        version.completeExceptionally(error);
+                    }
+                }));
         return version;
     }
 

@@ -74,10 +74,11 @@ public final class Router {
 
     /** Like {@link #find}, but does not trust the cache. */
     public CompletableFuture<Route> findAfresh(final Key key, final boolean isBefore) {
-        return lookUp(key).thenApply(found -> found.stream()
-                .filter(route -> has(route, key, isBefore))
-                .findFirst()
-                .orElseThrow());
+        return lookUp(key)
+                .thenApply(found -> found.stream()
+                        .filter(route -> has(route, key, isBefore))
+                        .findFirst()
+                        .orElseThrow());
     }
 
     private static boolean has(final Route route, final Key key, final boolean isBefore) {

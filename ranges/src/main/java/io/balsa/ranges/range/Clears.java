@@ -53,9 +53,11 @@ record Clears(List<Clear> list, List<Span> emptied) {
 
     byte[] encode() {
         return new Out()
-                .list(list, (out, clear) -> out.span(clear.span)
-                        .number(clear.decision.version())
-                        .number(clear.decision.keepBelow()))
+                .list(
+                        list,
+                        (out, clear) -> out.span(clear.span)
+                                .number(clear.decision.version())
+                                .number(clear.decision.keepBelow()))
                 .list(emptied, Out::span)
                 .toBytes();
     }

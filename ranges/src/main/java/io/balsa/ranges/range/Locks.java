@@ -333,8 +333,10 @@ public final class Locks {
             return;
         }
         final Footprint footprint = held.lock().footprint();
-        forChangedKeys(footprint, key -> writers.computeIfAbsent(key, any -> new TreeSet<>(Held.IN_TURN))
-                .add(held));
+        forChangedKeys(
+                footprint,
+                key -> writers.computeIfAbsent(key, any -> new TreeSet<>(Held.IN_TURN))
+                        .add(held));
         writerCount += footprint.writes().size() + footprint.adds().size();
         for (final Span span : footprint.reads().list()) {
             if (!span.isPoint() || !footprint.writes().containsKey(span.from())) {

@@ -120,21 +120,20 @@ public final class Range {
                 || head.hasFormatTwo());
         knowsThree = command.version() >= Format.THIRD_COMMAND_VERSION;
         in.require(operation != RangeOperation.RESTORE || knowsThree);
-        final Out answer =
-                switch (operation) {
-                    case PREPARE -> prepare(batch, in);
-                    case PREPARE_MORE -> head.hasFormatTwo() ? prepare(batch, in) : Out.of(Status.REFUSED);
-                    case FINISH -> finish(batch, in);
-                    case DROP_CLAIM -> dropClaim(batch, in.id(), in.id());
-                    case SWEEP -> sweep(batch, in.number(), head.hasFormatThree() && in.hasMore() && in.flag());
-                    case CLEAR_STEP -> deleteCleared(batch, knowsThree ? in.numberOr(0) : 0);
-                    case SPLIT -> store(batch, Reshaping.split(batch, head, versions, locks, Change.read(in)));
-                    case FREEZE -> freeze(batch, Change.read(in), formatOfLeft(in));
-                    case ABSORB -> store(batch, Reshaping.absorb(batch, head, versions, Change.read(in), in.bytes()));
-                    case IDENTIFY -> store(batch, head.identified(in.number()));
-                    case RESTORE -> markRestore(batch, in.span(), in.flag());
-                    default -> throw new CommandRejectedException("a query of the range store was sent as a command");
-                };
+        final Out answer = switch (operation) {
+            case PREPARE -> prepare(batch, in);
+            case PREPARE_MORE -> head.hasFormatTwo() ? prepare(batch, in) : Out.of(Status.REFUSED);
+            case FINISH -> finish(batch, in);
+            case DROP_CLAIM -> dropClaim(batch, in.id(), in.id());
+            case SWEEP -> sweep(batch, in.number(), head.hasFormatThree() && in.hasMore() && in.flag());
+            case CLEAR_STEP -> deleteCleared(batch, knowsThree ? in.numberOr(0) : 0);
+            case SPLIT -> store(batch, Reshaping.split(batch, head, versions, locks, Change.read(in)));
+            case FREEZE -> freeze(batch, Change.read(in), formatOfLeft(in));
+            case ABSORB -> store(batch, Reshaping.absorb(batch, head, versions, Change.read(in), in.bytes()));
+            case IDENTIFY -> store(batch, head.identified(in.number()));
+            case RESTORE -> markRestore(batch, in.span(), in.flag());
+            default -> throw new CommandRejectedException("a query of the range store was sent as a command");
+        };
         if (knowsThree && !head.hasFormatThree() && !hasClears() && !head.isFrozen()) {
             versions.onFormatThree(batch);
             store(batch, head.inFormatThree());

@@ -107,8 +107,9 @@ final class Horizon {
         out.number(oldestAttempt)
                 .number(clusterTimeMs)
                 .number(nowMs)
-                .list(versionAt.entrySet(), (to, mark) -> to.number(mark.getKey())
-                        .number(mark.getValue()))
+                .list(
+                        versionAt.entrySet(),
+                        (to, mark) -> to.number(mark.getKey()).number(mark.getValue()))
                 .list(pins.values(), (to, held) -> to.id(held.pin.id()).number(held.expiryMs));
     }
 

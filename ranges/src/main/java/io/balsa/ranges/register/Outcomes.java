@@ -115,9 +115,11 @@ final class Outcomes {
                 .number(forgottenBelow)
                 .list(forbidden, Out::id)
                 .list(unfinished.values(), (to, commit) -> commit.writeTo(to))
-                .list(results.entrySet(), (to, result) -> to.id(result.getKey())
-                        .number(result.getValue().version)
-                        .number(result.getValue().expiryMs));
+                .list(
+                        results.entrySet(),
+                        (to, result) -> to.id(result.getKey())
+                                .number(result.getValue().version)
+                                .number(result.getValue().expiryMs));
     }
 
     static Outcomes read(final In in) {

@@ -64,13 +64,18 @@ public final class StoreMetrics {
     public List<Metric> all(final long splitBytes) {
         return List.of(
                 sum("led", "Ranges that this host leads.", range -> 1),
-                sum("live_bytes", "Keys and current values in the led ranges.", range -> range.head()
-                        .liveBytes()),
-                sum("old_bytes", "Old versions in the led ranges, not yet deleted.", range -> range.head()
-                        .oldBytes()),
-                sum("locks", "Locks of transactions in the led ranges.", range -> range.locks()
-                        .locks()
-                        .size()),
+                sum(
+                        "live_bytes",
+                        "Keys and current values in the led ranges.",
+                        range -> range.head().liveBytes()),
+                sum(
+                        "old_bytes",
+                        "Old versions in the led ranges, not yet deleted.",
+                        range -> range.head().oldBytes()),
+                sum(
+                        "locks",
+                        "Locks of transactions in the led ranges.",
+                        range -> range.locks().locks().size()),
                 gauge(
                         "largest_bytes",
                         "Keys and current values in the largest led range.",

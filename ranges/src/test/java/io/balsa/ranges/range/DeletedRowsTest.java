@@ -114,8 +114,10 @@ class DeletedRowsTest {
             if (restarts) {
                 range.range.reload(range.rows);
             }
-            range.commit(++version, footprint -> random.ints(count, from, until)
-                    .forEach(number -> footprint.put(key(number), random.nextBoolean() ? new byte[1] : null)));
+            range.commit(
+                    ++version,
+                    footprint -> random.ints(count, from, until)
+                            .forEach(number -> footprint.put(key(number), random.nextBoolean() ? new byte[1] : null)));
         }
 
         /** The next commits may meet a sweep that is under way. */

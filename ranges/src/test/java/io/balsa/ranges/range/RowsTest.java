@@ -319,9 +319,9 @@ class RowsTest {
         }
         commit(2L * KEYS, footprint -> IntStream.range(0, 1_000).forEach(i -> footprint.put(key(i), null)));
 
-        assertThat(movesOf(
-                        () -> assertThat(read(outbox, false, 9, 2L * KEYS - 2).entries())
-                                .hasSize(1)))
+        assertThat(movesOf(() -> assertThat(
+                                read(outbox, false, 9, 2L * KEYS - 2).entries())
+                        .hasSize(1)))
                 .isLessThan(5);
     }
 

@@ -175,8 +175,9 @@ final class HostsRun implements SimHosts {
             programs.add(SimulatedGroups.start(cluster, programs.size() + 1, groups -> {
                 final Keeper keeper = new Keeper(
                         groups, new KeeperHost(machine.nodeId()), new KeeperRules(SPLIT_BYTES, 80, SECOND_NS));
-                Futures.ignore(Futures.repeat(
-                        () -> groups.pause(Keeper.TICK_NS).thenRun(keeper::tick).handle((none, error) -> {
+                Futures.ignore(Futures.repeat(() -> groups.pause(Keeper.TICK_NS)
+                        .thenRun(keeper::tick)
+                        .handle((none, error) -> {
                             overseer.judge.require(error == null, Invariant.SOUND, () -> "a keeper throws " + error);
                             return true;
                         })));

@@ -188,8 +188,9 @@ final class ModelRun {
             program.faultFactor = 10;
             final Keeper keeper =
                     new Keeper(program, new Host(number), new KeeperRules(splitBytes, 150, 1_000 * MILLI_NS));
-            Futures.ignore(Futures.repeat(
-                    () -> program.pause(Keeper.TICK_NS).thenRun(keeper::tick).handle((none, error) -> {
+            Futures.ignore(Futures.repeat(() -> program.pause(Keeper.TICK_NS)
+                    .thenRun(keeper::tick)
+                    .handle((none, error) -> {
                         overseer.judge.require(error == null, Invariant.SOUND, () -> "a keeper throws " + error);
                         return true;
                     })));

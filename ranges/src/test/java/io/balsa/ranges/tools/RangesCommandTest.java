@@ -171,7 +171,8 @@ class RangesCommandTest {
     void shouldHaveItsSettingsOnItsPage() throws IOException {
         final String page = Files.readString(Path.of("../docs/build/ranges.md"));
 
-        RangeSettings.DEFAULTS.toProperties().forEach((key, value) -> assertThat(page)
-                .contains("| `" + key + "` | " + value + " |"));
+        RangeSettings.DEFAULTS
+                .toProperties()
+                .forEach((key, value) -> assertThat(page).contains("| `" + key + "` | " + value + " |"));
     }
 }

@@ -101,13 +101,12 @@ public final class OperatorRequests {
         }
         for (int i = 0; i < change.operationCount(); i++) {
             final int nodeId = change.nodeId(i);
-            final boolean isMade =
-                    switch (change.operation(i)) {
-                        case ADD_VOTER -> next.isVoter(nodeId);
-                        case ADD_WITNESS -> next.isWitness(nodeId);
-                        case REMOVE -> !next.contains(nodeId);
-                        default -> next.contains(nodeId);
-                    };
+            final boolean isMade = switch (change.operation(i)) {
+                case ADD_VOTER -> next.isVoter(nodeId);
+                case ADD_WITNESS -> next.isWitness(nodeId);
+                case REMOVE -> !next.contains(nodeId);
+                default -> next.contains(nodeId);
+            };
             if (!isMade && isLast(change, i)) {
                 find("is told that the members have changed, which they have not: operation=" + change.operation(i)
                         + ", nodeId=" + nodeId + ", " + next);

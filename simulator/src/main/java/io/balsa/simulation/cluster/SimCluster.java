@@ -106,8 +106,11 @@ public final class SimCluster {
                 nodeCount,
                 load.queueBytes());
         operator = new SimOperator(scheduler, clientNetwork, settings);
-        requests = new OperatorRequests(scheduler, checkers.electionSafety(), trace, node -> machines.stream()
-                .anyMatch(machine -> machine.node() == node));
+        requests = new OperatorRequests(
+                scheduler,
+                checkers.electionSafety(),
+                trace,
+                node -> machines.stream().anyMatch(machine -> machine.node() == node));
         actingLeader = new ActingLeaderChecker(scheduler, nodeCount);
         history = new History(scheduler, checkers.exactlyOnce());
         // A wrong state may be gone after a few cycles. Checks after every cycle make a run take 1.5 times as long.
@@ -146,8 +149,9 @@ public final class SimCluster {
     public void beginUpgrade() {
         final SimRandom random = random("upgrade", 0);
         settings.builds().release();
-        machines.stream().filter(machine -> random.happens(0.5)).forEach(machine -> settings.builds()
-                .upgrade(machine.nodeId()));
+        machines.stream()
+                .filter(machine -> random.happens(0.5))
+                .forEach(machine -> settings.builds().upgrade(machine.nodeId()));
     }
 
     /** Starts the cluster with only some of the nodes. The others become members when they are added. */

@@ -37,28 +37,26 @@ public record Fault(
         final boolean aimedCrash = kind == FaultKind.CRASH && moment != Moment.NONE;
         final long lagNs = aimedCrash && random.happens(0.5) ? random.exponential(LAG_NS) : 0;
         final long drawnNs = random.exponential(aimedCrash && random.happens(0.5) ? SHORT_NS : LONG_NS);
-        final long durationNs =
-                switch (kind) {
-                    case CLOG -> Math.min(LONGEST_CLOG_NS, drawnNs);
-                    case CLIENT_DEAF -> LEAST_SILENCE_NS + drawnNs;
-                    default -> drawnNs;
-                };
-        final long parameter =
-                switch (kind) {
-                    case DROP, REPEAT, REORDER -> random.between(5, 300);
-                    case DELAY -> random.between(500, 100_000);
-                    case MOVE, ROLLING_RESTART -> random.between(0, 1_000_000);
-                    case PARTITION -> random.between(1, (1L << nodeCount) - 2);
-                    // In half of the cases, all clients stay connected.
-                    case ISOLATE -> random.between(0, 1 << 20) & (random.happens(0.5) ? -1 : ~0xFF);
-                    // The rejected client must be one of them.
-                    case CLIENT_DEAF -> moment == Moment.REFUSED ? ALL : random.between(0, 1 << 20);
-                    case CRASH_IN_OPERATION -> random.between(1, 12);
-                    case SLOW_NODE, SLOW_SYNC -> random.between(5, 500);
-                    case CLOCK_DRIFT -> random.between(30, 300);
-                    case DISK_FULL -> random.between(0, 20_000);
-                    default -> random.between(0, 1 << 20);
-                };
+        final long durationNs = switch (kind) {
+            case CLOG -> Math.min(LONGEST_CLOG_NS, drawnNs);
+            case CLIENT_DEAF -> LEAST_SILENCE_NS + drawnNs;
+            default -> drawnNs;
+        };
+        final long parameter = switch (kind) {
+            case DROP, REPEAT, REORDER -> random.between(5, 300);
+            case DELAY -> random.between(500, 100_000);
+            case MOVE, ROLLING_RESTART -> random.between(0, 1_000_000);
+            case PARTITION -> random.between(1, (1L << nodeCount) - 2);
+            // In half of the cases, all clients stay connected.
+            case ISOLATE -> random.between(0, 1 << 20) & (random.happens(0.5) ? -1 : ~0xFF);
+            // The rejected client must be one of them.
+            case CLIENT_DEAF -> moment == Moment.REFUSED ? ALL : random.between(0, 1 << 20);
+            case CRASH_IN_OPERATION -> random.between(1, 12);
+            case SLOW_NODE, SLOW_SYNC -> random.between(5, 500);
+            case CLOCK_DRIFT -> random.between(30, 300);
+            case DISK_FULL -> random.between(0, 20_000);
+            default -> random.between(0, 1 << 20);
+        };
         return new Fault(kind, moment, atNs, lagNs, node, other, durationNs, parameter);
     }
 

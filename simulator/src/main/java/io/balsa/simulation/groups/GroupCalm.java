@@ -55,11 +55,14 @@ final class GroupCalm {
 
     private void awaitRest() {
         await(AGREES, this::disagreement);
-        await(RESTS, () -> groups.alive().stream()
-                .filter(group -> cluster.scheduler().nowNs() - group.checkers().lastMessageNs() < SILENCE_NS)
-                .findFirst()
-                .map(group -> "group=" + group.id() + " still sends messages: " + group.replicas())
-                .orElseGet(this::disagreement));
+        await(
+                RESTS,
+                () -> groups.alive().stream()
+                        .filter(group ->
+                                cluster.scheduler().nowNs() - group.checkers().lastMessageNs() < SILENCE_NS)
+                        .findFirst()
+                        .map(group -> "group=" + group.id() + " still sends messages: " + group.replicas())
+                        .orElseGet(this::disagreement));
     }
 
     private @Nullable String disagreement() {

@@ -41,8 +41,10 @@ public final class AddressChecker {
     public void awaitAddresses() {
         await("a node cannot join", () -> addresses.hasJoined(cluster.settings().nodeCount()));
         await("the members do not know each other's addresses", () -> doAllKnowEachOther(0));
-        await("two nodes do not connect", () -> cluster.machines().stream()
-                .allMatch(one -> cluster.machines().stream().allMatch(other -> isConnectedIfDue(one, other))));
+        await(
+                "two nodes do not connect",
+                () -> cluster.machines().stream()
+                        .allMatch(one -> cluster.machines().stream().allMatch(other -> isConnectedIfDue(one, other))));
     }
 
     /** Cuts the power of all nodes, and starts them without the anchor. Called when the members agree. */

@@ -253,8 +253,9 @@ public final class FaultInjector {
                 final int fromId = isFromNode ? fault.node() : peerId;
                 final int toId = isFromNode ? peerId : fault.node();
                 cluster.network().clog(fromId, toId, true);
-                lasting.later(fault.durationNs() / (1 + (fault.parameter() >> peerId) % 4), () -> cluster.network()
-                        .clog(fromId, toId, false));
+                lasting.later(
+                        fault.durationNs() / (1 + (fault.parameter() >> peerId) % 4),
+                        () -> cluster.network().clog(fromId, toId, false));
             }
         }
     }
@@ -458,8 +459,9 @@ public final class FaultInjector {
     private void move(final Fault fault) {
         cluster.settings().move(fault.node());
         // Until then, clients find the node only if another node tells them its address.
-        lasting.later(fault.durationNs() + fault.parameter() * MICRO_NS, () -> cluster.clients()
-                .forEach(SimClient::restart));
+        lasting.later(
+                fault.durationNs() + fault.parameter() * MICRO_NS,
+                () -> cluster.clients().forEach(SimClient::restart));
         // The remaining nodes are restarted when the calm starts. Otherwise, they would never find the node.
         restartInTurn(fault, lasting::later);
     }

@@ -28,12 +28,11 @@ final class FaultText {
         if (cluster.trace() == RunTrace.NONE) {
             return;
         }
-        final String kind =
-                switch (fault.kind()) {
-                    case PARTITION, ISOLATE -> "heal";
-                    case PAUSE -> "resume";
-                    default -> kind(fault.kind());
-                };
+        final String kind = switch (fault.kind()) {
+            case PARTITION, ISOLATE -> "heal";
+            case PAUSE -> "resume";
+            default -> kind(fault.kind());
+        };
         tell(
                 cluster,
                 fault,

@@ -189,15 +189,14 @@ public final class LinearizabilityChecker {
 
         private boolean mayComeNext(final int index) {
             final Operation operation = operations[index];
-            final boolean fits =
-                    switch (operation.kind()) {
-                        case READ -> operation.result() == value;
-                        case WRITE -> true;
-                        case SWAP ->
-                            operation.allows(value == operation.expected() ? 1 : 0)
-                                    || (isOverwrittenBefore(operation)
-                                            && unseen.mayReplace(value, usedWrites, firstAnswerNs()));
-                    };
+            final boolean fits = switch (operation.kind()) {
+                case READ -> operation.result() == value;
+                case WRITE -> true;
+                case SWAP ->
+                    operation.allows(value == operation.expected() ? 1 : 0)
+                            || (isOverwrittenBefore(operation)
+                                    && unseen.mayReplace(value, usedWrites, firstAnswerNs()));
+            };
             if (!fits || (valueAfter(operation) != value && readsLeft.get(value) > 0)) {
                 return false;
             }

@@ -63,10 +63,13 @@ public final class FleetRun {
         groups = this.hosts * GROUPS_PER_HOST;
         zones = seed % 2 == 0 ? 0 : VOTERS;
         random = SimRandom.of(seed, "fleet", 0);
-        cluster = new ScaleCluster(seed, this.hosts, (id, settings) -> settings.adminUsers("*")
-                .set(NodeSetting.ZONE, zoneOf(id))
-                .set(NodeSetting.PLACEMENT, 1)
-                .set(NodeSetting.PLACEMENT_REPLACE_MS, REPLACE_MS));
+        cluster = new ScaleCluster(
+                seed,
+                this.hosts,
+                (id, settings) -> settings.adminUsers("*")
+                        .set(NodeSetting.ZONE, zoneOf(id))
+                        .set(NodeSetting.PLACEMENT, 1)
+                        .set(NodeSetting.PLACEMENT_REPLACE_MS, REPLACE_MS));
     }
 
     private int zoneOf(final int hostId) {

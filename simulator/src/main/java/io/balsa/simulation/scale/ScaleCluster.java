@@ -265,13 +265,15 @@ final class ScaleCluster {
     }
 
     int awaitLeaders() {
-        return await("every group finds a leader", () -> IntStream.range(0, groups.size())
-                .allMatch(id -> leaderOf(id) != 0));
+        return await(
+                "every group finds a leader",
+                () -> IntStream.range(0, groups.size()).allMatch(id -> leaderOf(id) != 0));
     }
 
     void awaitConnections() {
-        await("all hosts connect", () -> hosts.values().stream()
-                .allMatch(host -> host.connections() == hosts.size() - 1));
+        await(
+                "all hosts connect",
+                () -> hosts.values().stream().allMatch(host -> host.connections() == hosts.size() - 1));
     }
 
     private int await(final String property, final BooleanSupplier holds) {

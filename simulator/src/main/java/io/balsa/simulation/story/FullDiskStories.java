@@ -55,11 +55,14 @@ final class FullDiskStories {
         cluster.await("node 1 steps down", () -> !full.isLeader());
         cluster.await("node 1 leads again", full::isLeader);
 
-        IntStream.rangeClosed(2, StoryCluster.SIZE).forEach(from -> IntStream.rangeClosed(2, StoryCluster.SIZE)
-                .forEach(to -> cluster.network().hold(from, to, false)));
+        IntStream.rangeClosed(2, StoryCluster.SIZE)
+                .forEach(from -> IntStream.rangeClosed(2, StoryCluster.SIZE)
+                        .forEach(to -> cluster.network().hold(from, to, false)));
 
-        cluster.await("a node with room leads", () -> IntStream.rangeClosed(2, StoryCluster.SIZE)
-                .anyMatch(id -> cluster.node(id).isLeader()));
+        cluster.await(
+                "a node with room leads",
+                () -> IntStream.rangeClosed(2, StoryCluster.SIZE)
+                        .anyMatch(id -> cluster.node(id).isLeader()));
     }
 
     /** The other nodes cannot reach each other, so each transfer only interrupts queries. The full leader must ask less often. */

@@ -178,7 +178,9 @@ final class LastCopyStory {
         }
         exchange(newest, false);
         kept.start();
-        cluster.await("all nodes continue the first history", () -> IntStream.rangeClosed(1, KEPT)
-                .allMatch(id -> cluster.node(id).running().appliedIndex() > index));
+        cluster.await(
+                "all nodes continue the first history",
+                () -> IntStream.rangeClosed(1, KEPT)
+                        .allMatch(id -> cluster.node(id).running().appliedIndex() > index));
     }
 }

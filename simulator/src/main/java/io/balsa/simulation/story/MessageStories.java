@@ -38,9 +38,12 @@ final class MessageStories {
         cluster.elect(1, 2, 3);
         cluster.commit(1, cluster.random().between(1, 20), 2, 3);
 
-        alterOnce(cluster, HeartbeatEncoder.TEMPLATE_ID, message -> new HeartbeatEncoder()
-                .wrap(message, PeerMessage.BLOCK_OFFSET)
-                .term(Long.MAX_VALUE));
+        alterOnce(
+                cluster,
+                HeartbeatEncoder.TEMPLATE_ID,
+                message -> new HeartbeatEncoder()
+                        .wrap(message, PeerMessage.BLOCK_OFFSET)
+                        .term(Long.MAX_VALUE));
         cluster.pass(TAKEOVER_MS);
 
         cluster.elect(2, 1, 3);
@@ -50,9 +53,12 @@ final class MessageStories {
 
     /** A member with a bug reports that another one once had the highest index there is. The next election needs the vote of that node. */
     static void rememberedIndexIsAbsurd(final StoryCluster cluster) {
-        alterOnce(cluster, IndexReportEncoder.TEMPLATE_ID, message -> new IndexReportEncoder()
-                .wrap(message, PeerMessage.BLOCK_OFFSET)
-                .rememberedIndex(Long.MAX_VALUE));
+        alterOnce(
+                cluster,
+                IndexReportEncoder.TEMPLATE_ID,
+                message -> new IndexReportEncoder()
+                        .wrap(message, PeerMessage.BLOCK_OFFSET)
+                        .rememberedIndex(Long.MAX_VALUE));
         cluster.start(1, 2, 3);
 
         cluster.elect(1, 2, 3);
@@ -172,8 +178,9 @@ final class MessageStories {
         slow.stop();
 
         cluster.connectOnly(2, 3, 4);
-        cluster.await("node 2 has its votes", () -> IntStream.of(3, 4)
-                .allMatch(id -> cluster.node(id).raft().votedFor() == 2));
+        cluster.await(
+                "node 2 has its votes",
+                () -> IntStream.of(3, 4).allMatch(id -> cluster.node(id).raft().votedFor() == 2));
         IntStream.of(3, 4).forEach(id -> cluster.network().hold(2, id, true));
         cluster.await("node 2 leads", former::isLeader);
         former.pause(Part.DUTY_CYCLE);

@@ -244,8 +244,9 @@ final class Stories {
         cluster.node(1).stop();
 
         cluster.connectOnly(2, 3, 4);
-        cluster.await("node 2 has its votes", () -> IntStream.of(3, 4)
-                .allMatch(id -> cluster.node(id).raft().votedFor() == 2));
+        cluster.await(
+                "node 2 has its votes",
+                () -> IntStream.of(3, 4).allMatch(id -> cluster.node(id).raft().votedFor() == 2));
         IntStream.of(3, 4).forEach(id -> cluster.network().hold(2, id, true));
         cluster.await("node 2 leads", replaced::isLeader);
         replaced.pause(Part.DUTY_CYCLE);

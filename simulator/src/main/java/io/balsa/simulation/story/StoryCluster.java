@@ -174,8 +174,10 @@ final class StoryCluster {
     void commit(final int leaderId, final long count, final int... followerIds) {
         append(leaderId, count);
         final long index = node(leaderId).raft().lastIndex();
-        await("all entries are applied", () -> IntStream.concat(IntStream.of(leaderId), IntStream.of(followerIds))
-                .allMatch(nodeId -> node(nodeId).running().appliedIndex() >= index));
+        await(
+                "all entries are applied",
+                () -> IntStream.concat(IntStream.of(leaderId), IntStream.of(followerIds))
+                        .allMatch(nodeId -> node(nodeId).running().appliedIndex() >= index));
     }
 
     /** Lets time pass until a condition holds. */

@@ -80,14 +80,15 @@ class ConditionsTest {
     /** The fronts take turns, so that each meets every service with all clients, and with all commits. */
     static Stream<Arguments> cells() {
         return Stream.of(Commits.values())
-                .flatMap(commits -> Stream.of(Service.values()).flatMap(service -> Stream.of(Clients.values())
-                        .map(clients -> Arguments.of(
-                                Front.values()[
-                                        (commits.ordinal() + service.ordinal() + clients.ordinal())
-                                                % Front.values().length],
-                                commits,
-                                service,
-                                clients))));
+                .flatMap(commits -> Stream.of(Service.values())
+                        .flatMap(service -> Stream.of(Clients.values())
+                                .map(clients -> Arguments.of(
+                                        Front.values()[
+                                                (commits.ordinal() + service.ordinal() + clients.ordinal())
+                                                        % Front.values().length],
+                                        commits,
+                                        service,
+                                        clients))));
     }
 
     @Thorough

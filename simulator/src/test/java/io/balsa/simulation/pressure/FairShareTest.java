@@ -252,8 +252,10 @@ class FairShareTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldCountNoLearnerAndNoWitnessAsASuccessor(final boolean isWitness) {
-        cluster = new LoadedCluster(Front.NODE, (config, nodeId) -> config.firstMembers(1, 2)
-                .set(NodeSetting.WITNESS, isWitness && nodeId == 3 ? 1 : 0));
+        cluster = new LoadedCluster(
+                Front.NODE,
+                (config, nodeId) ->
+                        config.firstMembers(1, 2).set(NodeSetting.WITNESS, isWitness && nodeId == 3 ? 1 : 0));
         final var added = cluster.leader()
                 .replica()
                 .replica()

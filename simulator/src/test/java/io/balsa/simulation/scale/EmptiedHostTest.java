@@ -64,8 +64,9 @@ class EmptiedHostTest {
     }
 
     private Stream<RaftStatus> replicasOn(final int hostId) {
-        return IntStream.range(0, GROUPS).mapToObj(id -> Objects.requireNonNull(
-                        cluster.host(hostId).agents().replica(id))
-                .raft());
+        return IntStream.range(0, GROUPS)
+                .mapToObj(id -> Objects.requireNonNull(
+                                cluster.host(hostId).agents().replica(id))
+                        .raft());
     }
 }

@@ -43,10 +43,12 @@ class FindingGroupsTest {
     private void findAmong(final int hosts) {
         start(hosts);
         assertThat(messagesOf("a group", () -> command(0))).isLessThan(25);
-        assertThat(messagesOf("no group", () -> assertThatThrownBy(() -> command(NOWHERE))
-                        .cause()
-                        .isInstanceOf(UnknownGroupException.class)
-                        .hasMessageStartingWith("no host has the group")))
+        assertThat(messagesOf(
+                        "no group",
+                        () -> assertThatThrownBy(() -> command(NOWHERE))
+                                .cause()
+                                .isInstanceOf(UnknownGroupException.class)
+                                .hasMessageStartingWith("no host has the group")))
                 .isLessThan(30);
 
         cluster.create(5);

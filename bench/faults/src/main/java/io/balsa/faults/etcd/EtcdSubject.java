@@ -180,11 +180,13 @@ public final class EtcdSubject implements Subject {
     @Override
     public void finish() {
         final Map<String, Long> before = counts();
-        Patience.await("a lease ends, and the lock is used", () -> counts().entrySet().stream()
-                .filter(count -> count.getValue().equals(before.get(count.getKey())))
-                .map(count -> "no further " + count.getKey())
-                .findFirst()
-                .orElse(""));
+        Patience.await(
+                "a lease ends, and the lock is used",
+                () -> counts().entrySet().stream()
+                        .filter(count -> count.getValue().equals(before.get(count.getKey())))
+                        .map(count -> "no further " + count.getKey())
+                        .findFirst()
+                        .orElse(""));
         isWorking = false;
         callers.forEach(CompletableFuture::join);
         Patience.await("a last put succeeds", () -> attempt(work::putLast));

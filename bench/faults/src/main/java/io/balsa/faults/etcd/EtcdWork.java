@@ -225,8 +225,12 @@ final class EtcdWork {
                         .setKey(copyFromUtf8(prefix))
                         .setRangeEnd(copyFromUtf8(prefix + "~"))
                         .build());
-        history.add("read", startNs, answer.getHeader().getRevision(), false, (before, after) -> answer.getKvsList()
-                .equals(after.under(prefix)));
+        history.add(
+                "read",
+                startNs,
+                answer.getHeader().getRevision(),
+                false,
+                (before, after) -> answer.getKvsList().equals(after.under(prefix)));
         return answer.getKvsList();
     }
 

@@ -22,12 +22,11 @@ public final class ClientProgram {
                 final Caller caller = new Caller(
                         store, Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]) + i, System.out::println);
                 final BankWork bank = new BankWork(caller);
-                final Runnable work =
-                        switch (i) {
-                            case 0 -> () -> bank.auditSlowly(end);
-                            case 1, 2 -> bank::callOnce;
-                            default -> new ListWork(caller, Long.parseLong(arguments[3]))::callOnce;
-                        };
+                final Runnable work = switch (i) {
+                    case 0 -> () -> bank.auditSlowly(end);
+                    case 1, 2 -> bank::callOnce;
+                    default -> new ListWork(caller, Long.parseLong(arguments[3]))::callOnce;
+                };
                 threads.add(Background.run(() -> {
                     while (!end.isDone()) {
                         work.run();

@@ -70,11 +70,13 @@ public final class HostsSubject extends RegisterSubject implements GroupSubject 
 
     /** Creates the first groups on all hosts except the last one, and starts the callers. */
     void beginCalls() {
-        Patience.insist("the groups are created", () -> operator.admin()
-                .create(
-                        0,
-                        RangeMachine.FIRST_GROUPS,
-                        IntStream.range(1, site.servers().size()).toArray()));
+        Patience.insist(
+                "the groups are created",
+                () -> operator.admin()
+                        .create(
+                                0,
+                                RangeMachine.FIRST_GROUPS,
+                                IntStream.range(1, site.servers().size()).toArray()));
         work.add(splitter);
         work.add(new HostClient(clientConfig));
     }

@@ -51,13 +51,12 @@ final class RudeClient implements AutoCloseable {
 
     /** Returns requests, of which the last one may be incomplete. */
     private ByteBuffer requests() {
-        final byte[] requests =
-                switch (random.below(4)) {
-                    case 0 -> ForeignFrames.pings(REQUESTS);
-                    case 1 -> ForeignFrames.statusRequests(REQUESTS);
-                    case 2 -> ForeignFrames.sessionOpen(1);
-                    default -> ForeignFrames.beginningOf(random.below(LONGEST_FRAME_BYTES));
-                };
+        final byte[] requests = switch (random.below(4)) {
+            case 0 -> ForeignFrames.pings(REQUESTS);
+            case 1 -> ForeignFrames.statusRequests(REQUESTS);
+            case 2 -> ForeignFrames.sessionOpen(1);
+            default -> ForeignFrames.beginningOf(random.below(LONGEST_FRAME_BYTES));
+        };
         return ByteBuffer.wrap(requests, 0, 1 + random.below(requests.length));
     }
 

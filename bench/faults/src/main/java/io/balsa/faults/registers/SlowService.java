@@ -59,31 +59,29 @@ record SlowService(StateMachine machine) implements InvocationHandler {
 
     @Override
     public @Nullable Object invoke(final Object proxy, final Method method, final Object[] arguments) throws Throwable {
-        final boolean isAnswered =
-                switch (method.getName()) {
-                    case "apply" -> {
-                        final CommittedCommand command = (CommittedCommand) arguments[0];
-                        yield serve(
-                                command.buffer(), command.offset(), command.length(), (ResponseWriter) arguments[1]);
-                    }
-                    case "query" -> {
-                        // The name of a user may come first.
-                        final int at = arguments.length - 4;
-                        yield serve(
-                                (DirectBuffer) arguments[at],
-                                (Integer) arguments[at + 1],
-                                (Integer) arguments[at + 2],
-                                (ResponseWriter) arguments[at + 3]);
-                    }
-                    case "writeBatch" -> {
-                        final byte[] record =
-                                compress((DirectBuffer) arguments[1], (Integer) arguments[2], (Integer) arguments[3]);
-                        ((DiskStateMachine) machine)
-                                .writeBatch((Long) arguments[0], new UnsafeBuffer(record), 0, record.length);
-                        yield true;
-                    }
-                    default -> false;
-                };
+        final boolean isAnswered = switch (method.getName()) {
+            case "apply" -> {
+                final CommittedCommand command = (CommittedCommand) arguments[0];
+                yield serve(command.buffer(), command.offset(), command.length(), (ResponseWriter) arguments[1]);
+            }
+            case "query" -> {
+                // The name of a user may come first.
+                final int at = arguments.length - 4;
+                yield serve(
+                        (DirectBuffer) arguments[at],
+                        (Integer) arguments[at + 1],
+                        (Integer) arguments[at + 2],
+                        (ResponseWriter) arguments[at + 3]);
+            }
+            case "writeBatch" -> {
+                final byte[] record =
+                        compress((DirectBuffer) arguments[1], (Integer) arguments[2], (Integer) arguments[3]);
+                ((DiskStateMachine) machine)
+                        .writeBatch((Long) arguments[0], new UnsafeBuffer(record), 0, record.length);
+                yield true;
+            }
+            default -> false;
+        };
         try {
             final Object result = isAnswered ? null : method.invoke(machine, arguments);
             return method.getName().equals("readRecord") && result instanceof byte[] record ? expand(record) : result;

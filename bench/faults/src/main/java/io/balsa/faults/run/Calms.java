@@ -126,8 +126,9 @@ final class Calms implements AutoCloseable {
                     server.id(),
                     use.peakMemoryBytes() >> 20,
                     use.throttledNs() / 1e9));
-            server.container().gaps().forEach(gap -> text.append("\nNOT ENFORCED      ")
-                    .append(gap));
+            server.container()
+                    .gaps()
+                    .forEach(gap -> text.append("\nNOT ENFORCED      ").append(gap));
         }
         return text.toString();
     }

@@ -13,9 +13,11 @@ public final class ServerMain {
     private ServerMain() {}
 
     public static void main(final String[] arguments) throws ReflectiveOperationException {
-        Background.start("clock", () -> new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-                .lines()
-                .forEach(line -> System.out.println(CLOCK + System.currentTimeMillis())));
+        Background.start(
+                "clock",
+                () -> new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                        .lines()
+                        .forEach(line -> System.out.println(CLOCK + System.currentTimeMillis())));
         Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, (Object)
                 Arrays.copyOfRange(arguments, 1, arguments.length));
     }

@@ -13,14 +13,15 @@ final class CollectionCharts {
     /** Returns one chart for each measured collection, also for one that has failed. */
     static List<Chart> of(final PeerFigures figures) {
         final List<Chart> charts = new ArrayList<>();
-        figures.titles().forEach((system, title) -> figures.loads().stream()
-                .flatMap(load -> figures.of(system, load).stream())
-                .forEach(round -> {
-                    final CollectionCourse course = round.collection();
-                    if (course != null && !course.intervals().isEmpty()) {
-                        charts.add(chart(title + ", commands/s " + round.words(), course));
-                    }
-                }));
+        figures.titles()
+                .forEach((system, title) -> figures.loads().stream()
+                        .flatMap(load -> figures.of(system, load).stream())
+                        .forEach(round -> {
+                            final CollectionCourse course = round.collection();
+                            if (course != null && !course.intervals().isEmpty()) {
+                                charts.add(chart(title + ", commands/s " + round.words(), course));
+                            }
+                        }));
         return charts;
     }
 

@@ -81,8 +81,9 @@ final class PeerFigures {
 
     /** Returns the sentence that explains the mark, after a space; empty if no figure has it. */
     String doubt() {
-        return titles.keySet().stream().allMatch(system -> loads().stream()
-                        .allMatch(load -> mark(system, load).isEmpty()))
+        return titles.keySet().stream()
+                        .allMatch(system -> loads().stream()
+                                .allMatch(load -> mark(system, load).isEmpty()))
                 ? ""
                 : " Figures with" + Remarks.COLD
                         + " had not settled: the compiler was still working in a round, or its time is unknown.";

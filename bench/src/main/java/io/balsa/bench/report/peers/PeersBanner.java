@@ -45,10 +45,12 @@ final class PeersBanner {
 
     /** Lists the systems that were not measured completely; empty if there are none. */
     static String failures(final PeersRecord run) {
-        final Stream<String> collections = run.trials().stream().flatMap(trial -> trial.loads().stream()
-                .filter(figures ->
-                        (figures.collection() != null || figures.load().event() != null) && figures.failure() != null)
-                .map(figures -> trial.system() + ": " + figures.words()));
+        final Stream<String> collections = run.trials().stream()
+                .flatMap(trial -> trial.loads().stream()
+                        .filter(figures ->
+                                (figures.collection() != null || figures.load().event() != null)
+                                        && figures.failure() != null)
+                        .map(figures -> trial.system() + ": " + figures.words()));
         final List<String> lines = Stream.of(
                         run.missing().stream().map(system -> system.system() + ": " + system.reason()),
                         run.trials().stream()

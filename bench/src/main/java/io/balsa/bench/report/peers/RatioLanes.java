@@ -30,8 +30,8 @@ final class RatioLanes {
     RatioLanes(final PeerFigures figures) {
         this.figures = figures;
         final double[] ratios = figures.loads().stream()
-                .flatMapToDouble(
-                        load -> PeerMeasure.of(load).stream().flatMapToDouble(measure -> figures.peers().stream()
+                .flatMapToDouble(load -> PeerMeasure.of(load).stream()
+                        .flatMapToDouble(measure -> figures.peers().stream()
                                 .flatMapToDouble(peer -> DoubleStream.of(
                                         figures.advantage(peer, load, measure).ratios()))))
                 .toArray();

@@ -181,8 +181,9 @@ final class TrialTest {
     void shouldEndItsProcessWhenAnAdapterFailsAndLeavesAThreadRunning() throws Exception {
         register(BrokenSystem.class);
 
-        assertThat(run(BrokenSystem.NAME, 2, CLOSED)).hasSize(2).allSatisfy(trial -> assertThat(trial.failure())
-                .contains("code=1,", "broken-1.log"));
+        assertThat(run(BrokenSystem.NAME, 2, CLOSED))
+                .hasSize(2)
+                .allSatisfy(trial -> assertThat(trial.failure()).contains("code=1,", "broken-1.log"));
         assertThat(folder.resolve("trials/broken-1.log"))
                 .content()
                 .contains("NoClassDefFoundError: org/example/Client");

@@ -82,8 +82,9 @@ class ElectionReportTest {
             }
         }
 
-        assertThat(colours).hasSize(11).allSatisfy((timeouts, own) -> assertThat(own)
-                .hasSize(1));
+        assertThat(colours)
+                .hasSize(11)
+                .allSatisfy((timeouts, own) -> assertThat(own).hasSize(1));
     }
 
     @Test

@@ -137,10 +137,11 @@ class TuningPageTest {
 
         final String html = Files.readString(TuningPage.write(rejected));
 
-        assertThat(List.of(html, TuningConsole.render(rejected.read()))).allSatisfy(text -> assertThat(text)
-                .containsPattern("made CPU per command worse; do not use [^;<]*idle.spin.us=20")
-                .containsPattern("idle.spin.us.*rejected")
-                .doesNotContain("a longer search"));
+        assertThat(List.of(html, TuningConsole.render(rejected.read())))
+                .allSatisfy(text -> assertThat(text)
+                        .containsPattern("made CPU per command worse; do not use [^;<]*idle.spin.us=20")
+                        .containsPattern("idle.spin.us.*rejected")
+                        .doesNotContain("a longer search"));
         assertThat(html.substring(html.indexOf("class=\"forest factors\""), html.indexOf("<h2>Effective")))
                 .doesNotContain("IMPROVED", ">better<");
     }

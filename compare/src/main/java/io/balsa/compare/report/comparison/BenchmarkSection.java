@@ -89,10 +89,11 @@ final class BenchmarkSection {
         if (benchmark.verdicts().isEmpty()) {
             html.append("<p class=\"empty\">No verdict.</p>\n");
         }
-        failures().forEach((failure, forks) -> html.append("<p class=\"lost\">")
-                .append(Words.html(forks.size() + (forks.size() == 1 ? " fork failed: " : " forks failed: ") + failure
-                        + " (" + String.join(", ", forks) + ")"))
-                .append("</p>\n"));
+        failures()
+                .forEach((failure, forks) -> html.append("<p class=\"lost\">")
+                        .append(Words.html(forks.size() + (forks.size() == 1 ? " fork failed: " : " forks failed: ")
+                                + failure + " (" + String.join(", ", forks) + ")"))
+                        .append("</p>\n"));
     }
 
     /** Returns the failures, each with the arms and blocks in which it occurred. */

@@ -83,12 +83,11 @@ public final class ComparisonJUnit {
             reasons.add(decides ? 0 : reasons.size(), reason);
             outcome = decides ? Outcome.REGRESSED : outcome;
         }
-        final Result result =
-                switch (outcome) {
-                    case REGRESSED -> Result.FAILED;
-                    case INCONCLUSIVE, UNSTABLE -> Result.SKIPPED;
-                    case IMPROVED, EQUIVALENT -> Result.PASSED;
-                };
+        final Result result = switch (outcome) {
+            case REGRESSED -> Result.FAILED;
+            case INCONCLUSIVE, UNSTABLE -> Result.SKIPPED;
+            case IMPROVED, EQUIVALENT -> Result.PASSED;
+        };
         final String decisive = reasons.get(0);
         final int dot = row.name().indexOf('.');
         return new Case(

@@ -66,12 +66,11 @@ public final class ComparisonPage {
 
     private static String headline(final SavedComparison comparison) {
         final ComparisonRecord record = comparison.record();
-        final String kind =
-                switch (record.kind()) {
-                    case BRANCHES -> comparison.hasClusters() ? "two clusters" : "two builds";
-                    case SELF -> "a build compared with itself";
-                    case BASELINE -> "compared with saved forks of an earlier session";
-                };
+        final String kind = switch (record.kind()) {
+            case BRANCHES -> comparison.hasClusters() ? "two clusters" : "two builds";
+            case SELF -> "a build compared with itself";
+            case BASELINE -> "compared with saved forks of an earlier session";
+        };
         return Words.html(record.id() + " · " + kind + " · " + record.startedAt() + " · "
                 + Format.count(record.elapsedSeconds()) + " s · " + comparison.trials());
     }
@@ -98,12 +97,14 @@ public final class ComparisonPage {
         summary.next()
                 .forEach(line -> html.append("<li>").append(Words.html(line)).append("</li>"));
         html.append("</ul></div>\n</section>\n");
-        record.problems().forEach(problem -> html.append("<p class=\"problem\">")
-                .append(Words.html(problem))
-                .append("</p>\n"));
-        record.remarks().forEach(remark -> html.append("<p class=\"remark\">")
-                .append(Words.html(remark))
-                .append("</p>\n"));
+        record.problems()
+                .forEach(problem -> html.append("<p class=\"problem\">")
+                        .append(Words.html(problem))
+                        .append("</p>\n"));
+        record.remarks()
+                .forEach(remark -> html.append("<p class=\"remark\">")
+                        .append(Words.html(remark))
+                        .append("</p>\n"));
         return html.toString();
     }
 

@@ -30,9 +30,9 @@ final class ForestPlot {
         final double ends = largest(verdicts.stream()
                 .filter(verdict -> verdict.estimate() != null)
                 .flatMap(verdict -> ends(verdict.estimate())));
-        final double effects = largest(
-                verdicts.stream().filter(verdict -> verdict.estimate() != null).map(verdict -> verdict.estimate()
-                        .effect()));
+        final double effects = largest(verdicts.stream()
+                .filter(verdict -> verdict.estimate() != null)
+                .map(verdict -> verdict.estimate().effect()));
         final double bands =
                 largest(verdicts.stream().map(verdict -> verdict.band().change()));
         final double wanted = Math.max(LEAST_REACH, Math.max(1.5 * bands, LONGEST * effects));

@@ -151,9 +151,10 @@ public record Summary(
             next.add("Solve the problems above and compare again. Until then, the verdicts use incomplete data.");
         }
         if (comparison.hasClusters()) {
-            comparison.benchmarks().forEach(load -> LoadSection.worseStage(load)
-                    .map(comparison::brief)
-                    .ifPresent(next::add));
+            comparison
+                    .benchmarks()
+                    .forEach(load ->
+                            LoadSection.worseStage(load).map(comparison::brief).ifPresent(next::add));
         }
         if (having(record, Outcome.REGRESSED).findAny().isPresent()) {
             final boolean areCommits = !record.armA()

@@ -131,10 +131,11 @@ class ComparisonReportTest {
             final SavedComparison comparison =
                     ranIn(here.of(commits.get(0), List.of(), areJars), here.of(commits.get(1), List.of(), areJars));
 
-            assertThat(reports(comparison)).allSatisfy(text -> assertThat(text)
-                    .doesNotContain("nvironments differ", "Nothing", "ext:", "Next", "REMARK", "two commits")
-                    .doesNotContain("≠ commit", "local changes", "uncommitted")
-                    .doesNotContainPattern("unknown(?! part)"));
+            assertThat(reports(comparison))
+                    .allSatisfy(text -> assertThat(text)
+                            .doesNotContain("nvironments differ", "Nothing", "ext:", "Next", "REMARK", "two commits")
+                            .doesNotContain("≠ commit", "local changes", "uncommitted")
+                            .doesNotContainPattern("unknown(?! part)"));
         }
     }
 

@@ -117,8 +117,9 @@ class ComparisonTextTest {
         final List<String> rows =
                 markdown.lines().filter(line -> line.startsWith("| `")).toList();
 
-        assertThat(rows).hasSize(9).allSatisfy(row -> assertThat(row.split("\\|"))
-                .hasSize(9));
+        assertThat(rows)
+                .hasSize(9)
+                .allSatisfy(row -> assertThat(row.split("\\|")).hasSize(9));
         assertThat(rows)
                 .anySatisfy(row -> assertThat(row)
                         .matches("\\| `\\Q" + SampleComparison.REGRESSED

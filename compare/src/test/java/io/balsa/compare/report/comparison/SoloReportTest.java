@@ -51,8 +51,9 @@ class SoloReportTest {
         assertThat(tell(List.of(KEY, "Log.append", "Late.one"), fork(0, 7, 0), SampleForks.fork(0, "B", 1, "it threw")))
                 .isEqualTo(Standing.INVALID);
 
-        assertThat(List.of(console, page)).allSatisfy(text -> assertThat(text)
-                .contains("too few forks", "FAILED: it threw", "the time was over"));
+        assertThat(List.of(console, page))
+                .allSatisfy(
+                        text -> assertThat(text).contains("too few forks", "FAILED: it threw", "the time was over"));
     }
 
     @Test

@@ -132,14 +132,16 @@ public final class ClusterSurvey {
     /** Returns the {@link #waits} of hosts. The status of any running replica has those of its host. */
     public static List<String> waitsOf(final HostSurvey hosts) {
         final List<String> lines = new ArrayList<>();
-        hosts.hosts().values().forEach(host -> host.replicas().stream()
-                .filter(replica -> replica.problem().isEmpty())
-                .findFirst()
-                .ifPresent(replica -> {
-                    final ClusterSurvey survey = new ClusterSurvey(FOLDER_TIMEOUT, replica.groupId());
-                    survey.ask(host.hostId(), host.address(), 0);
-                    lines.addAll(survey.waits);
-                }));
+        hosts.hosts()
+                .values()
+                .forEach(host -> host.replicas().stream()
+                        .filter(replica -> replica.problem().isEmpty())
+                        .findFirst()
+                        .ifPresent(replica -> {
+                            final ClusterSurvey survey = new ClusterSurvey(FOLDER_TIMEOUT, replica.groupId());
+                            survey.ask(host.hostId(), host.address(), 0);
+                            lines.addAll(survey.waits);
+                        }));
         return lines;
     }
 

@@ -318,12 +318,11 @@ public final class MembershipRequests {
         if (refusal == Refusal.ZONES) {
             return ChangeFailures.zones(CHANGE, nodeId, raft.membership().needsTwoZones(), zoneRule.describe());
         }
-        final int neededId =
-                switch (refusal) {
-                    case Refusal.NOT_CONNECTED -> neededId(admission.wanted(), isConnected);
-                    case Refusal.NOT_CAUGHT_UP -> neededId(admission.wanted(), admission.startIndex());
-                    default -> 0;
-                };
+        final int neededId = switch (refusal) {
+            case Refusal.NOT_CONNECTED -> neededId(admission.wanted(), isConnected);
+            case Refusal.NOT_CAUGHT_UP -> neededId(admission.wanted(), admission.startIndex());
+            default -> 0;
+        };
         return neededId == 0
                 ? ChangeFailures.refused(CHANGE, nodeId, refusal, raft.leaderId())
                 : ChangeFailures.needed(CHANGE, nodeId, refusal, neededId);

@@ -49,8 +49,11 @@ class ZonesCommandTest {
     @ValueSource(strings = {"same leader", "restart", "restart from a snapshot"})
     void shouldLiftTheRuleWithAPasswordWhenAZoneIsDown(final String event) {
         final int snapshotEntries = event.endsWith("snapshot") ? 1 : 100_000;
-        try (InProcessNodes nodes =
-                new InProcessNodes(folder, 11, 3, (nodeId, config) -> config.set(NodeSetting.ZONE, nodeId == 3 ? 2 : 1)
+        try (InProcessNodes nodes = new InProcessNodes(
+                folder,
+                11,
+                3,
+                (nodeId, config) -> config.set(NodeSetting.ZONE, nodeId == 3 ? 2 : 1)
                         .set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries))) {
             assertThat(cluster(nodes, "lead 1")).startsWith("0 ");
             Spin.until(() -> cluster(nodes, "zones require").startsWith("0 "));

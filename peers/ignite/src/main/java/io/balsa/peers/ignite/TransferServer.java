@@ -63,9 +63,10 @@ final class TransferServer {
 
     /** One step follows the other, so that none is under way when a conflict aborts the transaction. */
     private CompletableFuture<Void> transfer(final Transaction tx, final int from, final int to, final long amount) {
-        return table.getAsync(tx, Rows.key(from)).thenCompose(source -> table.getAsync(tx, Rows.key(to))
-                .thenCompose(
-                        target -> book(tx, from, source, -amount).thenCompose(booked -> book(tx, to, target, amount))));
+        return table.getAsync(tx, Rows.key(from))
+                .thenCompose(source -> table.getAsync(tx, Rows.key(to))
+                        .thenCompose(target ->
+                                book(tx, from, source, -amount).thenCompose(booked -> book(tx, to, target, amount))));
     }
 
     private CompletableFuture<Void> book(final Transaction tx, final int id, final Tuple row, final long amount) {
@@ -75,14 +76,16 @@ final class TransferServer {
     /** Ignite's own {@code runInTransactionAsync} retries without a pause, so new read locks can starve a writer for ever. */
     @SuppressWarnings("FutureReturnValueIgnored") // The last step unwraps the inner future.
     private CompletableFuture<Void> run(final Function<Transaction, CompletableFuture<Void>> work, final int retries) {
-        return ignite.transactions().beginAsync().thenCompose(tx -> work.apply(tx)
-                .handle((done, error) -> error == null
-                        ? tx.commitAsync()
-                        : tx.rollbackAsync()
-                                .thenCompose(undone -> retries == MOST_RETRIES
-                                        ? CompletableFuture.<Void>failedFuture(error)
-                                        : pause(retries).thenCompose(over -> run(work, retries + 1))))
-                .thenCompose(outcome -> outcome));
+        return ignite.transactions()
+                .beginAsync()
+                .thenCompose(tx -> work.apply(tx)
+                        .handle((done, error) -> error == null
+                                ? tx.commitAsync()
+                                : tx.rollbackAsync()
+                                        .thenCompose(undone -> retries == MOST_RETRIES
+                                                ? CompletableFuture.<Void>failedFuture(error)
+                                                : pause(retries).thenCompose(over -> run(work, retries + 1))))
+                        .thenCompose(outcome -> outcome));
     }
 
     private static CompletableFuture<Boolean> pause(final int retries) {

@@ -88,8 +88,10 @@ public final class RangesSystem implements TransferSystem {
             (load.kind() == StoreLoad.Kind.TRANSFER ? Table.accounts() : Table.records(valueBytes))
                     .fill(store, load.keys(), variant.equals(SPLIT));
             final long splitBytes = RangesNode.settings(ofHosts(setup)).splitBytes();
-            await("the ranges to split", () -> store.ranges().stream()
-                    .allMatch(range -> range.problem().isEmpty() && range.liveBytes() <= splitBytes));
+            await(
+                    "the ranges to split",
+                    () -> store.ranges().stream()
+                            .allMatch(range -> range.problem().isEmpty() && range.liveBytes() <= splitBytes));
             LOG.log(
                     Level.INFO,
                     "filled: seconds=" + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + ", "

@@ -36,10 +36,15 @@ record Table(char letter, LongFunction<byte[]> values) {
 
     /** A value of YCSB starts with its number. The rest is random, so RocksDB cannot compress it. */
     static Table records(final int valueBytes) {
-        return new Table('y', number -> ByteBuffer.allocate(valueBytes)
-                .putLong(number)
-                .put(NOISE, ThreadLocalRandom.current().nextInt(NOISE.length - valueBytes), valueBytes - Long.BYTES)
-                .array());
+        return new Table(
+                'y',
+                number -> ByteBuffer.allocate(valueBytes)
+                        .putLong(number)
+                        .put(
+                                NOISE,
+                                ThreadLocalRandom.current().nextInt(NOISE.length - valueBytes),
+                                valueBytes - Long.BYTES)
+                        .array());
     }
 
     byte[] key(final long number) {
