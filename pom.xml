@@ -113,9 +113,7 @@
     -->
     <lint>all,-processing,-serial,-this-escape</lint>
 
-    <!-- The paths that Error Prone and NullAway check, as a regular expression without spaces. -->
-    <analysis.files>.*</analysis.files>
-    <error-prone.options>-XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*|(?!(${analysis.files})\z).*</error-prone.options>
+    <error-prone.options>-XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</error-prone.options>
     <!-- Every Error Prone warning is off; these are the ones that matter for this code, and they are errors. -->
     <error-prone.checks>
       -Xep:BadImport:ERROR

@@ -139,12 +139,6 @@ lint() {
 stage_format() { lint "spotless:${FORMAT_GOAL:-check}" "-DspotlessFiles=$(path_pattern "$classes")"; }
 stage_style() { lint -Panalysis checkstyle:check@style "-Dcheckstyle.includes=$(sed 's|.*|**/&.java|' <<<"$classes" | paste -sd , -)"; }
 
-# analysed FOLDERS NAMES: prints the argument that limits Error Prone to the main code of some modules, and to the Java files with some
-# names. NullAway needs whole modules, because a changed declaration can break a caller that has not changed.
-analysed() {
-  echo "-Danalysis.files=.*/($(paste -sd '|' - <<<"$1"))/src/(main|fixtures)/.*|$(path_pattern "$2")"
-}
-
 # is_idle WORK REASON: if a stage has no work, sets its verdict and succeeds.
 is_idle() {
   [ -z "$1" ] && verdict="not needed: $2"
