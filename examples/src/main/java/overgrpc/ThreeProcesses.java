@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,7 +63,7 @@ public final class ThreeProcesses {
                 start(id);
             }
             final int leaderId = write(1, 70);
-            nodes.remove(leaderId).kill();
+            Objects.requireNonNull(nodes.remove(leaderId)).kill();
             out.println("killed node " + leaderId);
             // The others delete the entries that the killed node needs next, so it will get a snapshot.
             write(71, 270);

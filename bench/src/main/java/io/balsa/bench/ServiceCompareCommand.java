@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -84,7 +85,7 @@ final class ServiceCompareCommand implements Callable<Integer> {
     static CommandLine commandLine() {
         final CommandLine command = new CommandLine(ServiceCompareCommand.class);
         final CommandSpec all = command.getCommandSpec();
-        all.mixins().get("options").options().stream()
+        Objects.requireNonNull(all.mixins().get("options")).options().stream()
                 .filter(option -> !SHARED.contains(option.longestName()))
                 .forEach(all::remove);
         return command;

@@ -367,6 +367,7 @@ public final class KvStateMachine implements TimedStateMachine {
         room.publish(parts.store);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void publish() {
         publishedCallers = parts.access.callers();
         publishSizes();

@@ -87,7 +87,7 @@ public record MemberAddress(String host, int port) {
             for (final InetAddress each : InetAddress.getAllByName(host)) {
                 all.add(new InetSocketAddress(each, port));
             }
-            return all;
+            return List.copyOf(all);
         } catch (final UnknownHostException e) {
             return List.of(InetSocketAddress.createUnresolved(host, port));
         }

@@ -144,6 +144,7 @@ public final class MonitoringPort implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void onReady(final SelectionKey key) {
         if (key == listenerKey) {
             accept();

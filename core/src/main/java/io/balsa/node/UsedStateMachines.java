@@ -24,6 +24,7 @@ final class UsedStateMachines {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public boolean equals(final Object other) {
             return other == this || (other instanceof Used used && get() != null && get() == used.get());
         }

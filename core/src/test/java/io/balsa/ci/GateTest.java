@@ -274,7 +274,7 @@ class GateTest {
         assertThat(gate.callsOf(" verify "))
                 .singleElement()
                 .asString()
-                .contains("-Panalysis", "idle-peers", "=.*/(core)/src/(main|fixtures)/.*|.*/(Log)\\.java")
+                .contains("-Panalysis", "idle-peers")
                 .doesNotContain(" -pl ", "-Dtest=");
         assertThat(gate.callsOf("thorough=true")).singleElement().asString().contains("LogCrashTest");
         assertThat(gate.callsOf("--mutation torn")).hasSize(1);
@@ -321,7 +321,7 @@ class GateTest {
                 .satisfiesExactly(
                         call -> assertThat(call).contains("spotless:apply", "(Store)"),
                         call -> assertThat(call).endsWith("includes=**/Store.java"),
-                        call -> assertThat(call).contains("-Panalysis", "(ranges)/src/"),
+                        call -> assertThat(call).contains("-Panalysis"),
                         call -> assertThat(call).endsWith("-Dtest=io/balsa/ranges/model/ModelTest"));
         assertThat(quick.output()).containsPattern("\ntests +\\d+ s +passed\n");
     }

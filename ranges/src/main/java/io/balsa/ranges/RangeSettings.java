@@ -46,7 +46,7 @@ public record RangeSettings(long memoryBytes, long splitBytes, long splitRate, l
         values[0] = Math.min(values[0], machineBytes / 4);
         for (final String key : properties.stringPropertyNames()) {
             if (KEYS.contains(key)) {
-                final String text = properties.remove(key).toString().strip();
+                final String text = String.valueOf(properties.remove(key)).strip();
                 values[KEYS.indexOf(key)] = parse(key, text);
             } else if (key.startsWith("ranges.")) {
                 throw new IllegalArgumentException("unknown setting: " + key + "; use one of " + KEYS);

@@ -95,7 +95,7 @@ public final class PressureProfiler implements InternalProfiler {
     @Override
     public Collection<? extends Result<?>> afterIteration(
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
-        return end(benchmark, Math.max(1, result.getMetadata().getAllOps()), 1).entrySet().stream()
+        return end(benchmark, (double) Math.max(1, result.getMetadata().getAllOps()), 1).entrySet().stream()
                 .map(figure -> new ScalarResult(figure.getKey(), figure.getValue(), "", AggregationPolicy.AVG))
                 .toList();
     }

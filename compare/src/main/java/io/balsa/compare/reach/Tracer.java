@@ -83,6 +83,7 @@ public final class Tracer implements ClassFileTransformer {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private boolean isOfBuild(
             final Module module, final @Nullable ClassLoader loader, final @Nullable ProtectionDomain domain) {
         final boolean isOfJdk = module.isNamed() && (loader == null || loader == ClassLoader.getPlatformClassLoader());

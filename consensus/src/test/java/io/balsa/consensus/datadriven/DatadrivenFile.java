@@ -173,7 +173,7 @@ public record DatadrivenFile(String name, List<DatadrivenCase> cases) {
                     values.add(part);
                 }
             }
-            return values;
+            return List.copyOf(values);
         }
     }
 }

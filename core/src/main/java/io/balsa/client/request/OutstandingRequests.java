@@ -429,6 +429,7 @@ public final class OutstandingRequests {
         return (slots[slot + STATE] & bits) != 0;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private long bitOf(final FrameSink connection) {
         if (first == null) {
             first = connection;

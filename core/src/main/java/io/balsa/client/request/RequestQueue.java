@@ -180,6 +180,7 @@ public final class RequestQueue {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void unlink(final Request request) {
         Request before = null;
         for (Request other = firstWaiting; other != null && other != request; other = other.next) {

@@ -25,7 +25,7 @@ public final class KvCoverage {
                 }
             }
         }
-        return allowed;
+        return List.copyOf(allowed);
     }
 
     public static boolean covers(final List<KvRange> allowed, final KvRange wanted) {

@@ -59,6 +59,7 @@ public final class KvUserSession {
         return KvResponseLayout.status(new UnsafeBuffer(response), 0) == KvStatus.INVALID_TOKEN.code();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private synchronized byte[] renewed(final byte[] invalid) {
         if (token == invalid) {
             token = KvLogins.token(commands, queries, name, password);

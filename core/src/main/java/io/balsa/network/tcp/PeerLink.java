@@ -243,6 +243,7 @@ final class PeerLink implements Consumer<SelectionKey> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void accept(final SelectionKey readyKey) {
         final SocketChannel current = channel;
         // An earlier event of the same selection may have closed or replaced this connection.
@@ -376,6 +377,7 @@ final class PeerLink implements Consumer<SelectionKey> {
     }
 
     /** Passes every complete message to the handler. Returns false if the connection was closed in the meantime. */
+    @SuppressWarnings("ReferenceEquality")
     private boolean takeMessages(final SocketChannel current) {
         while (true) {
             final int length = received.messageLength();

@@ -232,6 +232,7 @@ final class GroupStarts {
                 .thenAcceptAsync(message -> report(group, new HistoryConflict(message)), group.loop);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void restartLater(final HostedGroup group, final Throwable error, final long pauseNs) {
         later(pauseNs, () -> restart.accept(group, () -> group.failure() == error && hasRoomElseWait(group, error)));
     }

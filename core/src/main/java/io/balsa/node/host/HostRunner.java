@@ -295,6 +295,7 @@ public final class HostRunner implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void run(final AgentRunner runner) {
         runner.run();
         if (!closed) {

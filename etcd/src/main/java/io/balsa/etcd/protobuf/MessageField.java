@@ -93,6 +93,7 @@ final class MessageField {
     }
 
     /** Returns whether a value is the default. The binary format and JSON both omit default values. */
+    @SuppressWarnings("ReferenceEquality")
     boolean isDefault(final Object value) {
         return switch (kind) {
             case LONG -> (Long) value == 0;

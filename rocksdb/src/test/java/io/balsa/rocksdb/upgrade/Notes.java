@@ -23,7 +23,7 @@ final class Notes extends RocksStateMachine {
     protected void apply(final CommittedCommand command, final Batch batch, final ResponseWriter response) {
         final String[] words = command.buffer()
                 .getStringWithoutLengthUtf8(command.offset(), command.length())
-                .split(" ");
+                .split(" ", -1);
         final byte[] key = words[1].getBytes(UTF_8);
         if (words[0].equals("split")) {
             batch.split(Integer.parseInt(words[2]), key, null, List.of());

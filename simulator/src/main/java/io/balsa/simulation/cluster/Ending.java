@@ -31,6 +31,7 @@ public record Ending(Throwable reason, boolean hadStarted, boolean hadToLoad) {
     }
 
     /** Returns the root cause. */
+    @SuppressWarnings("ReferenceEquality")
     public Throwable root() {
         Throwable root = reason;
         while (root.getCause() != null && root.getCause() != root) {

@@ -281,6 +281,7 @@ public final class SimClient implements ReplyHandler, ClientProcess {
     }
 
     /** Reports a request or an answer to the trace. */
+    @SuppressWarnings("ReferenceEquality")
     private void show(final Operation operation) {
         if (trace != RunTrace.NONE) {
             trace.onClient(scheduler.nowNs(), id, client().nodeId(), operation.text());

@@ -13,6 +13,7 @@ final class FaultText {
     private FaultText() {}
 
     /** Reports the start of a fault. */
+    @SuppressWarnings("ReferenceEquality")
     static void tellBegin(final SimCluster cluster, final Fault fault) {
         if (cluster.trace() != RunTrace.NONE) {
             tell(
@@ -24,6 +25,7 @@ final class FaultText {
     }
 
     /** Reports the end of a fault with a duration. */
+    @SuppressWarnings("ReferenceEquality")
     static void tellEnd(final SimCluster cluster, final Fault fault) {
         if (cluster.trace() == RunTrace.NONE) {
             return;

@@ -70,6 +70,7 @@ public final class NodeWatch {
     }
 
     /** A process of the node has started. */
+    @SuppressWarnings("ReferenceEquality")
     public void onStart(final ReplicaView node) {
         isWitness = node.replica().features().ownCommandVersion() == PartSettings.WITNESS_VERSION;
         ledTerm = 0;
@@ -94,6 +95,7 @@ public final class NodeWatch {
     }
 
     /** A step of the node has ended. */
+    @SuppressWarnings("ReferenceEquality")
     public void look(final ReplicaView node) {
         final RaftStatus raft = node.raft();
         lookAtLog(node, raft);
@@ -178,6 +180,7 @@ public final class NodeWatch {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void readEntry(final DirectBuffer buffer, final int offset) {
         final long index = EntryFrame.index(buffer, offset);
         final long term = EntryFrame.term(buffer, offset);

@@ -49,6 +49,7 @@ public final class PromiseReader implements MessageWatch {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void onSend(final SimMessage message) {
         final int templateId = PeerMessage.templateId(message.buffer(), 0);
         final Checkers checkers = checkersOf.apply(PeerMessage.groupId(message.buffer(), 0, message.length()));
@@ -85,6 +86,7 @@ public final class PromiseReader implements MessageWatch {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void onEcho(final SimMessage message) {
         if (trace != RunTrace.NONE) {
             trace.onEcho(scheduler.nowNs());

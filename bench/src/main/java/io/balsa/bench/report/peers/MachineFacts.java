@@ -46,7 +46,7 @@ final class MachineFacts {
     /** Returns what took processor time away from the measured systems, with one phrase for each cause. */
     static List<String> disturbances(final PeersRecord run) {
         if (!run.plan().hosts().names().isEmpty()) {
-            return List.of(UNPROBED);
+            return new ArrayList<>(List.of(UNPROBED));
         }
         final OptionalDouble known = mean(run, LoadFigures::refusedShare);
         final double refused = known.orElse(0);
