@@ -60,7 +60,7 @@ class FlameCommandTest {
         assertThat(DiffFlameCommand.summarize(warm, cold, ProfileEvent.CPU))
                 .singleElement()
                 .asString()
-                .startsWith("B: COLD CODE: the JIT compiler used 40.0%");
+                .startsWith("new: COLD CODE: the JIT compiler used 40.0%");
     }
 
     @Test

@@ -120,12 +120,12 @@ class CheckpointsInClusterTest {
                 .flatMap(Stream::of)
                 .anyMatch(name -> name.endsWith(".snapshot")));
         final Path online = folder.resolve("online");
-        assertThat(StoreBackup.run("create", "--to", online.toString(), "--node", member.clientAddress()))
+        assertThat(StoreBackup.run("create", "--to", online.toString(), "--at", member.clientAddress()))
                 .isZero();
         // Without this file, the program does not recognize the node's directory, and uses the client port.
         final Path hidden = Files.move(folder.resolve("old/node.id"), folder.resolve("node.id"));
         final Path remote = folder.resolve("remote");
-        assertThat(StoreBackup.run("create", "--to", remote.toString(), "--node", member.clientAddress()))
+        assertThat(StoreBackup.run("create", "--to", remote.toString(), "--at", member.clientAddress()))
                 .isZero();
         Files.move(hidden, folder.resolve("old/node.id"));
         final int onlineCount = rowCount;

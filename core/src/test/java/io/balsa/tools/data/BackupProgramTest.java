@@ -88,7 +88,7 @@ class BackupProgramTest {
             acknowledged = load.acknowledged();
 
             final Member follower = old.members().get(old.leaderId() % 3);
-            assertThat(printed("create --to " + backup() + " --node " + follower.clientAddress()))
+            assertThat(printed("create --to " + backup() + " --at " + follower.clientAddress()))
                     .startsWith("backup: file=" + backup() + ", index=")
                     .contains("cluster=77", "written by node " + follower.nodeId(), "voters=(1 2 3)");
 
@@ -300,7 +300,7 @@ class BackupProgramTest {
             takeBackup(old);
             assertRefused(
                     2,
-                    "create --to " + backup() + " --node " + old.clientAddresses(),
+                    "create --to " + backup() + " --at " + old.clientAddresses(),
                     "the backup cannot be written to this path");
         }
         assertRefused(1, "create --to " + folder.resolve("other") + " --at 127.0.0.1:1", "no node answers: ");
@@ -389,7 +389,7 @@ class BackupProgramTest {
             Files.delete(snapshots);
             assertRefused(
                     1,
-                    "create --to " + backup() + " --node " + nodes.clientAddresses(),
+                    "create --to " + backup() + " --at " + nodes.clientAddresses(),
                     "the node could not write its snapshot: node=1");
             assertThat(backup()).doesNotExist();
 
@@ -405,7 +405,7 @@ class BackupProgramTest {
         final ObjectMapper json = new ObjectMapper();
         try (InProcessNodes old = new InProcessNodes(folder.resolve("old"), OLD_CLUSTER, 1)) {
             final JsonNode created =
-                    json.readTree(printed("create --json --to " + backup() + " --node " + old.clientAddresses()));
+                    json.readTree(printed("create --json --to " + backup() + " --at " + old.clientAddresses()));
 
             assertThat(created.get("file").asText()).isEqualTo(backup().toString());
             assertThat(created.get("writer").get("clusterId").asLong()).isEqualTo(OLD_CLUSTER);
@@ -481,7 +481,7 @@ class BackupProgramTest {
                 "create                        | Missing required option: '--to=FILE'",
                 "create --to /nonexistent/file | the backup cannot be written to this path",
                 "create --to x --timeout 0     | the timeout is too short: --timeout=0",
-                "create --to x --node here     | not an address",
+                "create --to x --at here     | not an address",
                 "verify /nonexistent           | no such file",
                 "restore                       | Missing required",
                 "restore f --to d --cluster-id x | 'x' is not a long",
@@ -520,7 +520,7 @@ class BackupProgramTest {
         try (KvClient client = nodes.connect()) {
             client.put("k".getBytes(UTF_8), new byte[10_000]);
         }
-        assertThat(printed("create --to " + backup() + " --node " + nodes.clientAddresses()))
+        assertThat(printed("create --to " + backup() + " --at " + nodes.clientAddresses()))
                 .contains("backup: ");
         final SnapshotFile found = SnapshotCopy.verify(new FileDisk(), backup(), bytes -> {});
         assertThat(found.head().index()).isGreaterThan(2);
