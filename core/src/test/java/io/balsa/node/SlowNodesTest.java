@@ -3,6 +3,8 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Slow;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,7 @@ class SlowNodesTest {
     private final SteppedCluster cluster = new SteppedCluster(config -> config.set(NodeSetting.APPLY_BATCH, 1));
     private long sessionId;
     private int sequence;
+    private final Queue<Long> deferred = new PriorityQueue<>();
 
     @BeforeEach
     void startNodes() {
@@ -27,6 +30,7 @@ class SlowNodesTest {
         }
         cluster.lead(1);
         sessionId = cluster.open();
+        cluster.onDeferral(1, deferred::add);
     }
 
     @AfterEach
@@ -53,6 +57,9 @@ class SlowNodesTest {
         final long startIndex = appliedIndex(1);
         for (int step = 0; step < seconds * FAST; step++) {
             final long answered = appliedIndex(1) - sessionId;
+            while (!deferred.isEmpty()) {
+                cluster.sendAcknowledging(1, sessionId, deferred.remove().intValue(), answered);
+            }
             while (sequence < answered + OUTSTANDING) {
                 cluster.sendAcknowledging(1, sessionId, ++sequence, answered);
             }

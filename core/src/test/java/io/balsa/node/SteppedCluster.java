@@ -48,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -346,6 +347,11 @@ final class SteppedCluster implements AutoCloseable {
                 .isTrue();
     }
 
+    /** Reports the sequence number of each command that a node sends back to its client. Without this call, that fails the test. */
+    void onDeferral(final int nodeId, final LongConsumer listener) {
+        Objects.requireNonNull(ports[nodeId - 1]).deferrals = listener;
+    }
+
     private static boolean offer(final Port port, final long sessionId, final int sequence) {
         return offer(port, 1, sessionId, sequence, filling(sequence));
     }
@@ -508,6 +514,7 @@ final class SteppedCluster implements AutoCloseable {
         private final GatewayCounters counters = new GatewayCounters();
         private @Nullable String answer;
         private @Nullable ResponseStatus changeStatus;
+        private @Nullable LongConsumer deferrals;
 
         Port(final long gatewayId, final IngressRing ingress, final EgressRing egress) {
             this.gatewayId = gatewayId;
@@ -535,7 +542,10 @@ final class SteppedCluster implements AutoCloseable {
         @Override
         public void onCommandRefusal(
                 final long connectionId, final long sessionId, final long sequence, final int status) {
-            throw new AssertionError("refused: status=" + ResponseStatus.of(status));
+            if (deferrals == null || ResponseStatus.of(status) != ResponseStatus.WINDOW_EXCEEDED) {
+                throw new AssertionError("refused: status=" + ResponseStatus.of(status));
+            }
+            deferrals.accept(sequence);
         }
 
         @Override
