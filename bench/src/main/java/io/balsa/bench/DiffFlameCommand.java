@@ -59,7 +59,7 @@ final class DiffFlameCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "BENCHMARK",
             description = "Benchmarks to profile: names, such as 'LogAppendBenchmark.append{payloadLength=256}', or"
-                    + " regular expressions. Default: the benchmarks that 'bench compare' runs.")
+                    + " regular expressions. Default: compare.benchmarks of the profile.")
     private @Nullable List<String> benchmarks;
 
     @Option(

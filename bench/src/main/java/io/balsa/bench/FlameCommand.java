@@ -61,7 +61,7 @@ final class FlameCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "BENCHMARK",
             description = "Benchmarks to profile: names, such as 'LogAppendBenchmark.append{payloadLength=256}', or"
-                    + " regular expressions. Default: the benchmarks that 'bench compare' runs.")
+                    + " regular expressions. Default: compare.benchmarks of the profile.")
     private @Nullable List<String> benchmarks;
 
     @Option(names = "--load", description = "Profile nodes under load instead of benchmarks.")

@@ -61,8 +61,12 @@ final class KvPuts implements CommittedCommand {
         version = KvRequestLayout.COMMAND_VERSION;
     }
 
+    /** Asks for room first, as a leader does. */
     void command(final KvStateMachine machine, final byte[] command) {
         request.putBytes(0, command);
+        if (!machine.canTake(request, 0, command.length, 0)) {
+            throw new IllegalStateException("the store is full");
+        }
         index++;
         length = command.length;
         machine.apply(this, response);

@@ -49,6 +49,10 @@ public class KvRequestBenchmark {
         READ,
         /** Reads about ten recent changes, as a watch does. */
         CHANGES,
+        /** Computes the hash with which replicas compare their states. */
+        HASH,
+        /** Puts a short value, and then a long one again. */
+        RESIZE,
         /** Replaces a value if its key exists. */
         TRANSACTION,
         /** Grants a lease, puts a new key with it, renews it, deletes the key, and revokes the lease. */
@@ -67,11 +71,13 @@ public class KvRequestBenchmark {
     private byte[][][] operations;
 
     private int next;
+    private long hash;
 
     /** Fills the store, and checks that it accepts an operation. */
     @Setup
     public void fill() {
         machine.useTimers(new SteppedTimers());
+        machine.stateGuard(); // As in a node, so that the hash is the newest one.
         requests.useRevisions();
         requests.command(machine, KvHistory.limit(HistoryLimits.RECENT));
         for (int i = 0; i < KEYS; i++) {
@@ -96,6 +102,11 @@ public class KvRequestBenchmark {
             case READ ->
                 List.of(Objects.requireNonNull(new KvPagedRead(KvRead.of(KvRange.between(key, end))).nextQuery()));
             case CHANGES -> List.of(KvChanges.toQuery(ALL, KEYS - PAGE_KEYS, 0, true));
+            case HASH -> List.of(new byte[0]);
+            case RESIZE ->
+                List.of(
+                        KvRequestEncoder.encode(KvRequestLayout.PUT, 0, key, key),
+                        KvRequestEncoder.encode(KvRequestLayout.PUT, 0, key, value));
             case TRANSACTION ->
                 List.of(KvTxn.create()
                         .when(KvCompare.exists(key))
@@ -119,18 +130,19 @@ public class KvRequestBenchmark {
 
     /** Runs one operation. */
     @Benchmark
-    public void request() {
+    public long request() {
         next = next == KEYS - 1 ? 0 : next + 1;
         for (final byte[] request : operations[next]) {
             send(request);
         }
+        return hash;
     }
 
     private void send(final byte[] request) {
-        if (kind == Kind.TRANSACTION || kind == Kind.LEASE) {
-            requests.command(machine, request);
-        } else {
-            requests.query(machine, request);
+        switch (kind) {
+            case RESIZE, TRANSACTION, LEASE -> requests.command(machine, request);
+            case HASH -> hash += machine.quickHash();
+            default -> requests.query(machine, request);
         }
     }
 

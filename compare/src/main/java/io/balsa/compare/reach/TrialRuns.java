@@ -53,13 +53,16 @@ public final class TrialRuns {
 
     /** The length of a trial run. */
     enum Length {
-        SHORT(2),
+        /** The optimizing compiler would only take processor time from the other forks. */
+        SHORT(2, List.of("-XX:TieredStopAtLevel=1")),
         /** As long as a comparison waits for a late state, after the declared warm-up. */
-        LONG(80);
+        LONG(80, List.of());
 
         private final int iterations;
+        private final List<String> flags;
 
-        Length(final int iterations) {
+        Length(final int iterations, final List<String> flags) {
+            this.flags = flags;
             this.iterations = iterations;
         }
 
@@ -164,7 +167,10 @@ public final class TrialRuns {
         private boolean runEach(final Queue<ForkPlan> open) throws IOException, InterruptedException {
             final Path folder = Files.createTempDirectory(scratch, "trial-");
             final Path file = folder.resolve("trace.gz");
-            final Arm traced = arm.as(arm.name(), arm.label(), List.of(agent(file)));
+            final Arm traced = arm.as(
+                    arm.name(),
+                    arm.label(),
+                    Stream.concat(length.flags.stream(), Stream.of(agent(file))).toList());
             final ForkRunner runner = new ForkRunner(ownJar, folder);
             for (ForkPlan plan = open.poll(); plan != null; plan = open.poll()) {
                 Files.deleteIfExists(file);
